@@ -9,8 +9,8 @@ namespace Tomada.Primitives.Encoding;
 /// </summary>
 internal static class CborScratch
 {
-    /// <summary>A writer that grew beyond this is let go of, with its buffer.</summary>
-    private const int KeptBytesMax = 64 * 1024;
+    /// <summary>A writer that grew beyond a busy block is let go of, with its buffer.</summary>
+    private const int KeptBytesMax = 256 * 1024;
 
     [ThreadStatic]
     private static CborWriter? t_writer;

@@ -11,8 +11,8 @@ namespace Tomada.Primitives.Encoding;
 /// <typeparam name="T">The record; it has one public constructor that takes all fields.</typeparam>
 public sealed class RecordCodec<T> : Codec<T>
 {
-    private readonly List<FieldOf<T>> _fields = [];
     private readonly int _version;
+    private FieldOf<T>[] _fields = [];
     private ConstructorInvoker? _constructor;
 
     private RecordCodec(int version) => _version = version;
@@ -67,7 +67,7 @@ public sealed class RecordCodec<T> : Codec<T>
         int present = _version > 0 ? 1 : 0;
         foreach (FieldOf<T> field in _fields)
         {
-            present += field.IsPresent(value) ? 1 : 0;
+            present += field.IsRequired || field.IsPresent(value) ? 1 : 0;
         }
 
         writer.WriteStartMap(present);
@@ -79,7 +79,7 @@ public sealed class RecordCodec<T> : Codec<T>
 
         foreach (FieldOf<T> field in _fields)
         {
-            if (field.IsPresent(value))
+            if (field.IsRequired || field.IsPresent(value))
             {
                 writer.WriteInt32(field.Key);
                 field.Write(writer, value);
@@ -98,13 +98,13 @@ public sealed class RecordCodec<T> : Codec<T>
             ReadVersion(reader, ref remaining);
         }
 
-        object?[] values = new object?[_fields.Count];
+        object?[] values = new object?[_fields.Length];
         int next = 0;
         for (; remaining > 0; remaining--)
         {
             int key = reader.ReadInt32();
             next = Skip(next, key);
-            if (next == _fields.Count || _fields[next].Key != key)
+            if (next == _fields.Length || _fields[next].Key != key)
             {
                 throw new DecodeException($"unknown field {key}; known are {Allowed}");
             }
@@ -140,11 +140,11 @@ public sealed class RecordCodec<T> : Codec<T>
             throw new DecodeException($"is not {Allowed}");
         }
 
-        object?[] values = new object?[_fields.Count];
-        bool[] seen = new bool[_fields.Count];
+        object?[] values = new object?[_fields.Length];
+        bool[] seen = new bool[_fields.Length];
         foreach (JsonProperty property in element.EnumerateObject())
         {
-            int index = _fields.FindIndex(field => property.NameEquals(field.Name));
+            int index = IndexOf(property.Name);
             if (index < 0)
             {
                 throw new DecodeException($"unknown field '{property.Name}'; known are {Allowed}");
@@ -159,7 +159,7 @@ public sealed class RecordCodec<T> : Codec<T>
             values[index] = _fields[index].ReadJson(property.Value);
         }
 
-        for (int i = 0; i < _fields.Count; i++)
+        for (int i = 0; i < _fields.Length; i++)
         {
             if (!seen[i] && _fields[i].IsRequired)
             {
@@ -170,12 +170,14 @@ public sealed class RecordCodec<T> : Codec<T>
         return Construct(values);
     }
 
+    private int IndexOf(string name) => Array.FindIndex(_fields, field => field.Name == name);
+
     private void Add(FieldOf<T> field)
     {
         Invariant.Require(
-            field.Key > (_fields.Count == 0 ? 0 : _fields[^1].Key),
+            field.Key > (_fields.Length == 0 ? 0 : _fields[^1].Key),
             $"keys of {typeof(T).Name} ascend from 1 ({field.Name})");
-        _fields.Add(field);
+        _fields = [.. _fields, field];
     }
 
     private void ReadVersion(CborReader reader, ref int remaining)
@@ -197,7 +199,7 @@ public sealed class RecordCodec<T> : Codec<T>
     /// <summary>Passes over absent optional fields up to the key.</summary>
     private int Skip(int next, int key)
     {
-        for (; next < _fields.Count && _fields[next].Key < key; next++)
+        for (; next < _fields.Length && _fields[next].Key < key; next++)
         {
             if (_fields[next].IsRequired)
             {
@@ -236,7 +238,7 @@ public sealed class RecordCodec<T> : Codec<T>
 public sealed record RecordField(
     int Key, string Name, Type Type, bool IsRequired, string Allowed);
 
-internal abstract class FieldOf<T>(int key, string name)
+internal abstract class FieldOf<T>(int key, string name, bool isRequired)
 {
     public int Key => key;
 
@@ -244,7 +246,7 @@ internal abstract class FieldOf<T>(int key, string name)
 
     public abstract Type Type { get; }
 
-    public abstract bool IsRequired { get; }
+    public bool IsRequired => isRequired;
 
     public abstract string Allowed { get; }
 
@@ -260,12 +262,10 @@ internal abstract class FieldOf<T>(int key, string name)
 }
 
 internal class RequiredField<T, TField>(
-    int key, string name, Func<T, TField> get, Codec<TField> codec)
-    : FieldOf<T>(key, name)
+    int key, string name, Func<T, TField> get, Codec<TField> codec, bool isRequired = true)
+    : FieldOf<T>(key, name, isRequired)
 {
     public override Type Type => typeof(TField);
-
-    public override bool IsRequired => true;
 
     public override string Allowed => codec.Allowed;
 
@@ -303,11 +303,9 @@ internal class RequiredField<T, TField>(
 
 internal sealed class OptionalField<T, TField>(
     int key, string name, Func<T, TField> get, Codec<TField> codec, Func<TField, bool> isAbsent)
-    : RequiredField<T, TField>(key, name, get, codec)
+    : RequiredField<T, TField>(key, name, get, codec, isRequired: false)
 {
     private readonly Func<T, TField> _get = get;
-
-    public override bool IsRequired => false;
 
     public override bool IsPresent(T value) => !isAbsent(_get(value));
 }

@@ -11,7 +11,7 @@ namespace Tomada.Primitives.Encoding;
 public sealed class UnionCodec<T> : Codec<T>
     where T : notnull
 {
-    private readonly SortedDictionary<int, Known> _byNumber = [];
+    private readonly SortedList<int, Known> _byNumber = [];
     private readonly Dictionary<Type, Known> _byType = [];
 
     public override string Allowed =>

@@ -8,16 +8,16 @@ namespace Tomada.Primitives;
 /// </summary>
 public readonly record struct CompanyId : IComparable<CompanyId>
 {
-    private readonly string? _value;
+    private readonly ulong _packed;
 
-    private CompanyId(string value) => _value = value;
+    private CompanyId(string value) => _packed = ShortText.Pack(value);
 
     /// <summary>What a company id may be.</summary>
     public const string Allowed =
         "two letters, '-', three letters or digits, lower case, as br-abc";
 
     /// <summary>The text; empty only for the default value, which names nobody.</summary>
-    public string Value => _value ?? string.Empty;
+    public string Value => ShortText.Unpack(_packed, 6);
 
     /// <summary>OCPI's country_code, upper case.</summary>
     public string CountryCode => Value[..2].ToUpperInvariant();
@@ -47,7 +47,7 @@ public readonly record struct CompanyId : IComparable<CompanyId>
         ? company
         : throw new FormatException($"'{text}' is not a company: {Allowed}.");
 
-    public int CompareTo(CompanyId other) => string.CompareOrdinal(Value, other.Value);
+    public int CompareTo(CompanyId other) => _packed.CompareTo(other._packed);
 
     public override string ToString() => Value;
 

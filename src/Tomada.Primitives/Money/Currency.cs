@@ -7,9 +7,9 @@ namespace Tomada.Primitives;
 /// </summary>
 public readonly record struct Currency : IComparable<Currency>
 {
-    private readonly string? _code;
+    private readonly ulong _packed;
 
-    private Currency(string code) => _code = code;
+    private Currency(string code) => _packed = ShortText.Pack(code);
 
     public static Currency Brl { get; } = new("BRL");
 
@@ -18,7 +18,7 @@ public readonly record struct Currency : IComparable<Currency>
     public static Codec<Currency> Codec { get; } =
         Codecs.Text(3, 3).Convert(Parse, currency => currency.Code, "an ISO 4217 code as BRL");
 
-    public string Code => _code ?? string.Empty;
+    public string Code => ShortText.Unpack(_packed, 3);
 
     /// <summary>Decimals of the minor unit: 0, 2 or 3.</summary>
     public int Exponent => Code switch
@@ -32,11 +32,11 @@ public readonly record struct Currency : IComparable<Currency>
 
     /// <exception cref="FormatException">The text is not three upper-case letters.</exception>
     public static Currency Parse(string text) =>
-        text.Length == 3 && text.All(char.IsAsciiLetterUpper)
+        text.Length == 3 && !text.AsSpan().ContainsAnyExceptInRange('A', 'Z')
             ? new Currency(text)
             : throw new FormatException($"'{text}' is not an ISO 4217 code as BRL.");
 
-    public int CompareTo(Currency other) => string.CompareOrdinal(Code, other.Code);
+    public int CompareTo(Currency other) => _packed.CompareTo(other._packed);
 
     public override string ToString() => Code;
 
