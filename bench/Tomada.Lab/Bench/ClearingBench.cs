@@ -138,9 +138,9 @@ internal static class ClearingBench
                 Books.Of(each.Cdr.Home, AccountKind.Clearing, each.Cdr.Total),
                 each.Cdr.Total))),
         ];
-        Working books = new(world.State, world.State.Time);
         double ours = Rate(postings.Length, () =>
         {
+            Working books = new(world.State, world.State.Time);
             foreach (ImmutableArray<Posting> each in postings)
             {
                 books.Post(each);

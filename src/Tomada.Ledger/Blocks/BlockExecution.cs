@@ -126,7 +126,7 @@ public static class BlockExecution
         Lane used = state.Lanes.TryGet(lane, out Lane? row) ? row : Lane.Unused;
         state.Lanes.Put(lane, used.Use(content.Number));
 
-        object[] before = state.Snapshot();
+        int before = state.Writes;
         TransactionContext context = new(transaction.Id, content.Company, verify);
         Outcome outcome = Dispatch.Apply(state, context, content.Body);
         if (!outcome.IsApplied)

@@ -103,15 +103,16 @@ internal static class ClearingInvariants
                 Claims(cdrs, broken, disputes, number));
         }
 
-        if (state.Accounts.Changes.Count > 0)
+        if (state.Accounts.Changes.Length > 0)
         {
             CheckAccounts(rows);
         }
     }
 
     private static ImmutableArray<TValue> Changed<TKey, TValue>(WorkingTable<TKey, TValue> table)
-        where TKey : notnull =>
-        [.. table.Changes.Where(row => row.IsNow).Select(row => row.Now!)];
+        where TKey : notnull => table.Changes.Length == 0
+        ? []
+        : [.. table.Changes.Where(row => row.IsNow).Select(row => row.Now!)];
 
     /// <summary>Whether claims that the period settled, or it itself, may have left.</summary>
     private static bool MayHaveLeft(LedgerState state, Period period) =>

@@ -113,9 +113,11 @@ internal static class PeriodClosing
 
     private static void Settle(Working state, int period, PeriodContent content)
     {
-        state.Cdrs.Put(content.Cdrs.Select(cdr => KeyValuePair.Create(
-            cdr.Session, cdr with { State = CdrState.Settled, SettledIn = period })));
-        state.Of(Tables.AcceptedCdrs).Remove(content.Cdrs.Select(cdr => cdr.Session));
+        foreach (Cdr cdr in content.Cdrs)
+        {
+            state.Cdrs.Put(cdr.Session, cdr with { State = CdrState.Settled, SettledIn = period });
+            state.Of(Tables.AcceptedCdrs).Remove(cdr.Session);
+        }
 
         foreach (BrokenLeg broken in content.Penalties)
         {

@@ -48,19 +48,27 @@ internal static class RetiringIndex
     private static void UpdateTrips(Working state)
     {
         RetiringRows rows = RetiringRows.Of(state);
-        SortedSet<TripId> trips =
-        [
-            .. state.Trips.Changes.Select(row => row.Key),
-            .. state.Cdrs.Changes.Select(row => row.Key.Leg.Trip),
-            .. state.Of(Tables.BrokenLegs).Changes.Select(row => row.Key.Trip),
-            .. state.Of(Tables.Disputes).Changes.Select(row => row.Key.Leg.Trip),
-        ];
-        state.Of(Tables.Retiring).Put(trips
-            .Select(id => state.Trips.TryGet(id, out Trip? trip)
-                && RetiringRules.TripLeaves(trip, rows) is { } at
-                    ? new Retirement(at, 0, id)
-                    : (Retirement?)null)
-            .OfType<Retirement>().Select(each => KeyValuePair.Create(each, true)));
+        Update(state.Trips, id => id);
+        Update(state.Cdrs, id => id.Leg.Trip);
+        Update(state.Of(Tables.BrokenLegs), id => id.Trip);
+        Update(state.Of(Tables.Disputes), id => id.Leg.Trip);
+
+        void Update<TKey, TValue>(WorkingTable<TKey, TValue> table, Func<TKey, TripId> tripOf)
+            where TKey : notnull
+        {
+            TripId? last = null;
+            foreach (RowChange<TKey, TValue> row in table.Changes)
+            {
+                TripId id = tripOf(row.Key);
+                if (id != last && state.Trips.TryGet(id, out Trip? trip)
+                    && RetiringRules.TripLeaves(trip, rows) is { } at)
+                {
+                    state.Of(Tables.Retiring).Put(new Retirement(at, 0, id), true);
+                }
+
+                last = id;
+            }
+        }
     }
 
     private static void UpdatePeriods(Working state, SortedSet<int> periods)

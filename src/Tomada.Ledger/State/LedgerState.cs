@@ -54,12 +54,12 @@ public sealed class LedgerState
     /// <summary>Entries in the log so far, seals included.</summary>
     public long Size { get; private init; }
 
-    public Rules Rules => Of(Tables.Rules)[Tables.OnlyRow];
+    public Rules Rules => field ??= Of(Tables.Rules)[Tables.OnlyRow];
 
     /// <summary>The edition of the rules that the next block follows.</summary>
     public Edition Edition => Edition.Of(Rules);
 
-    public ClockAnchor Clock => Of(Tables.Clock)[Tables.OnlyRow];
+    public ClockAnchor Clock => field ??= Of(Tables.Clock)[Tables.OnlyRow];
 
     public ImmutableSortedDictionary<CompanyId, MemberRecord> Members => Of(Tables.Members);
 

@@ -56,7 +56,7 @@ public abstract class Table(string name, bool isProven, int index)
 
     internal abstract object NoRows { get; }
 
-    internal abstract WorkingTable Open(object rows);
+    internal abstract WorkingTable Open(object rows, Stack<WorkingTable> written);
 
     internal abstract int Count(object rows);
 
@@ -129,8 +129,9 @@ public sealed class Table<TKey, TValue> : Table
         return true;
     }
 
-    internal override WorkingTable Open(object rows) =>
-        new WorkingTable<TKey, TValue>(this, (ImmutableSortedDictionary<TKey, TValue>)rows);
+    internal override WorkingTable Open(object rows, Stack<WorkingTable> written) =>
+        new WorkingTable<TKey, TValue>(
+            this, (ImmutableSortedDictionary<TKey, TValue>)rows, written);
 
     internal override int Count(object rows) =>
         ((ImmutableSortedDictionary<TKey, TValue>)rows).Count;

@@ -18,7 +18,10 @@ namespace Tomada.Ledger;
 public sealed class Working
 {
     private readonly LedgerState _parent;
-    private readonly WorkingTable[] _tables;
+
+    // Opened when a rule asks for them: most blocks need few.
+    private readonly WorkingTable?[] _tables = new WorkingTable?[Tables.All.Count];
+    private readonly Stack<WorkingTable> _written = [];
     private readonly List<Effect> _effects = [];
     private int _waiting;
 
@@ -29,7 +32,6 @@ public sealed class Working
         Edition = parent.Of(Tables.Rules).TryGetValue(Tables.OnlyRow, out Rules? rules)
             ? Edition.Of(rules)
             : Edition.First;
-        _tables = [.. Tables.All.Select(table => table.Open(parent.Rows[table.Index]))];
     }
 
     /// <summary>Block time: the only time there is.</summary>
@@ -106,7 +108,8 @@ public sealed class Working
     }
 
     public WorkingTable<TKey, TValue> Of<TKey, TValue>(Table<TKey, TValue> table)
-        where TKey : notnull => (WorkingTable<TKey, TValue>)_tables[table.Index];
+        where TKey : notnull => (WorkingTable<TKey, TValue>)(
+        _tables[table.Index] ??= table.Open(_parent.Rows[table.Index], _written));
 
     /// <summary>Says in the log what a rule just did.</summary>
     public void Emit(Effect effect) => _effects.Add(effect);
@@ -160,13 +163,14 @@ public sealed class Working
         return effects;
     }
 
-    internal object[] Snapshot() => Array.ConvertAll(_tables, table => table.Snapshot);
+    /// <summary>How many writes stand: where <see cref="RollBackTo"/> can go back to.</summary>
+    internal int Writes => _written.Count;
 
-    internal void RollBackTo(object[] snapshot)
+    internal void RollBackTo(int writes)
     {
-        for (int i = 0; i < _tables.Length; i++)
+        while (_written.Count > writes)
         {
-            _tables[i].Snapshot = snapshot[i];
+            _written.Pop().Undo();
         }
 
         _effects.Clear();
@@ -175,15 +179,18 @@ public sealed class Working
     /// <summary>The rows and their tree, once, when the block has run.</summary>
     internal (StateRows Rows, StateTree Tree) Finish()
     {
-        List<StateChange> changes = [];
-        ImmutableArray<StateValue>.Builder values = ImmutableArray.CreateBuilder<StateValue>();
-        foreach (WorkingTable table in _tables)
+        int most = _tables.Sum(table => table?.ProvenTouched ?? 0);
+        List<StateChange> changes = new(most);
+        ImmutableArray<StateValue>.Builder values = ImmutableArray.CreateBuilder<StateValue>(most);
+        object[] rows = new object[_tables.Length];
+        for (int i = 0; i < rows.Length; i++)
         {
-            table.AddChangesTo(changes, values);
+            _tables[i]?.AddChangesTo(changes, values);
+            rows[i] = _tables[i]?.Snapshot ?? _parent.Rows[i];
         }
 
         Written = values.DrainToImmutable();
 
-        return (new StateRows(Snapshot()), _parent.Tree.Apply(changes));
+        return (new StateRows(rows), _parent.Tree.Apply(changes));
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.InteropServices;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -8,10 +9,14 @@ namespace Tomada.Ledger;
 /// <summary>A table while a block runs.</summary>
 public abstract class WorkingTable
 {
-    /// <summary>
-    /// The rows now; taking them is a snapshot, giving them back rolls back to it.
-    /// </summary>
-    internal abstract object Snapshot { get; set; }
+    /// <summary>The rows now.</summary>
+    internal abstract object Snapshot { get; }
+
+    /// <summary>How many rows of the state tree may differ from before the block.</summary>
+    internal abstract int ProvenTouched { get; }
+
+    /// <summary>Takes the newest write back.</summary>
+    internal abstract void Undo();
 
     /// <summary>
     /// Adds what differs from the rows before the block, and the bytes of what is there now.
@@ -29,107 +34,89 @@ public abstract class WorkingTable
 internal readonly record struct RowChange<TKey, TValue>(
     TKey Key, bool Was, TValue? Before, bool IsNow, TValue? Now);
 
-/// <summary>The rows of one table while a block runs: read and write them here only.</summary>
+/// <summary>
+/// The rows of one table while a block runs: read and write them here only. What is written lies
+/// beside the sorted rows until somebody asks for them, so a row that every transaction writes is
+/// sorted in once for the block.
+/// </summary>
 public sealed class WorkingTable<TKey, TValue> : WorkingTable
     where TKey : notnull
 {
     private readonly Table<TKey, TValue> _table;
     private readonly ImmutableSortedDictionary<TKey, TValue> _before;
+    private readonly Stack<WorkingTable> _written;
 
-    // Survives a roll-back: a row that was touched and restored is found equal at the end.
-    private readonly SortedSet<TKey> _touched = [];
+    // Survives a roll-back: a row that was touched and restored is found equal at the end. Its own
+    // order reaches nothing.
+    private Dictionary<TKey, TouchedRow>? _touched;
 
     private ImmutableSortedDictionary<TKey, TValue> _rows;
-    private RowChange<TKey, TValue>[]? _changes;
+    private TouchedRow? _unsorted;
+    private Overwritten? _newest;
+    private RowChange<TKey, TValue>[]? _changes = [];
 
+    /// <param name="table">Which.</param>
+    /// <param name="rows">Before the block.</param>
+    /// <param name="written">Is told of each write, to take them back in order.</param>
     internal WorkingTable(
-        Table<TKey, TValue> table, ImmutableSortedDictionary<TKey, TValue> rows)
+        Table<TKey, TValue> table, ImmutableSortedDictionary<TKey, TValue> rows,
+        Stack<WorkingTable> written)
     {
         _table = table;
         _before = rows;
         _rows = rows;
+        _written = written;
     }
 
-    /// <summary>All rows now, by key.</summary>
-    public ImmutableSortedDictionary<TKey, TValue> Rows
+    /// <summary>All rows now, by key; the very ones of before the block while no write
+    /// stands.</summary>
+    public ImmutableSortedDictionary<TKey, TValue> Rows =>
+        _newest is null ? _before : _unsorted is null ? _rows : SortIn();
+
+    internal override object Snapshot => Rows;
+
+    internal override int ProvenTouched => _table.IsProven ? _touched?.Count ?? 0 : 0;
+
+    /// <summary>The rows that this block may have changed, by key.</summary>
+    internal RowChange<TKey, TValue>[] Changes => _changes ??= ListChanges();
+
+    public bool TryGet(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
-        get => _rows;
-        private set => (_rows, _changes) = (value, null);
+        if (_touched is null || !_touched.TryGetValue(key, out TouchedRow? row))
+        {
+            return _before.TryGetValue(key, out value);
+        }
+
+        value = row.Change.Now;
+        return row.Change.IsNow;
     }
 
-    internal override object Snapshot
-    {
-        get => Rows;
-        set => Rows = (ImmutableSortedDictionary<TKey, TValue>)value;
-    }
-
-    /// <summary>
-    /// The rows that this block may have changed, by key. Several look at them when it has run, and
-    /// to find a row in a large table is most of what a look costs.
-    /// </summary>
-    internal IReadOnlyList<RowChange<TKey, TValue>> Changes =>
-        _changes ??= [.. _touched.Select(ChangeOf)];
-
-    public bool TryGet(TKey key, [MaybeNullWhen(false)] out TValue value) =>
-        Rows.TryGetValue(key, out value);
-
-    public bool Contains(TKey key) => Rows.ContainsKey(key);
+    public bool Contains(TKey key) => TryGet(key, out _);
 
     /// <summary>A row that must exist.</summary>
     public TValue Get(TKey key)
     {
-        bool exists = Rows.TryGetValue(key, out TValue? value);
+        bool exists = TryGet(key, out TValue? value);
         Invariant.Require(exists, $"row {key} of table {_table.Name} exists");
         return value!;
     }
 
     /// <summary>Adds or replaces a row.</summary>
-    public void Put(TKey key, TValue value)
-    {
-        _touched.Add(key);
-        Rows = Rows.SetItem(key, value);
-    }
-
-    /// <summary>
-    /// Adds or replaces many rows. Those near to each other share most of the way to them, so this
-    /// costs far less than one by one.
-    /// </summary>
-    public void Put(IEnumerable<KeyValuePair<TKey, TValue>> rows)
-    {
-        ImmutableSortedDictionary<TKey, TValue>.Builder all = Rows.ToBuilder();
-        foreach ((TKey key, TValue value) in rows)
-        {
-            all[key] = value;
-            _touched.Add(key);
-        }
-
-        Rows = all.ToImmutable();
-    }
-
-    /// <summary>Removes many rows, as they are put.</summary>
-    public void Remove(IEnumerable<TKey> keys)
-    {
-        ImmutableSortedDictionary<TKey, TValue>.Builder all = Rows.ToBuilder();
-        foreach (TKey key in keys)
-        {
-            all.Remove(key);
-            _touched.Add(key);
-        }
-
-        Rows = all.ToImmutable();
-    }
+    public void Put(TKey key, TValue value) => Write(key, true, value);
 
     /// <summary>Removes a row; nothing happens when there is none.</summary>
-    public void Remove(TKey key)
+    public void Remove(TKey key) => Write(key, false, default);
+
+    internal override void Undo()
     {
-        Rows = Rows.Remove(key);
-        _touched.Add(key);
+        Set(_newest!.Row, _newest.Was, _newest.Value);
+        _newest = _newest.Earlier;
     }
 
     internal override void AddChangesTo(
         List<StateChange> changes, ImmutableArray<StateValue>.Builder values)
     {
-        if (!_table.IsProven)
+        if (!_table.IsProven || _newest is null)
         {
             return;
         }
@@ -152,8 +139,75 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
         }
     }
 
-    private RowChange<TKey, TValue> ChangeOf(TKey key) => new(
-        key,
-        _before.TryGetValue(key, out TValue? before), before,
-        _rows.TryGetValue(key, out TValue? now), now);
+    private void Write(TKey key, bool isNow, TValue? now)
+    {
+        ref TouchedRow? row = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _touched ??= [], key, out _);
+        if (row is null)
+        {
+            bool was = _before.TryGetValue(key, out TValue? before);
+            row = new TouchedRow { Change = new(key, was, before, was, before) };
+            _changes = null;
+        }
+
+        if (row.Change.IsNow != isNow
+            || !EqualityComparer<TValue>.Default.Equals(row.Change.Now, now))
+        {
+            _newest = new Overwritten(row, row.Change.IsNow, row.Change.Now, _newest);
+            _written.Push(this);
+            Set(row, isNow, now);
+        }
+    }
+
+    private void Set(TouchedRow row, bool isNow, TValue? now)
+    {
+        row.Change = row.Change with { IsNow = isNow, Now = now };
+        _changes = null;
+        if (!row.IsUnsorted)
+        {
+            (row.IsUnsorted, row.NextUnsorted, _unsorted) = (true, _unsorted, row);
+        }
+    }
+
+    private ImmutableSortedDictionary<TKey, TValue> SortIn()
+    {
+        ImmutableSortedDictionary<TKey, TValue>.Builder all = _rows.ToBuilder();
+        for (; _unsorted is { } row; _unsorted = row.NextUnsorted)
+        {
+            row.IsUnsorted = false;
+            if (row.Change.IsNow)
+            {
+                all[row.Change.Key] = row.Change.Now!;
+            }
+            else
+            {
+                all.Remove(row.Change.Key);
+            }
+        }
+
+        return _rows = all.ToImmutable();
+    }
+
+    private RowChange<TKey, TValue>[] ListChanges()
+    {
+        TouchedRow[] rows = new TouchedRow[_touched!.Count];
+        _touched.Values.CopyTo(rows, 0);
+        IComparer<TKey> keys = _before.KeyComparer;
+        Array.Sort(rows, (one, other) => keys.Compare(one.Change.Key, other.Change.Key));
+        return Array.ConvertAll(rows, row => row.Change);
+    }
+
+    private sealed class TouchedRow
+    {
+        public RowChange<TKey, TValue> Change { get; set; }
+
+        /// <summary>Whether the sorted rows may have it otherwise.</summary>
+        public bool IsUnsorted { get; set; }
+
+        public TouchedRow? NextUnsorted { get; set; }
+    }
+
+    /// <summary>What a row was before a write, and the table's write before that one.</summary>
+    private sealed record Overwritten(
+        TouchedRow Row, bool Was, TValue? Value, Overwritten? Earlier);
 }

@@ -79,7 +79,7 @@ public static class Admission
     }
 
     private static string? Refuse(
-        Terms terms, SignedTransaction transaction, VerifySignature verify)
+        in Terms terms, SignedTransaction transaction, VerifySignature verify)
     {
         Transaction content = transaction.Content;
         if (content.Network != terms.Network)
@@ -126,7 +126,7 @@ public static class Admission
             : $"signature: not by {content.Company}'s identity key";
     }
 
-    private sealed record Terms(
+    private readonly record struct Terms(
         Digest Network,
         Edition Edition,
         Timestamp Time,

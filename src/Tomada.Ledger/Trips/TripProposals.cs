@@ -27,10 +27,10 @@ internal static class TripProposals
 
         TripId id = new(context.Id.Digest);
         Invariant.Require(!state.Trips.Contains(id), "a ProposeTrip is executed once");
-        object[]? before = body.Wait is null ? null : state.Snapshot();
+        int before = state.Writes;
         if (Book(state, id, context.Sender, body.Legs) is { } refusal)
         {
-            if (before is null)
+            if (body.Wait is null)
             {
                 return refusal;
             }

@@ -27,7 +27,7 @@ internal static class WaitRules
         }
 
         bool waits = refusal.Code == OutcomeCode.WindowTaken;
-        object[] before = state.Snapshot();
+        int before = state.Writes;
         for (int i = 0; i < wait.Others.Length; i++)
         {
             Outcome? other = TripProposals.Book(state, id, home, wait.Others[i]);

@@ -58,7 +58,7 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
             return;
         }
 
-        object[] before = state.Snapshot();
+        int before = state.Writes;
         int choice = -1;
         foreach (ImmutableArray<LegRequest> legs in WaitingList.Choices(trip))
         {

@@ -79,7 +79,7 @@ public sealed class StateTree
     public StateTree Apply(IEnumerable<StateChange> changes, out int hashed)
     {
         hashed = 0;
-        StateChange[] sorted = Sort([.. changes]);
+        StateChange[] sorted = Sort(changes as IReadOnlyList<StateChange> ?? [.. changes]);
         int kept = 0;
         for (int i = 0; i < sorted.Length; i++)
         {
@@ -128,13 +128,13 @@ public sealed class StateTree
     internal static Digest NodeHash(Digest left, Digest right) => Hash(0x01, left, right);
 
     /// <summary>By path; of equal paths the last given stays last.</summary>
-    private static StateChange[] Sort(StateChange[] changes)
+    private static StateChange[] Sort(IReadOnlyList<StateChange> changes)
     {
         // Paths are hashes, so their first bytes nearly always decide, and numbers sort fast.
-        ulong[] beginnings = new ulong[changes.Length];
-        int[] order = new int[changes.Length];
+        ulong[] beginnings = new ulong[changes.Count];
+        int[] order = new int[changes.Count];
         Span<byte> path = stackalloc byte[Digest.Size];
-        for (int i = 0; i < changes.Length; i++)
+        for (int i = 0; i < order.Length; i++)
         {
             changes[i].Path.CopyTo(path);
             beginnings[i] = BinaryPrimitives.ReadUInt64BigEndian(path);
