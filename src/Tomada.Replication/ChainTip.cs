@@ -36,7 +36,9 @@ internal sealed record ChainTip(
     public ChainTip After(AppliedBlock applied, ConsensusMessage.Decided proof)
     {
         ImmutableSortedDictionary<CompanyId, MemberRecord> deciding = State.Members;
-        MemberSet members = MemberSets.Of(applied.After);
+        MemberSet members = applied.After.GovernanceRoot == State.GovernanceRoot
+            ? Members
+            : MemberSets.Of(applied.After);
         return new ChainTip(
             applied.After,
             proof,

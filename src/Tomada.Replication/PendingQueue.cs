@@ -9,7 +9,7 @@ namespace Tomada.Replication;
 /// </summary>
 internal sealed class PendingQueue
 {
-    private readonly SortedDictionary<PriorityClass, ByCompany> _classes = new()
+    private readonly SortedList<PriorityClass, ByCompany> _classes = new()
     {
         [PriorityClass.Emergency] = [],
         [PriorityClass.Normal] = [],
@@ -17,7 +17,7 @@ internal sealed class PendingQueue
     };
 
     private readonly Dictionary<TransactionId, LinkedListNode<Waiting>> _byId = [];
-    private readonly SortedDictionary<CompanyId, int> _counts = [];
+    private readonly SortedList<CompanyId, int> _counts = [];
     private readonly Dictionary<Digest, SignedTransaction> _byBytes = [];
     private long _arrivals;
 
@@ -38,9 +38,10 @@ internal sealed class PendingQueue
             lists[company] = own = new LinkedList<Waiting>();
         }
 
-        _byId.Add(transaction.Id, own.AddLast(new Waiting(transaction, ++_arrivals)));
+        Digest bytes = Digest.Of(transaction.Bytes.Span);
+        _byId.Add(transaction.Id, own.AddLast(new Waiting(transaction, bytes, ++_arrivals)));
         _counts[company] = _counts.GetValueOrDefault(company) + 1;
-        _byBytes.TryAdd(Digest.Of(transaction.Bytes.Span), transaction);
+        _byBytes.TryAdd(bytes, transaction);
     }
 
     /// <summary>
@@ -60,14 +61,27 @@ internal sealed class PendingQueue
         SignedTransaction removed = node.Value.Transaction;
         _counts[removed.Content.Company]--;
         node.List!.Remove(node);
-        _byBytes.Remove(Digest.Of(removed.Bytes.Span));
+        _byBytes.Remove(node.Value.Bytes);
         return true;
     }
 
     /// <summary>All, in no order that matters to anyone.</summary>
-    public IEnumerable<SignedTransaction> All =>
-        _classes.Values.SelectMany(lists => lists.Values.SelectMany(
-            own => own.Select(each => each.Transaction)));
+    public IEnumerable<SignedTransaction> All
+    {
+        get
+        {
+            foreach ((_, ByCompany lists) in _classes)
+            {
+                foreach ((_, LinkedList<Waiting> own) in lists)
+                {
+                    foreach (Waiting each in own)
+                    {
+                        yield return each.Transaction;
+                    }
+                }
+            }
+        }
+    }
 
     /// <summary>The company's own, by class and then oldest first.</summary>
     public IEnumerable<SignedTransaction> Of(CompanyId company) => _classes.Values.SelectMany(
@@ -137,10 +151,10 @@ internal sealed class PendingQueue
         }
     }
 
-    /// <summary>A transaction, and how many had come before it.</summary>
-    private sealed record Waiting(SignedTransaction Transaction, long Arrival);
+    /// <summary>A transaction, the hash of its bytes, and how many had come before it.</summary>
+    private sealed record Waiting(SignedTransaction Transaction, Digest Bytes, long Arrival);
 
-    private sealed class ByCompany : SortedDictionary<CompanyId, LinkedList<Waiting>>;
+    private sealed class ByCompany : SortedList<CompanyId, LinkedList<Waiting>>;
 
     private sealed class Batch(int countMax, int bytesMax)
     {

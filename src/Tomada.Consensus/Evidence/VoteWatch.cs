@@ -16,8 +16,8 @@ public sealed class VoteWatch
     private readonly VoteVerifier _verifier;
     private readonly CheckBudget _budget;
     private readonly int _heightsMax;
-    private readonly SortedDictionary<long, WatchedHeight> _heights = [];
-    private readonly SortedDictionary<CompanyId, Queue<HeldVote>> _byBringer = [];
+    private readonly SortedList<long, WatchedHeight> _heights = [];
+    private readonly SortedList<CompanyId, Queue<HeldVote>> _byBringer = [];
 
     /// <summary>Makes a watch that holds nothing.</summary>
     /// <param name="verifier">Network and algorithm.</param>
@@ -32,7 +32,7 @@ public sealed class VoteWatch
     }
 
     /// <summary>The lowest height that is held; long.MaxValue when there is none.</summary>
-    public long LowestHeight => _heights.Count == 0 ? long.MaxValue : _heights.Keys.First();
+    public long LowestHeight => _heights.Count == 0 ? long.MaxValue : _heights.GetKeyAtIndex(0);
 
     /// <summary>From now on votes of this height are held.</summary>
     /// <param name="height">Above all that are held.</param>
@@ -272,7 +272,7 @@ public sealed class VoteWatch
 
         public MemberSet Members => members;
 
-        public SortedDictionary<CompanyId, List<HeldVote>> BySigner { get; } = [];
+        public SortedList<CompanyId, List<HeldVote>> BySigner { get; } = [];
 
         public HashSet<(CompanyId Signer, EvidenceKind Kind)> Found { get; } = [];
 

@@ -31,9 +31,14 @@ public sealed class OutlookBook
     private static readonly Believed s_silent = new(EvseCondition.Unknown, []);
     private readonly ImmutableSortedDictionary<EvseId, Kept> _kept;
 
-    private OutlookBook(ImmutableSortedDictionary<EvseId, Kept> kept, long epoch)
+    // Those that every word here was held against.
+    private readonly ImmutableSortedDictionary<EvseId, Evse>? _evses;
+
+    private OutlookBook(
+        ImmutableSortedDictionary<EvseId, Kept> kept, long epoch,
+        ImmutableSortedDictionary<EvseId, Evse>? evses = null)
     {
-        (_kept, Epoch) = (kept, epoch);
+        (_kept, Epoch, _evses) = (kept, epoch, evses);
         EndsMs = kept.Values.Select(each => each.UntilMs).DefaultIfEmpty(long.MaxValue).Min();
     }
 
@@ -57,11 +62,13 @@ public sealed class OutlookBook
         OutlookContent content, ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
     {
         ImmutableSortedDictionary<EvseId, Kept>.Builder kept = _kept.ToBuilder();
-        kept.RemoveRange(
-        [
-            .. kept.Where(each => nowMs >= each.Value.UntilMs || !evses.ContainsKey(each.Key))
-                .Select(each => each.Key),
-        ]);
+        if (nowMs >= EndsMs || !ReferenceEquals(evses, _evses))
+        {
+            kept.RemoveRange(_kept
+                .Where(each => nowMs >= each.Value.UntilMs || !evses.ContainsKey(each.Key))
+                .Select(each => each.Key));
+        }
+
         bool isChanged = kept.Count < _kept.Count;
         foreach (EvseOutlook each in content.Evses)
         {
@@ -75,7 +82,7 @@ public sealed class OutlookBook
             }
         }
 
-        return new OutlookBook(kept.ToImmutable(), isChanged ? Epoch + 1 : Epoch);
+        return new OutlookBook(kept.ToImmutable(), isChanged ? Epoch + 1 : Epoch, evses);
     }
 
     /// <summary>What is believed of an EVSE.</summary>
