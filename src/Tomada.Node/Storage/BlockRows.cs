@@ -15,6 +15,13 @@ internal static class BlockRows
 
     public static void Write(SqliteConnection connection, AppendedBlock block)
     {
+        WriteUnindexed(connection, block);
+        WriteIndex(connection, block.Height, block.Transactions);
+    }
+
+    /// <summary>The block and its certificate alone.</summary>
+    public static void WriteUnindexed(SqliteConnection connection, AppendedBlock block)
+    {
         string key = Key(block.Height);
         connection.Execute(
             "INSERT INTO blocks VALUES (?1, ?2, ?3, ?4)",
@@ -23,27 +30,31 @@ internal static class BlockRows
         connection.Execute(
             "INSERT INTO certificates VALUES (?1, ?2, ?3)",
             block.Height, block.Certificate, RowHash.Of(Certificates, key, block.Certificate));
-        foreach (IndexedTransaction each in block.Transactions)
-        {
-            string place = PlaceKey(each.Id, block.Height, each.Index);
-            connection.Execute(
-                "INSERT INTO transactions VALUES (?1, ?2, ?3, ?4)",
-                Bytes(each.Id), block.Height, each.Index, RowHash.Of(Transactions, place, []));
-        }
     }
 
-    public static void WriteIndex(SqliteConnection connection, StoredBlock stored)
+    public static void WriteIndex(SqliteConnection connection, StoredBlock stored) =>
+        WriteIndex(connection, stored.Height, TransactionsOf(stored));
+
+    /// <summary>A place that may be there already: a start does not know which are.</summary>
+    public static void WritePlaceOnce(
+        SqliteConnection connection, TransactionId id, TransactionPlace place) => WritePlace(
+        connection, "INSERT OR IGNORE INTO transactions VALUES (?1, ?2, ?3, ?4)", id, place);
+
+    /// <summary>Those that can be read of it.</summary>
+    public static IEnumerable<IndexedTransaction> TransactionsOf(StoredBlock stored)
     {
-        foreach ((int number, byte[] entry) in stored.Decode().Entries.Index())
+        if (!Block.Codec.TryDecode(stored.Bytes, out Block? block, out _))
         {
-            if (Entry.Codec.Decode(entry) is TransactionEntry { Transaction: var bytes }
+            yield break;
+        }
+
+        foreach ((int number, byte[] entry) in block.Entries.Index())
+        {
+            if (Entry.Codec.TryDecode(entry, out Entry? read, out _)
+                && read is TransactionEntry { Transaction: var bytes }
                 && SignedTransaction.TryDecode(bytes, out SignedTransaction? signed, out _))
             {
-                long index = stored.FirstIndex + number;
-                connection.Execute(
-                    "INSERT INTO transactions VALUES (?1, ?2, ?3, ?4)",
-                    Bytes(signed!.Id), stored.Height, index, RowHash.Of(
-                        Transactions, PlaceKey(signed.Id, stored.Height, index), []));
+                yield return new IndexedTransaction(signed!.Id, stored.FirstIndex + number);
             }
         }
     }
@@ -60,19 +71,10 @@ internal static class BlockRows
     /// <summary>Takes a block away with all that belongs to it.</summary>
     public static void Remove(SqliteConnection connection, StoredBlock block)
     {
-        if (Ledger.Block.Codec.TryDecode(block.Bytes, out Block? decoded, out _))
+        foreach (IndexedTransaction each in TransactionsOf(block))
         {
-            foreach (byte[] entry in decoded.Entries)
-            {
-                if (Entry.Codec.TryDecode(entry, out Entry? read, out _)
-                    && read is TransactionEntry { Transaction: var bytes }
-                    && SignedTransaction.TryDecode(bytes, out SignedTransaction? signed, out _))
-                {
-                    // By its id: the index has no order by height.
-                    connection.Execute(
-                        "DELETE FROM transactions WHERE id = ?1", Bytes(signed!.Id));
-                }
-            }
+            // By its id: the index has no order by height.
+            connection.Execute("DELETE FROM transactions WHERE id = ?1", Bytes(each.Id));
         }
 
         connection.Execute("DELETE FROM certificates WHERE height = ?1", block.Height);
@@ -105,5 +107,22 @@ internal static class BlockRows
         FormattableString.Invariant($"{height}@{firstIndex}");
 
     public static string PlaceKey(TransactionId id, long height, long index) =>
-        FormattableString.Invariant($"{id}/{height}/{index}");
+        string.Create(CultureInfo.InvariantCulture, $"{id}/{height}/{index}");
+
+    private static void WriteIndex(
+        SqliteConnection connection, long height, IEnumerable<IndexedTransaction> transactions)
+    {
+        foreach (IndexedTransaction each in transactions)
+        {
+            WritePlace(
+                connection, "INSERT INTO transactions VALUES (?1, ?2, ?3, ?4)", each.Id,
+                new TransactionPlace(height, each.Index));
+        }
+    }
+
+    private static void WritePlace(
+        SqliteConnection connection, string insert, TransactionId id, TransactionPlace place) =>
+        connection.Execute(
+            insert, Bytes(id), place.Height, place.Index,
+            RowHash.Of(Transactions, PlaceKey(id, place.Height, place.Index), []));
 }

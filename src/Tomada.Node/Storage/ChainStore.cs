@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Ground;
@@ -21,6 +22,7 @@ public sealed class ChainStore
 
     private readonly StoreFile _file;
     private readonly ConcurrentQueue<long> _suspects = [];
+    private readonly WaitingPlaces _waiting;
     private KeptFrom? _kept;
 
     internal ChainStore(StoreFile file)
@@ -28,6 +30,7 @@ public sealed class ChainStore
         _file = file;
         TipHeight = ReadTip();
         _kept = MetaRows.Read(file, KeptKey) is { } bytes ? KeptFrom.Codec.Decode(bytes) : null;
+        _waiting = new WaitingPlaces(file, ReadBlock);
     }
 
     /// <summary>Height of the newest stored block; 0 when there is none.</summary>
@@ -99,7 +102,7 @@ public sealed class ChainStore
 
     /// <summary>Where a transaction stands; null when no block holds it.</summary>
     public TransactionPlace? FindTransaction(TransactionId id) =>
-        _file.Read(connection => connection.Select<TransactionPlace?>(
+        _waiting.Find(id) ?? _file.Read(connection => connection.Select<TransactionPlace?>(
         "SELECT height, log_index, sha256 FROM transactions WHERE id = ?1",
         row =>
         {
@@ -149,7 +152,7 @@ public sealed class ChainStore
 
         foreach (long height in heights)
         {
-            _file.Write(connection => BlockRows.SetAside(connection, height));
+            WriteIndexed(connection => BlockRows.SetAside(connection, height));
         }
 
         return [.. heights];
@@ -182,7 +185,7 @@ public sealed class ChainStore
     /// <param name="governances">Who decided from the stored tip up to this block.</param>
     public void Adopt(AppendedBlock block, IEnumerable<Governance> governances)
     {
-        _file.Write(connection =>
+        WriteIndexed(connection =>
         {
             Invariant.Require(
                 block.Height > TipHeight, $"block {block.Height} is above the stored tip");
@@ -251,7 +254,7 @@ public sealed class ChainStore
     /// <param name="max">Most blocks.</param>
     /// <returns>The highest block that was looked at; null when none is left.</returns>
     internal long? RemoveUnkept(long above, IReadOnlySet<long> spared, int max) =>
-        _file.Write<long?>(connection =>
+        WriteIndexed<long?>(connection =>
         {
             List<StoredBlock> old = connection.Select(
                 """
@@ -277,7 +280,7 @@ public sealed class ChainStore
     /// <returns>Digest of the index before and after, and its rows after.</returns>
     /// <exception cref="StoreCorruptException">A block is damaged; nothing was changed.</exception>
     internal (Digest Before, Digest After, int Rows) RebuildIndex(Action<long> progress) =>
-        _file.Write(connection =>
+        WriteIndexed(connection =>
         {
             (Digest before, _) = BlockRows.DumpIndex(connection);
             connection.Execute("DELETE FROM transactions");
@@ -296,19 +299,46 @@ public sealed class ChainStore
         });
 
     /// <summary>Adds decided blocks above the tip, as a part of one write.</summary>
-    internal void Append(SqliteConnection connection, IEnumerable<AppendedBlock> blocks)
+    internal void Append(SqliteConnection connection, ImmutableArray<AppendedBlock> blocks)
     {
         long expected = TipHeight;
         foreach (AppendedBlock block in blocks)
         {
             Invariant.Require(
                 block.Height == ++expected, $"block {block.Height} follows the stored tip");
-            BlockRows.Write(connection, block);
+            // The newest alone: the turns of this write would pass the others by.
+            if (block.Height == blocks[^1].Height && WaitingPlaces.IsLarge(block))
+            {
+                BlockRows.WriteUnindexed(connection, block);
+            }
+            else
+            {
+                BlockRows.Write(connection, block);
+            }
+        }
+
+        if (blocks is [.., var newest])
+        {
+            _waiting.WriteDue(connection, newest);
         }
     }
 
     /// <summary>Only now: a write that was undone must not have moved the tip.</summary>
-    internal void Appended(int blocks) => TipHeight += blocks;
+    internal void Appended(ImmutableArray<AppendedBlock> blocks)
+    {
+        if (blocks is [.., var newest])
+        {
+            _waiting.Appended(newest);
+            TipHeight = newest.Height;
+        }
+    }
+
+    /// <summary>A write that finds every stored transaction in the index.</summary>
+    private T WriteIndexed<T>(Func<SqliteConnection, T> work)
+    {
+        _waiting.WriteAll(_file);
+        return _file.Write(work);
+    }
 
     private long ReadTip() =>
         // A tip that was damaged and set aside was decided all the same: nothing is voted on there.

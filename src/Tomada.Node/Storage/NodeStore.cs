@@ -101,7 +101,7 @@ public sealed class NodeStore : IDisposable
                     WriteBatch(connection, batch);
                     return true;
                 },
-                () => Chain.Appended(batch.Blocks.Length));
+                () => Chain.Appended(batch.Blocks));
         }
     }
 

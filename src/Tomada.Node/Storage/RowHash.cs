@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;
 
@@ -10,29 +10,12 @@ namespace Tomada.Node.Storage;
 /// </summary>
 public static class RowHash
 {
-    /// <summary>
-    /// Rows up to this many bytes are put together and hashed in one go: to set up a hash in steps
-    /// costs more than to hash what a device says.
-    /// </summary>
-    private const int OneGoMax = 1_024;
-
     /// <summary>The checksum of a row.</summary>
     public static byte[] Of(string table, string key, ReadOnlySpan<byte> bytes)
     {
         string head =
             string.Create(CultureInfo.InvariantCulture, $"{table}\0{key}\0{bytes.Length}\0");
-        if (Encoding.UTF8.GetMaxByteCount(head.Length) + bytes.Length <= OneGoMax)
-        {
-            Span<byte> whole = stackalloc byte[OneGoMax];
-            int length = Encoding.UTF8.GetBytes(head, whole);
-            bytes.CopyTo(whole[length..]);
-            return SHA256.HashData(whole[..(length + bytes.Length)]);
-        }
-
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(Encoding.UTF8.GetBytes(head));
-        hash.AppendData(bytes);
-        return hash.GetHashAndReset();
+        return Digest.Of(Encoding.UTF8.GetBytes(head), bytes).ToArray();
     }
 
     /// <summary>Whether the bytes match their checksum.</summary>
