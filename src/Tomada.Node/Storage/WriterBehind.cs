@@ -10,8 +10,9 @@ namespace Tomada.Node.Storage;
 /// <param name="itemsMax">Writes that wait; a further one is dropped.</param>
 /// <param name="bytesMax">Bytes that wait; likewise.</param>
 /// <param name="rest">Between what it writes, unless somebody waits.</param>
-internal sealed class WriterBehind(string name, int itemsMax, long bytesMax, TimeSpan rest)
-    : IDisposable
+/// <param name="flush">Writes what writes have gathered: before a rest, and for who waits.</param>
+internal sealed class WriterBehind(
+    string name, int itemsMax, long bytesMax, TimeSpan rest, Action? flush = null) : IDisposable
 {
     private readonly Channel<Item> _items = Channel.CreateBounded<Item>(
         new BoundedChannelOptions(itemsMax) { SingleReader = true });
@@ -133,15 +134,17 @@ internal sealed class WriterBehind(string name, int itemsMax, long bytesMax, Tim
         {
             while (_items.Reader.TryRead(out Item? item))
             {
-                if (Failure is null)
+                if (item.Done is not null)
                 {
-                    Write(item.Write);
+                    Write(flush);
                 }
 
+                Write(item.Write);
                 Interlocked.Add(ref _waitingBytes, -item.Bytes);
                 item.Done?.SetResult();
             }
 
+            Write(flush);
             Rest();
         }
     }
@@ -163,8 +166,13 @@ internal sealed class WriterBehind(string name, int itemsMax, long bytesMax, Tim
         }
     }
 
-    private void Write(Action write)
+    private void Write(Action? write)
     {
+        if (write is null || Failure is not null)
+        {
+            return;
+        }
+
         try
         {
             write();

@@ -42,11 +42,11 @@ internal static class EntryMarks
 
     private static readonly byte[] s_unmarked = new byte[PerRow * MarkBytes];
 
-    /// <summary>Marks a block's entries.</summary>
-    public static void Write(SqliteConnection connection, BlockView block)
+    /// <summary>Marks the entries of blocks.</summary>
+    public static void Write(SqliteConnection connection, params IEnumerable<BlockView> blocks)
     {
         foreach (IGrouping<long, EntryView> entries in
-            block.Entries.GroupBy(each => each.Index / PerRow))
+            blocks.SelectMany(block => block.Entries).GroupBy(each => each.Index / PerRow))
         {
             byte[] bytes = Read(connection, entries.Key, entries.Key).SingleOrDefault().Bytes
                 ?? new byte[PerRow * MarkBytes];

@@ -16,16 +16,20 @@ public sealed class HistoryIndex : IDisposable
     public const string FileName = "history.db";
 
     private readonly DerivedFile _file;
-    private readonly WriterBehind _writer = new(
-        "history",
-        HistoryLimits.WaitingBlocksMax,
-        HistoryLimits.WaitingBytesMax,
-        HistoryLimits.Rest);
+    private readonly WriterBehind _writer;
 
+    // The writer's own: blocks without gap that go into one write.
+    private readonly List<AppliedBlock> _gathered = [];
     private TaskCompletionSource _moved = NewSignal();
     private long _newest;
 
-    private HistoryIndex(DerivedFile file) => _file = file;
+    private HistoryIndex(DerivedFile file)
+    {
+        _file = file;
+        _writer = new(
+            "history", HistoryLimits.WaitingBlocksMax, HistoryLimits.WaitingBytesMax,
+            HistoryLimits.Rest, WriteGathered);
+    }
 
     /// <summary>Height up to which blocks were given to it and written.</summary>
     public long Newest => Volatile.Read(ref _newest);
@@ -56,12 +60,16 @@ public sealed class HistoryIndex : IDisposable
     {
         long bytes = block.Block.Entries.Sum(each => (long)each.Length);
         _ = isPatient
-            ? _writer.OfferPatiently(bytes, () => Write(block))
-            : _writer.Offer(bytes, () => Write(block));
+            ? _writer.OfferPatiently(bytes, () => Gather(block))
+            : _writer.Offer(bytes, () => Gather(block));
     }
 
     /// <summary>The node stands at a height, whose block it may not have executed.</summary>
-    public void Stand(long height) => _writer.Offer(0, () => MoveTo(height));
+    public void Stand(long height) => _writer.Offer(0, () =>
+    {
+        WriteGathered();
+        MoveTo(height);
+    });
 
     /// <summary>
     /// Returns when everything given before survives a power cut, or cannot be written.
@@ -131,13 +139,7 @@ public sealed class HistoryIndex : IDisposable
     /// <summary>Adds blocks that were read again, in order and without gap.</summary>
     internal void Fill(IReadOnlyList<BlockView> blocks)
     {
-        _file.Write(connection =>
-        {
-            foreach (BlockView block in blocks)
-            {
-                Add(connection, block);
-            }
-        });
+        _file.Write(connection => Add(connection, blocks));
         MoveTo(blocks[^1].Seal.Height);
     }
 
@@ -171,51 +173,83 @@ public sealed class HistoryIndex : IDisposable
         }
     }
 
-    private void Write(AppliedBlock block)
+    private void Gather(AppliedBlock block)
     {
-        BlockView view = BlockView.Of(block);
-        long height = block.Seal.Height;
-        _file.Write(connection =>
+        if (_gathered is [var first, ..] && (block.Seal.Height != _gathered[^1].Seal.Height + 1
+            || block.Seal.FirstIndex - first.Seal.FirstIndex >= HistoryLimits.GatheredEntriesMax))
         {
-            Add(connection, view);
-            if (HistoryReach.TryAdd(
-                connection, HistoryPart.Retired, new MissingBlocks(height, height)))
-            {
-                HistoryRows.Write(connection, block.Retired);
-            }
-        });
-        MoveTo(height);
+            WriteGathered();
+        }
+
+        _gathered.Add(block);
     }
 
-    private static void Add(SqliteConnection connection, BlockView block)
+    private void WriteGathered()
     {
-        long height = block.Seal.Height;
-        if (HistoryReach.TryAdd(
-            connection, HistoryPart.Entries, new MissingBlocks(height, height)))
+        if (_gathered.Count == 0)
         {
-            HistoryRows.Write(connection, block);
-            connection.Execute(
-                "INSERT INTO tip VALUES (1, ?1, ?2) ON CONFLICT (only) DO UPDATE "
-                + "SET height = ?1, digest = ?2 WHERE height < ?1",
-                height, block.Digest.ToArray());
+            return;
         }
 
-        if (HistoryReach.TryAdd(connection, HistoryPart.Days, new MissingBlocks(height, height)))
+        List<BlockView> blocks = _gathered.ConvertAll(BlockView.Of);
+        _file.Write(connection =>
         {
-            DayRows.Write(connection, block);
+            Add(connection, blocks);
+            foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
+            {
+                HistoryRows.Write(connection, _gathered[at].Retired);
+            }
+        });
+        _gathered.Clear();
+        MoveTo(blocks[^1].Seal.Height);
+    }
+
+    private static void Add(SqliteConnection connection, IReadOnlyList<BlockView> blocks)
+    {
+        foreach (int at in Claim(connection, HistoryPart.Entries, blocks))
+        {
+            HistoryRows.Write(connection, blocks[at]);
         }
 
-        if (HistoryReach.TryAdd(
-            connection, HistoryPart.Netting, new MissingBlocks(height, height)))
+        connection.Execute(
+            "INSERT INTO tip VALUES (1, ?1, ?2) ON CONFLICT (only) DO UPDATE "
+            + "SET height = ?1, digest = ?2 WHERE height < ?1",
+            blocks[^1].Seal.Height, blocks[^1].Digest.ToArray());
+        foreach (int at in Claim(connection, HistoryPart.Days, blocks))
         {
-            NettingRows.Write(connection, block);
+            DayRows.Write(connection, blocks[at]);
         }
 
-        if (HistoryReach.TryAdd(connection, HistoryPart.Marks, new MissingBlocks(height, height)))
+        foreach (int at in Claim(connection, HistoryPart.Netting, blocks))
         {
-            EntryMarks.Write(connection, block);
-            SealRows.Write(connection, block);
+            NettingRows.Write(connection, blocks[at]);
         }
+
+        List<BlockView> unmarked =
+            Claim(connection, HistoryPart.Marks, blocks).ConvertAll(at => blocks[at]);
+        EntryMarks.Write(connection, unmarked);
+        unmarked.ForEach(block => SealRows.Write(connection, block));
+    }
+
+    /// <summary>Which of the blocks lack a part, by their place; they count as having it from
+    /// now on.</summary>
+    private static List<int> Claim(
+        SqliteConnection connection, HistoryPart part, IReadOnlyList<BlockView> blocks)
+    {
+        (long first, long last) = (blocks[0].Seal.Height, blocks[^1].Seal.Height);
+        Invariant.Require(last - first + 1 == blocks.Count, "blocks are indexed without gap");
+        List<int> lacking = [];
+        for (long next = first;
+            next <= last && HistoryReach.Hole(connection, part, next, last) is { } hole;)
+        {
+            HistoryReach.TryAdd(connection, part, hole);
+            for (next = hole.From; next <= hole.To; next++)
+            {
+                lacking.Add((int)(next - first));
+            }
+        }
+
+        return lacking;
     }
 
     private void MoveTo(long height)

@@ -12,6 +12,10 @@ public static class HistoryLimits
     /// <summary>Blocks that wait; a further one is left out likewise.</summary>
     public const int WaitingBlocksMax = 4_096;
 
+    /// <summary>Entries from which on no further block joins a write: readers wait for
+    /// it.</summary>
+    public const int GatheredEntriesMax = 512;
+
     /// <summary>How long the writer rests between what it writes, unless somebody waits.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
 

@@ -7,7 +7,11 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Storage.History;
 
 /// <summary>How often a company accepted and refused legs.</summary>
-internal readonly record struct AnswerCounts(long Accepted, long Refused);
+internal readonly record struct AnswerCounts(long Accepted, long Refused)
+{
+    public AnswerCounts Plus(AnswerCounts more) =>
+        new(Accepted + more.Accepted, Refused + more.Refused);
+}
 
 /// <summary>A trip and where its ProposeTrip stands in the log.</summary>
 /// <param name="Index">Log index.</param>
@@ -66,12 +70,24 @@ internal static class HistoryRows
     /// <summary>Adds what a block's entries say.</summary>
     public static void Write(SqliteConnection connection, BlockView block)
     {
+        Dictionary<CompanyId, AnswerCounts> answers = [];
         foreach (EntryView entry in block.Entries)
         {
             if (entry.Transaction is { } transaction)
             {
                 Write(connection, entry, transaction);
+                if (transaction.Content is { Body: AnswerLeg answer, Company: var company }
+                    && entry.Outcome!.IsApplied)
+                {
+                    answers[company] = answers.GetValueOrDefault(company)
+                        .Plus(answer.Accepted ? new(1, 0) : new(0, 1));
+                }
             }
+        }
+
+        foreach ((CompanyId company, AnswerCounts more) in answers)
+        {
+            Count(connection, company, more);
         }
     }
 
@@ -198,11 +214,7 @@ internal static class HistoryRows
                 RowHash.Of(Steps, StepKey(trip, step), id));
         }
 
-        if (body is AnswerLeg answer)
-        {
-            Count(connection, transaction.Content.Company, answer.Accepted);
-        }
-        else if (body is PutEvse put)
+        if (body is PutEvse put)
         {
             string location = put.Location.ToString();
             connection.Execute(
@@ -219,12 +231,9 @@ internal static class HistoryRows
         }
     }
 
-    private static void Count(SqliteConnection connection, CompanyId company, bool accepted)
+    private static void Count(SqliteConnection connection, CompanyId company, AnswerCounts more)
     {
-        AnswerCounts counts = ReadAnswers(connection, company);
-        counts = accepted
-            ? counts with { Accepted = counts.Accepted + 1 }
-            : counts with { Refused = counts.Refused + 1 };
+        AnswerCounts counts = ReadAnswers(connection, company).Plus(more);
         connection.Execute(
             "INSERT OR REPLACE INTO answers VALUES (?1, ?2, ?3, ?4)",
             company.Value, counts.Accepted, counts.Refused,

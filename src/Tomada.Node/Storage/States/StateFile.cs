@@ -68,6 +68,8 @@ internal sealed class StateFile : IDisposable
     private int _tailLength;
     private long _flushed;
     private int _count;
+    private StateRoot? _first;
+    private StateRoot? _last;
 
     private StateFile(string path, FileMode mode)
     {
@@ -95,6 +97,12 @@ internal sealed class StateFile : IDisposable
     /// <summary>Nodes appended since it was opened, for who measures.</summary>
     public long Appended { get; private set; }
 
+    /// <summary>The oldest height; for the thread that appends, which reads it once.</summary>
+    public StateRoot First => _first ??= Root(0);
+
+    /// <summary>The newest height; likewise.</summary>
+    public StateRoot Last => _last ??= Root(Count - 1);
+
     private long Length => _flushed + _tailLength;
 
     public static StateFile Create(string path) => new(path, FileMode.Create);
@@ -108,6 +116,7 @@ internal sealed class StateFile : IDisposable
     {
         Invariant.Require(count <= Count, "what is cut off was there");
         Volatile.Write(ref _count, count);
+        (_first, _last) = (null, null);
         RandomAccess.SetLength(_roots, (long)count * StateRoot.Size);
         _flushed = count == 0 ? 0 : Root(count - 1).End;
         _tailLength = 0;
@@ -207,8 +216,10 @@ internal sealed class StateFile : IDisposable
     {
         Flush();
         Span<byte> bytes = stackalloc byte[StateRoot.Size];
-        new StateRoot(height, at, top, _flushed).CopyTo(bytes);
+        StateRoot root = new(height, at, top, _flushed);
+        root.CopyTo(bytes);
         RandomAccess.Write(_roots, bytes, (long)Count * StateRoot.Size);
+        _last = root;
         Volatile.Write(ref _count, Count + 1);
     }
 

@@ -123,7 +123,7 @@ internal sealed class StateHistoryFiles : IDisposable
     /// <param name="written">The rows that the block wrote; null when they are not known.</param>
     public void Append(LedgerState state, ImmutableArray<StateValue>? written)
     {
-        if (state.Height <= Newest)
+        if (state.Height <= (Parts is [.., var newest] ? newest.Last.Height : 0))
         {
             if (RootOf(state.Height) is not { } root || root == state.StateRoot)
             {
@@ -134,8 +134,8 @@ internal sealed class StateHistoryFiles : IDisposable
             Clear();
         }
 
-        if (Parts is [.., var last] && state.Height == Newest + 1 && written is { } values
-            && !_isDamaged && !IsFull(last))
+        if (Parts is [.., var last] && state.Height == last.Last.Height + 1
+            && written is { } values && !_isDamaged && !IsFull(last))
         {
             AppendTo(last, state, values);
         }
@@ -269,7 +269,7 @@ internal sealed class StateHistoryFiles : IDisposable
 
     private bool IsFull(StateFile part)
     {
-        long copied = part.Root(0).End;
+        long copied = part.First.End;
         return part.Bytes - copied >= Math.Max(_partBytesMin, copied);
     }
 
@@ -299,7 +299,7 @@ internal sealed class StateHistoryFiles : IDisposable
         StateFile part, LedgerState state, ImmutableArray<StateValue> changed)
     {
         Dictionary<Digest, byte[]> values = changed.ToDictionary(each => each.Path, x => x.Bytes);
-        StateRef top = part.Root(part.Count - 1).Top;
+        StateRef top = part.Last.Top;
         // A state that was executed anew has nodes of its own, also for rows that did not change.
         StateCopy copy = new(part, leaf => part.AppendLeaf(
             leaf.Path,
@@ -320,7 +320,7 @@ internal sealed class StateHistoryFiles : IDisposable
         }
 
         StateFile part = Parts[^1];
-        StateRef top = part.Root(part.Count - 1).Top;
+        StateRef top = part.Last.Top;
         StateCopy copy = new(
             _periods,
             leaf => _periods.AppendLeaf(leaf.Path, Read(part, top, leaf.Path).Value!),
@@ -339,10 +339,10 @@ internal sealed class StateHistoryFiles : IDisposable
     private void DropOld()
     {
         StateFile last = Parts[^1];
-        long keepFrom = last.Root(last.Count - 1).At.UnixMs
+        long keepFrom = last.Last.At.UnixMs
             - (long)StateHistoryLimits.Kept.TotalMilliseconds;
         while (Parts is [var oldest, _, ..]
-            && (oldest.Root(oldest.Count - 1).At.UnixMs < keepFrom || Bytes > _bytesMax))
+            && (oldest.Last.At.UnixMs < keepFrom || Bytes > _bytesMax))
         {
             Parts = Parts.RemoveAt(0);
             oldest.Delete();

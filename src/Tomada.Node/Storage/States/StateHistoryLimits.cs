@@ -19,7 +19,7 @@ public static class StateHistoryLimits
     /// Fewest bytes of changes before a new part begins with a copy of the whole state. A larger
     /// state waits for as many bytes as its copy had, so copies at most double what is written.
     /// </summary>
-    public const long PartBytesMin = 64L * 1024 * 1024;
+    public const long PartBytesMin = 256L * 1024 * 1024;
 
     /// <summary>
     /// Bytes of rows that wait to be written; when more come faster than the disk takes them, they
