@@ -15,6 +15,7 @@ internal static class ControlServer
         WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
         builder.WebHost.ConfigureKestrel(
             kestrel => kestrel.Limits.MaxRequestBodySize = ControlApi.BodyBytesMax);
+        builder.ExpectBusyConnections();
         WebApplication app = builder.Build();
         SignIns signIns = new(wall ?? TimeProvider.System);
         StaffGuard guard = new(token, signIns, logger);

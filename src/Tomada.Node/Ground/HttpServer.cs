@@ -48,6 +48,17 @@ internal static class HttpServer
         return builder;
     }
 
+    /// <summary>
+    /// For few connections that say much: each keeps a buffer, so that a message is one call to the
+    /// system, and is sent by the thread that has it.
+    /// </summary>
+    public static void ExpectBusyConnections(this WebApplicationBuilder builder) =>
+        builder.WebHost.UseSockets(sockets =>
+        {
+            sockets.WaitForDataBeforeAllocatingBuffer = false;
+            sockets.UnsafePreferInlineScheduling = true;
+        });
+
     /// <summary>Starts to listen.</summary>
     /// <param name="app">With its addresses configured.</param>
     /// <param name="setting">Which part of tomada.json names them.</param>

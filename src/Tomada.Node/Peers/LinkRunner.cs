@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Threading.Channels;
 using Grpc.Core;
 using Tomada.Consensus;
@@ -29,7 +30,7 @@ internal sealed partial class LinkRunner(
     /// <summary>What ends a stream and no more: the dialler tries again.</summary>
     public static bool IsBrokenStream(Exception broken) => broken
         is RpcException or IOException or OperationCanceledException or InvalidOperationException
-        or SocketException or HttpRequestException or TimeoutException;
+        or SocketException or HttpRequestException or TimeoutException or AuthenticationException;
 
     public async Task RunAsync(PeerStream stream, CancellationToken callEnded)
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Grpc.Core;
@@ -14,32 +15,63 @@ namespace Tomada.Node.Peers;
 internal static class PeerDialer
 {
     /// <summary>Connects and hands the stream over until it ends.</summary>
-    /// <exception cref="RpcException">The connection failed or broke.</exception>
-    /// <exception cref="TimeoutException">Somebody listens and says nothing.</exception>
+    /// <param name="endPoint">Where.</param>
+    /// <param name="keys">Whose certificate is shown.</param>
+    /// <param name="run">Has the stream for as long as it runs.</param>
+    /// <param name="stop">Ends it.</param>
+    /// <param name="offersBare">False: gRPC alone, as the first release speaks.</param>
+    /// <exception cref="Exception">The connection failed or broke, or somebody listens and says
+    /// nothing: what <see cref="LinkRunner.IsBrokenStream"/> names.</exception>
     public static async Task DialAsync(
         IPEndPoint endPoint, NodeKeys keys, Func<PeerStream, CancellationToken, Task> run,
+        CancellationToken stop, bool offersBare = true)
+    {
+        using CancellationTokenSource inTime =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
+        inTime.CancelAfter(PeerLimits.HandshakeTimeout);
+        using Socket socket = new(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        socket.NoDelay = true;
+        await socket.ConnectAsync(endPoint, inTime.Token).ConfigureAwait(false);
+        await using SslStream secured = new(new NetworkStream(socket, ownsSocket: true));
+        await secured.AuthenticateAsClientAsync(OptionsOf(keys, offersBare), inTime.Token)
+            .ConfigureAwait(false);
+        Digest shown = NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!);
+        if (secured.NegotiatedApplicationProtocol == BareFrames.Protocol)
+        {
+            BareFrames frames = new(secured);
+            await RunAsync(frames, frames).ConfigureAwait(false);
+        }
+        else
+        {
+            await OverGrpcAsync(endPoint, secured, RunAsync, stop).ConfigureAwait(false);
+        }
+
+        Task RunAsync(IAsyncStreamReader<Frame> reader, IAsyncStreamWriter<Frame> writer) =>
+            run(new PeerStream(reader, writer, shown, endPoint.Address, admission: null), stop);
+    }
+
+    private static SslClientAuthenticationOptions OptionsOf(NodeKeys keys, bool offersBare) => new()
+    {
+        EnabledSslProtocols = SslProtocols.Tls13,
+        TargetHost = "tomada",
+        ApplicationProtocols = offersBare
+            ? [BareFrames.Protocol, SslApplicationProtocol.Http2]
+            : [SslApplicationProtocol.Http2],
+        ClientCertificates = [keys.TlsCertificate],
+        LocalCertificateSelectionCallback = (_, _, _, _, _) => keys.TlsCertificate,
+        // TLS proves that the peer holds the key; the handshake that follows says whose it is.
+        RemoteCertificateValidationCallback = (_, shown, _, _) => shown is X509Certificate2,
+    };
+
+    private static async Task OverGrpcAsync(
+        IPEndPoint endPoint, SslStream secured,
+        Func<IAsyncStreamReader<Frame>, IAsyncStreamWriter<Frame>, Task> run,
         CancellationToken stop)
     {
-        Digest? shown = null;
         using SocketsHttpHandler handler = new()
         {
             UseProxy = false,
-            ConnectTimeout = PeerLimits.HandshakeTimeout,
-            SslOptions = new SslClientAuthenticationOptions
-            {
-                EnabledSslProtocols = SslProtocols.Tls13,
-                TargetHost = "tomada",
-                ClientCertificates = [keys.TlsCertificate],
-                LocalCertificateSelectionCallback = (_, _, _, _, _) => keys.TlsCertificate,
-                // TLS proves that the peer holds the key; the handshake that follows says whose it
-                // is.
-                RemoteCertificateValidationCallback = (_, certificate, _, _) =>
-                {
-                    shown = certificate is X509Certificate2 certificate2
-                        ? NodeKeys.KeyHash(certificate2) : null;
-                    return shown is not null;
-                },
-            },
+            ConnectCallback = (_, _) => ValueTask.FromResult<Stream>(secured),
         };
         using GrpcChannel channel = GrpcChannel.ForAddress(
             $"https://{endPoint}", new GrpcChannelOptions
@@ -47,17 +79,10 @@ internal static class PeerDialer
                 HttpHandler = handler,
                 MaxReceiveMessageSize = PeerLimits.FrameBytesMax + PeerLimits.EnvelopeBytesMax,
             });
-        Wire.Peers.PeersClient client = new(channel);
         using AsyncDuplexStreamingCall<Frame, Frame> call =
-            client.Exchange(cancellationToken: stop);
-        // The answer's headers arrive after TLS, so the certificate is known by then.
+            new Wire.Peers.PeersClient(channel).Exchange(cancellationToken: stop);
         await call.ResponseHeadersAsync.WaitAsync(PeerLimits.HandshakeTimeout, stop)
             .ConfigureAwait(false);
-        if (shown is { } key)
-        {
-            PeerStream stream = new(
-                call.ResponseStream, call.RequestStream, key, endPoint.Address, admission: null);
-            await run(stream, stop).ConfigureAwait(false);
-        }
+        await run(call.ResponseStream, call.RequestStream).ConfigureAwait(false);
     }
 }

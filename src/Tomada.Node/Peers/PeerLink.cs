@@ -68,6 +68,9 @@ internal sealed class PeerLink(
     {
         _work = [SendAsync(), ReceiveAsync(receive), WatchAsync()];
         await Task.WhenAny(_work).ConfigureAwait(false);
+
+        // A write fails on the thread that queued it, which must not be left with the cleaning up.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
     }
 
     /// <summary>Ends the stream, by cutting its connection if need be.</summary>

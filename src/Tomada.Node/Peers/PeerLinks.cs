@@ -137,6 +137,15 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         return link is not null;
     }
 
+    /// <summary>Queues frames for everybody who is reachable.</summary>
+    public void SendToAll(byte[][] frames)
+    {
+        foreach (PeerLink link in Reached())
+        {
+            link.Queue.Enqueue(frames);
+        }
+    }
+
     /// <summary>Null when the link is the pair's from now on; otherwise why not.</summary>
     /// <param name="link">A link whose other side has shown who it is.</param>
     /// <param name="old">The link that was the pair's until now, and is to end.</param>

@@ -154,9 +154,13 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     public void Send(CompanyId? to, IReadOnlyList<ReadOnlyMemory<byte>> messages)
     {
         byte[][] frames = [.. messages.Select(each => PeerFrame.Of(FrameKind.Replication, each))];
-        foreach (CompanyId company in to is { } one ? [one] : Reachable)
+        if (to is { } one)
         {
-            _links.TrySend(company, frames);
+            _links.TrySend(one, frames);
+        }
+        else
+        {
+            _links.SendToAll(frames);
         }
     }
 

@@ -6,7 +6,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Peers;
 
-/// <summary>Both directions of one gRPC stream, whichever side opened it.</summary>
+/// <summary>Both directions of one stream, whichever side opened it.</summary>
 /// <param name="reader">What the other side sends.</param>
 /// <param name="writer">What this side sends.</param>
 /// <param name="presentedKey">Hash of the key of the certificate that it showed.</param>
@@ -27,6 +27,9 @@ internal sealed class PeerStream(
 
     /// <summary>Whether this side opened the connection.</summary>
     public bool IsDialer => admission is null;
+
+    /// <summary>Whether both sides chose bare frames, and not gRPC.</summary>
+    public bool IsBare => reader is BareFrames;
 
     /// <summary>Who the other side says it is; null before it says.</summary>
     public CompanyId? Claimed { get; set; }

@@ -11,8 +11,14 @@ internal sealed class SendQueue
 {
     private readonly Lock _gate = new();
     private readonly Queue<ReadOnlyMemory<byte>> _frames = [];
+
+    // Who queues a frame for an idle link writes it: that never blocks, and wakes no thread.
     private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+        new BoundedChannelOptions(1)
+        {
+            AllowSynchronousContinuations = true,
+            FullMode = BoundedChannelFullMode.DropWrite,
+        });
 
     private long _bytes;
 

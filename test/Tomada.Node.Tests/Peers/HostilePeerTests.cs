@@ -108,11 +108,13 @@ public sealed class HostilePeerTests : IAsyncLifetime
     /// <summary>
     /// What is written to it fills the connection for good, so that nothing but its silence tells.
     /// </summary>
-    [Fact]
-    public async Task A_member_that_neither_reads_nor_writes_is_soon_unreachable()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_member_that_neither_reads_nor_writes_is_soon_unreachable(bool isBare)
     {
         TaskCompletionSource enough = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task mute = DialAsync(_keysOfC, async stream =>
+        Task mute = DialAsync(_keysOfC, isBare, async stream =>
         {
             Assert.NotNull(await _impostor.ShakeAsync(stream, Stop));
             await enough.Task.WaitAsync(Stop);
@@ -152,13 +154,15 @@ public sealed class HostilePeerTests : IAsyncLifetime
         await PingAsync();
     }
 
-    [Fact]
-    public async Task Before_the_handshake_a_message_is_small()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Before_the_handshake_a_message_is_small(bool isBare)
     {
         using TempDirectory directory = new();
         using NodeKeys stranger = NodeKeys.Create(
             directory.Path, CompanyId.Parse("br-zzz"), TimeProvider.System);
-        await DialAsync(stranger, async stream =>
+        await DialAsync(stranger, isBare, async stream =>
         {
             await stream.WriteAsync(
                 new byte[PeerLimits.HandshakeBytesMax * 4], several: false, Stop);
@@ -311,7 +315,10 @@ public sealed class HostilePeerTests : IAsyncLifetime
     }
 
     private Task DialAsync(NodeKeys keys, Func<PeerStream, Task> run) =>
-        Impostor.DialAsync(_a.Network.EndPoint, keys, run, Stop);
+        DialAsync(keys, isBare: true, run);
+
+    private Task DialAsync(NodeKeys keys, bool isBare, Func<PeerStream, Task> run) =>
+        Impostor.DialAsync(_a.Network.EndPoint, keys, run, Stop, isBare);
 
     /// <summary>Reads until the node ends the stream.</summary>
     private async Task EndAsync(PeerStream stream)

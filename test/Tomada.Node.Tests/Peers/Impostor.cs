@@ -45,11 +45,12 @@ internal sealed class Impostor(
 
     /// <summary>The same with any TLS key.</summary>
     public static async Task DialAsync(
-        IPEndPoint at, NodeKeys shown, Func<PeerStream, Task> run, CancellationToken stop)
+        IPEndPoint at, NodeKeys shown, Func<PeerStream, Task> run, CancellationToken stop,
+        bool offersBare = true)
     {
         try
         {
-            await PeerDialer.DialAsync(at, shown, (stream, _) => run(stream), stop);
+            await PeerDialer.DialAsync(at, shown, (stream, _) => run(stream), stop, offersBare);
         }
         catch (Exception ended) when (
             ended is RpcException or IOException or HttpRequestException
