@@ -1,3 +1,5 @@
+using Tomada.Node.Peers;
+using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.Chain;
@@ -8,6 +10,19 @@ namespace Tomada.Node.Chain;
 /// </summary>
 internal static class GossipBundle
 {
+    /// <summary>
+    /// Sends them together: a peer that got a vote without the next would write, and answer, twice.
+    /// </summary>
+    public static void Send(IEnumerable<OutgoingMessage> messages, IPeerChannel peers)
+    {
+        foreach (IGrouping<CompanyId?, ReadOnlyMemory<byte>> together in Of(messages).GroupBy(
+            message => message.To,
+            message => (ReadOnlyMemory<byte>)PeerMessage.Codec.Encode(message.Message)))
+        {
+            peers.Send(together.Key, [.. together]);
+        }
+    }
+
     /// <summary>
     /// The same messages, with what is gossiped to all in as few of them as may be, at the end.
     /// </summary>

@@ -53,6 +53,9 @@ public sealed class LedgerClient
     private long _lastNumber;
     private long _editionFrom;
 
+    // The dictionary would take all of its locks to count.
+    private int _waitingCount;
+
     internal LedgerClient(
         CompanyId self,
         SignMessage sign,
@@ -115,7 +118,7 @@ public sealed class LedgerClient
     private async Task<TransactionResult> SubmitAsync(
         Body body, TimeSpan patience, CancellationToken stop)
     {
-        if (_waiting.Count >= ReplicationLimits.PendingPerCompanyMax)
+        if (Volatile.Read(ref _waitingCount) >= ReplicationLimits.PendingPerCompanyMax)
         {
             // Before a number is taken: numbers that lead nowhere would leave gaps in the lane.
             return new TransactionResult(
@@ -126,6 +129,7 @@ public sealed class LedgerClient
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         UnsignedTransaction transaction = Make(body);
         _waiting[transaction.Id] = end;
+        Interlocked.Increment(ref _waitingCount);
         long begun = _wall.GetTimestamp();
         try
         {
@@ -147,6 +151,7 @@ public sealed class LedgerClient
         finally
         {
             _waiting.TryRemove(transaction.Id, out _);
+            Interlocked.Decrement(ref _waitingCount);
         }
     }
 
@@ -161,26 +166,40 @@ public sealed class LedgerClient
     public async IAsyncEnumerable<AppliedBlock> FollowAsync(
         long afterHeight, [EnumeratorCancellation] CancellationToken stop)
     {
-        long known = afterHeight;
-        while (true)
+        StrongBox<long> known = new(afterHeight);
+        _recent.Join(known);
+        try
         {
-            // The signal is taken before the look, so that a block in between is not missed.
-            Task moved = Volatile.Read(ref _moved).Task;
-            long newest = State.Height;
-            while (_recent.Find(known + 1) is { } block)
+            while (true)
             {
-                yield return block;
-                known++;
-            }
+                // The signal is taken before the look, so that a block in between is not missed.
+                Task moved = Volatile.Read(ref _moved).Task;
+                long newest = State.Height;
+                while (_recent.Find(known.Value + 1) is { } block)
+                {
+                    yield return block;
+                    Interlocked.Increment(ref known.Value);
+                }
 
-            if (known < newest)
-            {
-                throw new FollowerTooSlowException(known + 1);
-            }
+                if (known.Value < newest)
+                {
+                    throw new FollowerTooSlowException(known.Value + 1);
+                }
 
-            await moved.WaitAsync(stop);
+                await moved.WaitAsync(stop);
+            }
+        }
+        finally
+        {
+            _recent.Leave(known);
         }
     }
+
+    /// <summary>
+    /// Whoever needs every block follows by now, so that what all have read can go: each block
+    /// holds a state, and what lives long costs the garbage collector most.
+    /// </summary>
+    internal void AllFollow() => _recent.AllFollow();
 
     /// <summary>The loop took up a snapshot, before anybody followed.</summary>
     internal void StandAt(LedgerState state) => Volatile.Write(ref _state, state);
@@ -211,7 +230,7 @@ public sealed class LedgerClient
 
     private void Answer(AppliedBlock block)
     {
-        if (_waiting.IsEmpty)
+        if (Volatile.Read(ref _waitingCount) == 0)
         {
             return;
         }

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Storage;
 using Tomada.Replication;
-using StoredAppend = Tomada.Node.Storage.AppendedBlock;
 
 namespace Tomada.Node.Chain;
 
@@ -25,39 +25,47 @@ internal sealed partial class OutputWriter(
 
     private StoreBatch BatchOf(List<ReplicatorOutput> outputs)
     {
-        ImmutableArray<StoredAppend> blocks =
-            [.. outputs.SelectMany(each => each.Append).Select(ChainRows.Of)];
-        long decided = blocks.IsEmpty ? 0 : blocks[^1].Height;
+        List<Replication.AppendedBlock> blocks = All(outputs, each => each.Append);
+        AppliedBlock? decided = blocks is [.., var last] ? last.Applied : null;
+        List<DurableRecord> votes = All(outputs, each => each.Votes);
+
+        // A height that this very write decides is never voted on again.
+        votes.RemoveAll(row => row.Height <= decided?.Seal.Height);
+        ImmutableArray<MetaRecord> meta = lostKey.Keep(outputs) is { } lost ? [lost] : [];
         return new StoreBatch
         {
-            // A height that this very write decides is never voted on again.
-            Votes = [.. outputs.SelectMany(each => each.Votes).Where(row => row.Height > decided)
-                .Select(row => new VoteRecord(row.Height, (int)row.Kind, row.Ballot, row.Bytes))],
-            PruneVotesBelow = blocks.IsEmpty ? null : blocks[^1].Height,
-            Blocks = blocks,
-            PendingAdded = [.. outputs.SelectMany(each => each.PendingAdded)
-                .Select(each => new PendingTransaction(each.Id, each.Encoded))],
-            PendingRemoved = [.. outputs.SelectMany(each => each.PendingRemoved)],
-            Meta =
-            [
-                .. lostKey.Keep(outputs) is { } lost ? [lost] : Array.Empty<MetaRecord>(),
-                .. RaisedBy(outputs),
-            ],
+            Votes = [.. votes.ConvertAll(
+                row => new VoteRecord(row.Height, (int)row.Kind, row.Ballot, row.Bytes))],
+            PruneVotesBelow = decided?.Seal.Height,
+            Blocks = [.. blocks.ConvertAll(ChainRows.Of)],
+            PendingAdded = [.. All(outputs, each => each.PendingAdded)
+                .ConvertAll(each => new PendingTransaction(each.Id, each.Encoded))],
+            PendingRemoved = [.. All(outputs, each => each.PendingRemoved)],
+            Meta = RaisedBy(decided) is { } raised ? meta.Add(raised) : meta,
             Also = evidence.Keep(
-                [.. outputs.SelectMany(each => each.Heard)],
-                [.. outputs.SelectMany(each => each.Found)]),
+                All(outputs, each => each.Heard), All(outputs, each => each.Found)),
         };
     }
 
-    /// <summary>The record of another edition, when a block among them raised it.</summary>
-    private IEnumerable<MetaRecord> RaisedBy(List<ReplicatorOutput> outputs)
+    private static List<T> All<T>(
+        List<ReplicatorOutput> outputs, Func<ReplicatorOutput, ImmutableArray<T>> part)
+    {
+        List<T> all = [];
+        foreach (ReplicatorOutput output in outputs)
+        {
+            all.AddRange(part(output).AsSpan());
+        }
+
+        return all;
+    }
+
+    /// <summary>The record of another edition, when blocks up to this one raised it.</summary>
+    private MetaRecord? RaisedBy(AppliedBlock? newest)
     {
         // The desk still stands where the last write ended.
-        Edition? raised = outputs.SelectMany(each => each.Append)
-            .LastOrDefault()?.Applied.After.Edition;
-        if (raised is not { } edition || edition == desk.State.Edition)
+        if (newest?.After.Edition is not { } edition || edition == desk.State.Edition)
         {
-            return [];
+            return null;
         }
 
         if (!edition.IsKnown)
@@ -65,7 +73,7 @@ internal sealed partial class OutputWriter(
             LogLater(logger, LaterEditionException.Explain(edition));
         }
 
-        return EditionRecord.Missing(store, edition) is { } record ? [record] : [];
+        return EditionRecord.Missing(store, edition);
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Sentence}")]

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Tomada.Ledger;
 
 namespace Tomada.Node.Chain;
@@ -11,7 +12,30 @@ internal sealed class RecentBlocks
     private readonly Lock _gate = new();
     private readonly Queue<(AppliedBlock Block, long Bytes)> _blocks = [];
     private readonly Dictionary<long, AppliedBlock> _byHeight = [];
+    private readonly List<StrongBox<long>> _followers = [];
     private long _bytes;
+    private bool _areAllFollowing;
+
+    /// <summary>Blocks above a height stay, within the bounds, until the follower has moved it
+    /// or left.</summary>
+    public void Join(StrongBox<long> known)
+    {
+        lock (_gate)
+        {
+            _followers.Add(known);
+        }
+    }
+
+    public void Leave(StrongBox<long> known)
+    {
+        lock (_gate)
+        {
+            _followers.Remove(known);
+        }
+    }
+
+    /// <summary>From now on what every follower has read goes.</summary>
+    public void AllFollow() => Volatile.Write(ref _areAllFollowing, true);
 
     /// <summary>Adds the next block.</summary>
     public void Add(AppliedBlock block)
@@ -25,7 +49,8 @@ internal sealed class RecentBlocks
             _byHeight.Add(block.Seal.Height, kept);
             _bytes += bytes;
             while (_blocks.Count > LedgerClient.RecentBlocksMax
-                || (_bytes > LedgerClient.RecentBytesMax && _blocks.Count > 1))
+                || (_bytes > LedgerClient.RecentBytesMax && _blocks.Count > 1)
+                || (_blocks.Count > 1 && IsRead_NeedsLock(_blocks.Peek().Block.Seal.Height)))
             {
                 (AppliedBlock oldest, long freed) = _blocks.Dequeue();
                 _byHeight.Remove(oldest.Seal.Height);
@@ -42,4 +67,7 @@ internal sealed class RecentBlocks
             return _byHeight.GetValueOrDefault(height);
         }
     }
+
+    private bool IsRead_NeedsLock(long height) => _areAllFollowing
+        && _followers.TrueForAll(known => Volatile.Read(ref known.Value) >= height);
 }

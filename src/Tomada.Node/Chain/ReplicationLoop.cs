@@ -317,14 +317,9 @@ public sealed partial class ReplicationLoop
     private void CarryOut(List<ReplicatorOutput> outputs)
     {
         _writer.Write(outputs);
-
-        // Together: a peer that got a vote without the next would write, and answer, twice.
-        foreach (IGrouping<CompanyId?, ReadOnlyMemory<byte>> messages in
-            GossipBundle.Of(outputs.SelectMany(output => output.Send)).GroupBy(
-                message => message.To,
-                message => (ReadOnlyMemory<byte>)PeerMessage.Codec.Encode(message.Message)))
+        if (outputs.Exists(output => !output.Send.IsEmpty))
         {
-            _peers.Send(messages.Key, [.. messages]);
+            GossipBundle.Send(outputs.SelectMany(output => output.Send), _peers);
         }
 
         _report.Tell(outputs);

@@ -47,13 +47,10 @@ public sealed class NodeMetrics : IDisposable
     internal void Decided(AppliedBlock block)
     {
         _blocks.Add(1);
-        foreach (Entry entry in block.Entries)
+        foreach ((OutcomeCode code, int count) in
+            block.Entries.OfType<TransactionEntry>().CountBy(entry => entry.Outcome.Code))
         {
-            if (entry is TransactionEntry { Outcome: var outcome })
-            {
-                _transactions.Add(
-                    1, new KeyValuePair<string, object?>("outcome", outcome.Code.ToString()));
-            }
+            _transactions.Add(count, new KeyValuePair<string, object?>("outcome", code.ToString()));
         }
     }
 

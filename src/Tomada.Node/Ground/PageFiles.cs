@@ -54,7 +54,8 @@ internal static class PageFiles
                 prepared.Context.Request.Path.StartsWithSegments(AssetsPath) ? Immutable : NoCache,
         };
         application.UseWhen(
-            context => s_files.GetFileInfo(context.Request.Path).Exists,
+            context => !HttpMethods.IsPost(context.Request.Method)
+                && s_files.GetFileInfo(context.Request.Path).Exists,
             found => found.UseResponseCompression().UseStaticFiles(options));
     }
 }

@@ -150,7 +150,7 @@ public static partial class NodeHost
         Task ended = await EndOfFirstAsync(
             [
                 loop.RunAsync(ending.Token),
-                devices.RunAsync(ending.Token),
+                RunDesks(devices, desk, ending.Token),
                 loop.Outlooks.RunAsync(devices.ShownAsync, ending.Token),
                 .. WatchOverVotes(loop, member.Logs, ending.Token),
                 PublishPage(member, loop, api.Endpoint, ending.Token),
@@ -175,6 +175,15 @@ public static partial class NodeHost
             look: member.Look.InNetworkOf(
                 TimeProvider.System.GetUtcNow() - genesis.Draft.Time.ToDateTimeOffset(),
                 TimeProvider.System));
+
+    /// <summary>The desks follow from their start on; the log reads the store for what it
+    /// missed.</summary>
+    private static Task RunDesks(DeviceService devices, LedgerClient desk, CancellationToken stop)
+    {
+        Task running = devices.RunAsync(stop);
+        desk.AllFollow();
+        return running;
+    }
 
     private static Task PublishPage(
         Member member, ReplicationLoop loop, IPEndPoint bound, CancellationToken stop) =>

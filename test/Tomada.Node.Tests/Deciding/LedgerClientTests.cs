@@ -43,6 +43,28 @@ public sealed class LedgerClientTests : IDisposable
     }
 
     [Fact]
+    public async Task A_block_stays_in_memory_until_the_slowest_follower_has_read_it()
+    {
+        LedgerClient desk = Desk(Founded());
+        await using IAsyncEnumerator<AppliedBlock> slow = desk
+            .FollowAsync(0, TestContext.Current.CancellationToken)
+            .GetAsyncEnumerator(TestContext.Current.CancellationToken);
+        ValueTask<bool> first = slow.MoveNextAsync();
+        desk.AllFollow();
+        for (int i = 0; i < 4; i++)
+        {
+            desk.Publish(Block(desk.State));
+        }
+
+        Assert.True(await first);
+        Assert.Equal(1, (await Next(desk, 0)).Seal.Height);
+        Assert.True(await slow.MoveNextAsync() && await slow.MoveNextAsync());
+        desk.Publish(Block(desk.State));
+        await Assert.ThrowsAsync<FollowerTooSlowException>(async () => await Next(desk, 1));
+        Assert.Equal(3, (await Next(desk, 2)).Seal.Height);
+    }
+
+    [Fact]
     public async Task Who_submits_to_an_idle_chain_is_told_that_nothing_was_decided()
     {
         FakeTimeProvider wall = new(DateTimeOffset.Parse("2026-11-23T12:00:00Z", null));

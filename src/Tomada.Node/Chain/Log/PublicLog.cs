@@ -170,28 +170,35 @@ public sealed partial class PublicLog
         Task stands = Task.CompletedTask;
         Task heard = Task.CompletedTask;
         Task asked = Task.CompletedTask;
+        (Task Rings, long AtMs) alarm = (Task.CompletedTask, 0);
         while (true)
         {
             // A wait that has not ended yet is kept, as in the loop.
             stands = stands.IsCompleted ? _stands.Reader.WaitToReadAsync(stop).AsTask() : stands;
             heard = heard.IsCompleted ? _heard.Reader.WaitToReadAsync(stop).AsTask() : heard;
             asked = asked.IsCompleted ? _asked.Reader.WaitToReadAsync(stop).AsTask() : asked;
-            using CancellationTokenSource woken =
-                CancellationTokenSource.CreateLinkedTokenSource(stop);
-            await Task.WhenAny(
-                stands, heard, asked, Task.Delay(UntilWake(), _wall, woken.Token));
-            await woken.CancelAsync();
+
+            // So is an alarm that rings too early: each block moves the time.
+            long nowMs = NowMs();
+            long waitMs = UntilWakeMs(nowMs);
+            if (alarm.Rings.IsCompleted || nowMs + waitMs < alarm.AtMs)
+            {
+                alarm = (
+                    Task.Delay(TimeSpan.FromMilliseconds(waitMs), _wall, stop), nowMs + waitMs);
+            }
+
+            await Task.WhenAny(stands, heard, asked, alarm.Rings);
             stop.ThrowIfCancellationRequested();
             Step();
         }
     }
 
-    private TimeSpan UntilWake()
+    private long UntilWakeMs(long nowMs)
     {
         long wakeMs = Math.Min(
             _heads.WakeAtMs,
             _unkept is null ? long.MaxValue : KeepAtMs);
-        return TimeSpan.FromMilliseconds(Math.Clamp(wakeMs - NowMs(), 0, 1_000));
+        return Math.Clamp(wakeMs - nowMs, 0, 1_000);
     }
 
     private long KeepAtMs => _keptAtMs + (long)LogLimits.KeepHeadsPeriod.TotalMilliseconds;
