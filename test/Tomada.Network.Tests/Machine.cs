@@ -62,10 +62,7 @@ internal sealed class Machine : IAsyncDisposable
             "netns", "exec", _namespace.Name,
             "dotnet", Path.Combine(AppContext.BaseDirectory, "tomada.dll"),
             "node", "--data", _data,
-        ],
-        // Several nodes share the memory of a laptop.
-        ("DOTNET_GCgen0size", "0x400000"),
-        ("DOTNET_TieredPGO", "0"));
+        ]);
 
     /// <summary>SIGKILL: what a power cut does to a process.</summary>
     public Task KillAsync() => _node!.KillAsync();

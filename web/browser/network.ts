@@ -23,13 +23,8 @@ export const startLimitMs = 600_000;
 const endLimitMs = 20_000;
 const said = /^\s*[\d.]+ s\s+(.+): (http:\/\/[\d.:]+)\/ · --data (.+)$/;
 
-// As ./tomada starts it: nothing stays behind in the temporary folder, and little memory is used.
-export const environment = {
-  ...process.env,
-  DOTNET_EnableDiagnostics: '0',
-  DOTNET_TieredPGO: '0',
-  DOTNET_GCgen0size: '0x400000',
-};
+// As ./tomada starts it: nothing stays behind in the temporary folder.
+export const environment = { ...process.env, DOTNET_EnableDiagnostics: '0' };
 
 /** Ends a process that we started, and waits until it is gone. */
 async function end(running: ChildProcess): Promise<void> {
