@@ -16,12 +16,21 @@ internal static class Comparison
 
     /// <summary>
     /// Processor time that a transaction took in three nodes together, with many clients: what was
-    /// measured on 2026-12-24, in ms. It depends little on what else runs, so a quarter more is a
+    /// measured on 2026-12-25, in ms. It depends little on what else runs, so a quarter more is a
     /// change of the program. Who makes it cheaper writes the new value down here.
     /// </summary>
-    private const double ProcessorMs = 0.6;
+    private const double ProcessorMs = 0.3;
 
     private const double ProcessorRatioMax = 1.25;
+
+    /// <summary>Processor time of three nodes for a block of one transaction, in ms.</summary>
+    private const double BlockProcessorMsMax = 4.5;
+
+    /// <summary>The largest of three nodes with many clients, in MB.</summary>
+    private const double ResidentMbMax = 200;
+
+    /// <summary>One client's median at ten companies, in ms.</summary>
+    private const double TenCompaniesMsMax = 40;
 
     /// <summary>One client's median is at most so many times the floor.</summary>
     private const double FloorRatioMax = 2;
@@ -67,6 +76,11 @@ internal static class Comparison
                     "processor time of all nodes for a transaction");
             }
 
+            if (OfSize(options.Nodes, ours) is { } size)
+            {
+                yield return size;
+            }
+
             if (ours.FailoverMs is { } gap)
             {
                 double limit = options.Nodes == 3 ? FailoverOfThreeMsMax : FailoverMsMax;
@@ -81,6 +95,20 @@ internal static class Comparison
             }
         }
     }
+
+    /// <summary>What is promised of this load at this number of companies, if anything.</summary>
+    private static Criterion? OfSize(int nodes, Measured ours) => (nodes, ours.Load) switch
+    {
+        (3, Measurement.OneClient) => Criterion.Within(
+            "n3-1-client-processor", ours.CpuPer1000, BlockProcessorMsMax,
+            "processor time of all nodes for a block of one transaction"),
+        (3, Measurement.ManyClients) => new Criterion(
+            "n3-256-clients-resident", Round(ours.ResidentMb), ResidentMbMax, "MB",
+            ours.ResidentMb <= ResidentMbMax, "the largest node"),
+        (10, Measurement.OneClient) => Criterion.Within(
+            "n10-1-client-median", ours.P50, TenCompaniesMsMax, ours.Load),
+        _ => null,
+    };
 
     private static Criterion OfFloor(BenchOptions options, Measured ours, double floorMs)
     {
