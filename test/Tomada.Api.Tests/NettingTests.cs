@@ -58,6 +58,60 @@ public sealed class NettingTests : IDisposable
                 .Select(each => $"{each.Day} {each.Measure} {each.Unit} {each.Value}"));
     }
 
+    [Theory]
+    [InlineData("1234567")]
+    [InlineData("7654321")]
+    [InlineData("3621475")]
+    public void A_period_knows_who_owed_whom_before_it_was_netted(string order)
+    {
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        foreach (char number in order)
+        {
+            index.Fill([_blocks[number - '1']]);
+        }
+
+        Assert.Equal(
+            ["br-aaa br-bbb 700 BRL", "br-aaa br-bbb 100 EUR", "br-bbb br-aaa 500 BRL"],
+            Debts(index, 0, (2 * DayMs) + 1, new(200, Currency.Brl), new(100, Currency.Eur)));
+        Assert.Equal(
+            ["br-bbb br-aaa 30 BRL"],
+            Debts(index, (2 * DayMs) + 1, 3 * DayMs, new Money(-30, Currency.Brl)));
+    }
+
+    [Fact]
+    public void What_follows_the_end_of_a_period_in_its_block_is_owed_in_the_next()
+    {
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        index.Fill([Block(1, 10, Accepted(s_a, s_b, 7), Closed(1, 0, 10), Accepted(s_a, s_b, 5))]);
+        index.Fill([Block(2, 11, Accepted(s_a, s_b, 1), Closed(2, 10, 11))]);
+
+        Assert.Equal(["br-aaa br-bbb 7 BRL"], Debts(index, 0, 10, new Money(7, Currency.Brl)));
+        Assert.Equal(["br-aaa br-bbb 6 BRL"], Debts(index, 10, 11, new Money(6, Currency.Brl)));
+    }
+
+    [Fact]
+    public void Debts_that_do_not_make_the_positions_are_not_told()
+    {
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        index.Fill([_blocks[1], _blocks[2]]);
+
+        Assert.Null(
+            Debts(index, 0, (2 * DayMs) + 1, new(200, Currency.Brl), new(100, Currency.Eur)));
+    }
+
+    /// <summary>Of a period in which the first company is left owing so much.</summary>
+    private static IEnumerable<string>? Debts(
+        HistoryIndex index, long fromMs, long untilMs, params Money[] nets)
+    {
+        Period period = Closed(1, fromMs, untilMs).Period with
+        {
+            Positions =
+                [.. nets.SelectMany(net => new Position[] { new(s_a, -net), new(s_b, net) })],
+        };
+        return index.Read(connection => PairDebtRows.Of(connection, period))?.Select(
+            each => $"{each.Debtor} {each.Creditor} {each.Amount.Amount} {each.Amount.Currency}");
+    }
+
     private static BlockView Block(long height, long atMs, params Effect[] effects) =>
         View(height, atMs, new RuleEntry([.. effects]), null);
 

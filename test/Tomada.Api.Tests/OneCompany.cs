@@ -61,6 +61,9 @@ public sealed class OneCompany : IAsyncLifetime
 
     internal TripId NeverHeld { get; private set; }
 
+    internal Tariff Prices { get; } = new(Currency.Brl, [new TariffElement([
+        new PriceComponent(TariffDimension.Energy, 1_950_000, 1)])]);
+
     internal SessionId Session => new(new LegId(Driven, 1), 1);
 
     public async ValueTask InitializeAsync()
@@ -168,9 +171,7 @@ public sealed class OneCompany : IAsyncLifetime
 
     private async Task LiveAsync()
     {
-        Tariff tariff = new(Currency.Brl, [new TariffElement([
-            new PriceComponent(TariffDimension.Energy, 1_950_000, 1)])]);
-        await ApplyAsync(new PutTariff(TariffName, tariff));
+        await ApplyAsync(new PutTariff(TariffName, Prices));
         await ApplyAsync(Place("Posto Salvador"));
         await ApplyAsync(new PutEvse(
             Evse,
@@ -182,13 +183,13 @@ public sealed class OneCompany : IAsyncLifetime
             Evse, Availability.Available, new Timestamp(Now().UnixMs + (20L * 24 * 3_600_000))));
 
         Timestamp start = OnGrid(2);
-        ProposeTrip trip = Trip(start, tariff);
+        ProposeTrip trip = Trip(start);
         Driven = IdOf(await ApplyAsync(trip));
         await ApplyAsync(new AnswerLeg(new LegId(Driven, 1), null));
         TransactionResult taken = await SubmitAsync(trip);
         Assert.Equal(OutcomeCode.WindowTaken, taken.Outcome!.Code);
         NeverHeld = IdOf(taken);
-        NotAccepted = IdOf(await ApplyAsync(Trip(start.Plus(TimeSpan.FromHours(5)), tariff)));
+        NotAccepted = IdOf(await ApplyAsync(Trip(start.Plus(TimeSpan.FromHours(5)))));
         await ApplyAsync(new AnswerLeg(new LegId(NotAccepted, 1), RefusalReason.Occupied));
         await DriveAsync(start);
         await ApplyAsync(new ClosePeriod(1));
@@ -217,7 +218,8 @@ public sealed class OneCompany : IAsyncLifetime
         await ApplyAsync(new AcceptCdr(Session));
     }
 
-    private ProposeTrip Trip(Timestamp start, Tariff tariff) => new(
+    /// <summary>Half an hour at its EVSE.</summary>
+    internal ProposeTrip Trip(Timestamp start) => new(
         Digest.Zero,
         PriorityClass.Normal,
         60_000,
@@ -226,7 +228,7 @@ public sealed class OneCompany : IAsyncLifetime
                 Evse,
                 new TimeWindow(start, start.Plus(TimeSpan.FromMinutes(30))),
                 20_000,
-                tariff.Hash(),
+                Prices.Hash(),
                 new Money(6_000, Currency.Brl),
                 LegRequest.HashSecret(_secret)),
         ]);
@@ -234,7 +236,7 @@ public sealed class OneCompany : IAsyncLifetime
     private static PutLocation Place(string name) => new(
         Location, name, "BR-324, km 600", "Salvador", -12_971_111, -38_510_833, "America/Bahia");
 
-    private async Task<TransactionResult> ApplyAsync(Body body)
+    internal async Task<TransactionResult> ApplyAsync(Body body)
     {
         TransactionResult result = await SubmitAsync(body);
         Assert.True(result.IsApplied, $"{body.Kind}: {result.Explain()}");
@@ -245,7 +247,7 @@ public sealed class OneCompany : IAsyncLifetime
 
     private Timestamp Now() => new(_time.GetUtcNow().ToUnixTimeMilliseconds());
 
-    private Timestamp OnGrid(int steps) =>
+    internal Timestamp OnGrid(int steps) =>
         new(((Now().UnixMs / Rules.Default.GridMs) + steps) * Rules.Default.GridMs);
 
     private sealed class Nobody : IPeerChannel

@@ -51,6 +51,7 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/blocks/1/certificate")]
     [InlineData("/v1/transactions")]
     [InlineData("/v1/trips")]
+    [InlineData("/v1/waiting")]
     [InlineData("/v1/settlements")]
     [InlineData("/v1/settlements/1")]
     [InlineData("/v1/evidence")]

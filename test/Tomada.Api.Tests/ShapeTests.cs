@@ -196,6 +196,8 @@ public sealed class ShapeTests(OneCompany company)
     {
         JsonElement settlement = await Client.ReadAsync("/v1/settlements/1");
         Has(settlement, "period", "state", "currency", "from", "until", "positions", "payments");
+        Assert.Equal(0, settlement.GetProperty("debts").GetArrayLength());
+        Assert.False((await Client.ReadAsync("/v1/settlements/2")).TryGetProperty("debts", out _));
         JsonElement closing =
             await Client.ReadAsync($"/v1/transactions/{Text(settlement, "transaction")}");
         Assert.Equal("ClosePeriod", Text(closing, "kind"));

@@ -13,6 +13,7 @@ internal enum CursorKind
     Transactions = 't',
     Trips = 'p',
     Settlements = 's',
+    Waiting = 'w',
 }
 
 /// <summary>
@@ -95,6 +96,18 @@ internal sealed class ApiQuery
         return CompanyId.TryParse(text, out CompanyId company)
             ? company
             : throw Refuse("company", CompanyId.Allowed);
+    }
+
+    public EvseId? Evse()
+    {
+        try
+        {
+            return Text("evse") is { } text ? EvseId.Parse(text) : null;
+        }
+        catch (FormatException)
+        {
+            throw Refuse("evse", EvseId.Codec.Allowed);
+        }
     }
 
     /// <summary>One of a few words; null when absent.</summary>

@@ -154,6 +154,14 @@ internal sealed class PublicRoutes(
         routes.Json(
             new("/v1/trips/{id}", "getTrip", "One trip with its legs.", DigestId), trips.OneAsync);
         routes.Json(
+            new("/v1/waiting", "listWaiting",
+                "Trips on the waiting list, in the order in which they are served.",
+                Limit,
+                Before,
+                new("evse", typeof(string),
+                    "company/name: only trips that have this EVSE in one of their choices.")),
+            new WaitingPages(desk).List);
+        routes.Json(
             new("/v1/sessions/{**id}", "getSession", "One charging session.", Id(SessionName)),
             trips.SessionAsync);
         routes.Json(

@@ -25,6 +25,8 @@ internal static class SettlementAnswers
             period.Positions.Select(each => LedgerRecord.Of(Position.Codec, each)),
             period.Payments.Select(each => new PaymentAnswer(
                 each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash)),
-            history.Closing(period.Number));
+            history.Closing(period.Number),
+            history.Index.Read(connection => PairDebtRows.Of(connection, period))
+                ?.Select(each => new DebtAnswer(each.Debtor, each.Creditor, each.Amount)));
     }
 }

@@ -344,6 +344,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/waiting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Trips on the waiting list, in the order in which they are served. */
+        get: operations["listWaiting"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/sessions/{id}": {
         parameters: {
             query?: never;
@@ -1183,6 +1200,15 @@ export interface components {
             netting: components["schemas"]["Netting"][];
             /** @description By id; who did nothing is missing. */
             companies: components["schemas"]["CompanyDay"][];
+        };
+        /** @description All that one company owed another in a period, in one currency. */
+        Debt: {
+            /** @description The debtor. */
+            from: string;
+            /** @description The creditor. */
+            to: string;
+            /** @description Bills, penalties, fees and credits; above zero. */
+            amount: components["schemas"]["Money"];
         };
         /** @description How long this node's own transactions took lately, from their submission until it knew their end. */
         Decisions: {
@@ -2878,6 +2904,8 @@ export interface components {
             payments: components["schemas"]["Payment"][];
             /** @description The ClosePeriod. */
             transaction?: components["schemas"]["Digest"];
+            /** @description Who owed whom before netting, by debtor, creditor and currency. Absent until the period is netted, and where this node cannot make exactly its positions of them. */
+            debts?: components["schemas"]["Debt"][];
         };
         /** @description A page of a list. */
         SettlementPage: {
@@ -3151,6 +3179,59 @@ export interface components {
              * @description EVSEs that were up for less than 97 % of their time.
              */
             belowTarget: number;
+        };
+        /** @description A trip on the waiting list. Nothing of it is held. */
+        Waiting: {
+            /**
+             * Format: int32
+             * @description From 1, among all that wait, or among those for the EVSE that was asked for. What becomes free goes to the lowest place that it makes whole.
+             */
+            place: number;
+            /** @description The digits of its ProposeTrip. */
+            trip: components["schemas"]["Digest"];
+            /** @description The company whose driver travels. */
+            home: string;
+            /** @description Emergencies are served first, flexible trips last. One of EMERGENCY, NORMAL, FLEXIBLE, or what later rules add. */
+            class: string;
+            /** @description Block time at which it joined; within a class the earlier goes first. */
+            since: components["schemas"]["Time"];
+            /** @description From this block time on it is expired. */
+            until: components["schemas"]["Time"];
+            /** @description Until then it takes no offer, and keeps its place. */
+            snoozedUntil?: components["schemas"]["Time"];
+            /** @description Its first choice, in driving order. */
+            legs: components["schemas"]["WantedLeg"][];
+            /**
+             * Format: int32
+             * @description How many others would do; its ProposeTrip has them.
+             */
+            otherChoices: number;
+        };
+        /** @description A page of a list. */
+        WaitingPage: {
+            /** @description Newest first, unless the list says otherwise. */
+            items: components["schemas"]["Waiting"][];
+            /** @description What `before` takes for the page after this; null on the last one. */
+            next: null | string;
+            /**
+             * Format: int64
+             * @description Entries of the log that this node has applied.
+             */
+            treeSize: number;
+        };
+        /** @description A stop that a trip waits for. */
+        WantedLeg: {
+            /** @description company/name. */
+            evse: string;
+            /** @description The EVSE's site. */
+            location?: string;
+            /** @description When the car wants it. */
+            window: components["schemas"]["Window"];
+            /**
+             * Format: int64
+             * @description As asked for.
+             */
+            energyWh: number;
         };
         /** @description A stretch of time: from its start, up to but not including its end. */
         Window: {
@@ -3669,6 +3750,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Trip"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listWaiting: {
+        parameters: {
+            query?: {
+                /** @description Items of the page. */
+                limit?: number;
+                /** @description What `next` of the page before says, and nothing else. */
+                before?: string;
+                /** @description company/name: only trips that have this EVSE in one of their choices. */
+                evse?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WaitingPage"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -23,7 +23,7 @@ namespace Tomada.Node.PublicApi.Answers;
         typeof(OcpiEnumConverter<TripState>), typeof(OcpiEnumConverter<LegState>),
         typeof(OcpiEnumConverter<SessionState>), typeof(OcpiEnumConverter<CdrState>),
         typeof(OcpiEnumConverter<PeriodState>), typeof(OcpiEnumConverter<PaymentState>),
-        typeof(OcpiEnumConverter<EvidenceKind>),
+        typeof(OcpiEnumConverter<PriorityClass>), typeof(OcpiEnumConverter<EvidenceKind>),
     ])]
 [JsonSerializable(typeof(NetworkAnswer))]
 [JsonSerializable(typeof(ConsensusAnswer))]
@@ -35,6 +35,7 @@ namespace Tomada.Node.PublicApi.Answers;
 [JsonSerializable(typeof(PageAnswer<BlockSummaryAnswer>), TypeInfoPropertyName = "BlockPage")]
 [JsonSerializable(typeof(PageAnswer<TransactionAnswer>), TypeInfoPropertyName = "TransactionPage")]
 [JsonSerializable(typeof(PageAnswer<TripAnswer>), TypeInfoPropertyName = "TripPage")]
+[JsonSerializable(typeof(PageAnswer<WaitingAnswer>), TypeInfoPropertyName = "WaitingPage")]
 [JsonSerializable(typeof(PageAnswer<SettlementAnswer>), TypeInfoPropertyName = "SettlementPage")]
 [JsonSerializable(typeof(PageAnswer<EvidenceAnswer>), TypeInfoPropertyName = "EvidencePage")]
 [JsonSerializable(typeof(BlockAnswer))]

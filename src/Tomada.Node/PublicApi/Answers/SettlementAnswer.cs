@@ -14,6 +14,8 @@ namespace Tomada.Node.PublicApi.Answers;
 /// currency.</param>
 /// <param name="Payments">The fewest that settle the positions.</param>
 /// <param name="Transaction">The ClosePeriod.</param>
+/// <param name="Debts">Who owed whom before netting, by debtor, creditor and currency. Absent until
+/// the period is netted, and where this node cannot make exactly its positions of them.</param>
 internal sealed record SettlementAnswer(
     string Period,
     PeriodState State,
@@ -23,7 +25,14 @@ internal sealed record SettlementAnswer(
     Timestamp? Until,
     IEnumerable<LedgerRecord<Position>> Positions,
     IEnumerable<PaymentAnswer> Payments,
-    TransactionId? Transaction);
+    TransactionId? Transaction,
+    IEnumerable<DebtAnswer>? Debts);
+
+/// <summary>All that one company owed another in a period, in one currency.</summary>
+/// <param name="From">The debtor.</param>
+/// <param name="To">The creditor.</param>
+/// <param name="Amount">Bills, penalties, fees and credits; above zero.</param>
+internal sealed record DebtAnswer(CompanyId From, CompanyId To, Money Amount);
 
 /// <summary>A payment between two companies; the money itself moves outside.</summary>
 /// <param name="Number">From 1.</param>

@@ -29,7 +29,7 @@ internal static class NettingRows
         CREATE TABLE IF NOT EXISTS nettings (
             until INTEGER PRIMARY KEY, opened INTEGER NOT NULL, day INTEGER NOT NULL,
             sha256 BLOB NOT NULL) STRICT;
-        """;
+        """ + PairDebtRows.Table;
 
     private const string Debts = "debts";
     private const string Nettings = "nettings";
@@ -38,10 +38,10 @@ internal static class NettingRows
     public static void Write(SqliteConnection connection, BlockView block)
     {
         Timestamp at = block.Seal.Time;
-        int? netted = NettedOn(connection, at);
+        (long Until, int Day)? netted = NettedOn(connection, at);
         foreach (BlockDebts debts in DebtsIn(block))
         {
-            if (netted is { } day)
+            if (netted is { Day: var day })
             {
                 Count(connection, day, debts);
             }
@@ -54,6 +54,12 @@ internal static class NettingRows
             }
         }
 
+        foreach (var claims in ClaimsIn(block).GroupBy(each => each.At, each => each.Claim))
+        {
+            PairDebtRows.Add(
+                connection, NettedOn(connection, claims.Key)?.Until ?? claims.Key.UnixMs, claims);
+        }
+
         foreach (PeriodClosed closed in
             block.Entries.SelectMany(each => DayCounts.EffectsOf(each)).OfType<PeriodClosed>())
         {
@@ -63,7 +69,7 @@ internal static class NettingRows
 
     /// <summary>What companies came to owe one another, less what they dispute again.</summary>
     internal static IEnumerable<BlockDebts> DebtsIn(BlockView block) =>
-        block.Entries.SelectMany(DebtsIn)
+        ClaimsIn(block).Select(each => each.Claim.Amount)
             .GroupBy(debt => debt.Currency)
             .Select(all => new BlockDebts(
                 block.Seal.Time,
@@ -72,19 +78,36 @@ internal static class NettingRows
                 all.Sum(debt => Math.Sign(debt.Amount))));
 
     // Each debt is posted by itself, and only settling touches the other accounts.
-    private static IEnumerable<Money> DebtsIn(EntryView entry) =>
-        DayCounts.EffectsOf(entry).OfType<Posted>()
-            .Where(posted => !posted.Postings.Any(
-                each => Has(each, AccountKind.Settlement) || Has(each, AccountKind.Paid)))
-            .Select(posted => DebtOf(posted.Postings))
-            .Where(debt => debt.Amount > 0)
-            .Select(debt => entry.Transaction?.Content.Body is DisputeCdr ? -debt : debt);
+    private static IEnumerable<(Timestamp At, Claim Claim)> ClaimsIn(BlockView block)
+    {
+        Timestamp at = block.Seal.Time;
+        foreach (EntryView entry in block.Entries)
+        {
+            foreach (Effect effect in DayCounts.EffectsOf(entry))
+            {
+                if (effect is PeriodClosed closed && closed.Period.Until == at)
+                {
+                    // What follows in this block belongs to the next period.
+                    at = new Timestamp(at.UnixMs + 1);
+                }
+                else if (effect is Posted posted
+                    && !posted.Postings.Any(
+                        each => Has(each, AccountKind.Settlement) || Has(each, AccountKind.Paid))
+                    && DebtOf(posted.Postings) is { } debt)
+                {
+                    yield return (at, entry.Transaction?.Content.Body is DisputeCdr
+                        ? new Claim(debt.Creditor, debt.Debtor, -debt.Amount)
+                        : debt);
+                }
+            }
+        }
+    }
 
     private static bool Has(Posting posting, AccountKind kind) =>
         posting.Debit.Kind == kind || posting.Credit.Kind == kind;
 
     // A correction posts a charge back and its admitted part anew: the difference is owed.
-    private static Money DebtOf(ImmutableArray<Posting> postings)
+    private static Claim? DebtOf(ImmutableArray<Posting> postings)
     {
         Dictionary<CompanyId, long> owing = [];
         foreach (Posting each in postings)
@@ -93,8 +116,12 @@ internal static class NettingRows
             Add(each.Debit, -each.Amount.Amount);
         }
 
-        return new Money(
-            owing.Values.DefaultIfEmpty().Max(), postings[0].Amount.Currency);
+        return owing.Values.DefaultIfEmpty().Max() is > 0 and var most
+            ? new Claim(
+                owing.MaxBy(each => each.Value).Key,
+                owing.MinBy(each => each.Value).Key,
+                new Money(most, postings[0].Amount.Currency))
+            : null;
 
         void Add(AccountId account, long amount)
         {
@@ -125,15 +152,18 @@ internal static class NettingRows
 
         connection.Execute(
             "DELETE FROM debts WHERE at > ?1 AND at <= ?2", period.From.UnixMs, until);
+        PairDebtRows.Gather(connection, period);
         foreach (var payments in period.Payments.CountBy(each => each.Amount.Currency))
         {
             Count(connection, day, DayMeasure.Payments, payments.Key, payments.Value);
         }
     }
 
-    /// <summary>The day on which the debts of a time were netted; null before that is known.
+    /// <summary>
+    /// The end of the period that netted the debts of a time, and the day on which it did; null
+    /// before that is known.
     /// </summary>
-    private static int? NettedOn(SqliteConnection connection, Timestamp at) =>
+    private static (long Until, int Day)? NettedOn(SqliteConnection connection, Timestamp at) =>
         connection.Select(
             """
             SELECT until, opened, day, sha256 FROM nettings WHERE until >= ?1
@@ -144,9 +174,11 @@ internal static class NettingRows
                 (long until, long opened, int day) =
                     (row.GetInt64(0), row.GetInt64(1), row.GetInt32(2));
                 RowHash.Check(Nettings, KeyOf(until, opened, day), [], row.Blob(3));
-                return (Opened: opened, Day: day);
+                return (Opened: opened, Until: until, Day: day);
             },
-            at.UnixMs) is [var netted] && netted.Opened < at.UnixMs ? netted.Day : null;
+            at.UnixMs) is [var netted] && netted.Opened < at.UnixMs
+            ? (netted.Until, netted.Day)
+            : null;
 
     private static BlockDebts ReadDebts(SqliteDataReader row)
     {
