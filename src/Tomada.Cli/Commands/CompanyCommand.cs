@@ -56,30 +56,36 @@ internal static class CompanyCommand
                 "set-credit-limit",
                 SetCreditLimit.Codec,
                 "Limits what another company may owe this one, in place of the rules' limit."),
-            Submit(
-                "dispute-cdr",
-                DisputeCdr.Codec,
-                "Says that this company does not owe a charge or penalty, or not all of it."),
-            Submit("withdraw-dispute", WithdrawDispute.Codec, "Takes a dispute back."),
-            Submit(
-                "credit-cdr",
-                CreditCdr.Codec,
-                "Takes a disputed charge back; the admitted part is owed instead."),
-            Submit(
-                "uphold-cdr",
-                UpholdCdr.Codec,
-                "Stands by a disputed charge; members that are no party decide."),
-            Submit("vote-dispute", VoteDispute.Codec, "Decides a dispute of two others."),
             PublishCommand.Create(),
             AddDevice(),
         };
-        foreach (Command said in AboutPayments())
+        foreach (Command said in AboutDisputes().Concat(AboutPayments()))
         {
             command.Add(said);
         }
 
         return command;
     }
+
+    private static Command[] AboutDisputes() =>
+    [
+        Submit(
+            "dispute-cdr",
+            DisputeCdr.Codec,
+            "Says that this company does not owe a charge or penalty, or not all of it."),
+        Submit("withdraw-dispute", WithdrawDispute.Codec, "Takes a dispute back."),
+        Submit(
+            "credit-cdr",
+            CreditCdr.Codec,
+            "Takes a disputed charge back; the admitted part is owed instead."),
+        Submit(
+            "uphold-cdr",
+            UpholdCdr.Codec,
+            "Stands by a disputed charge; members that are no party decide."),
+        Submit("vote-dispute", VoteDispute.Codec, "Decides a dispute of two others."),
+        EvidenceCommands.Seal(),
+        EvidenceCommands.Open(),
+    ];
 
     private static Command[] AboutPayments() =>
     [

@@ -6,7 +6,6 @@ using System.Text.Json.Serialization.Metadata;
 using Tomada.Audit;
 using Tomada.Cli.Audit;
 using Tomada.Cli.Trips;
-using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -64,7 +63,8 @@ internal static class ExplainTrip
         });
         command.SetAction((parsed, stop) => RunAsync(
             parsed.GetRequiredValue(trip),
-            parsed.GetValue(node) ?? Own(parsed.GetValue(data)!.FullName),
+            parsed.GetValue(node)
+                ?? PublicNode.Of(parsed.GetValue(data)!.FullName, "; --node URL asks another"),
             parsed.GetRequiredValue(language),
             parsed.GetValue(json),
             stop));
@@ -94,11 +94,6 @@ internal static class ExplainTrip
 
         return ExitCodes.Passed;
     }
-
-    private static Uri Own(string folder) => NodeEndpoints.TryLoad(folder)?.Http is { } http
-        ? new Uri($"http://{http}")
-        : throw CommandException.Unreachable(
-            $"the node of {folder} is not running, or has no network yet; --node URL asks another");
 
     /// <summary>What <c>--json</c> writes.</summary>
     private sealed record Written(

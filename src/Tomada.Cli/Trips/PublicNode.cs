@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using Tomada.Node.Configuration;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Trips;
@@ -17,6 +18,15 @@ internal sealed class PublicNode : IDisposable
 
     public PublicNode(Uri address) =>
         _http = new HttpClient { BaseAddress = address, Timeout = s_patience };
+
+    /// <summary>The public address of the node that runs on a data directory.</summary>
+    /// <param name="folder">The directory.</param>
+    /// <param name="advice">Ends the refusal when none does.</param>
+    public static Uri Of(string folder, string advice = "") =>
+        NodeEndpoints.TryLoad(folder)?.Http is { } http
+            ? new Uri($"http://{http}")
+            : throw CommandException.Unreachable(
+                $"the node of {folder} is not running, or has no network yet{advice}");
 
     /// <summary>The answer; null when there is no such thing.</summary>
     /// <exception cref="CommandException">The node does not answer, or cannot.</exception>

@@ -134,6 +134,24 @@ public sealed class NodeKeys : IDisposable
         string dataDirectory, CompanyId company, TimeProvider wall) =>
         Exist(dataDirectory) ? Load(dataDirectory) : Create(dataDirectory, company, wall);
 
+    /// <summary>
+    /// What was sealed for the identity key; null when it was for another, or was changed. It only
+    /// reads, so the node may run meanwhile.
+    /// </summary>
+    /// <exception cref="DataDirectoryException">The key cannot be read.</exception>
+    public static byte[]? Unseal(string dataDirectory, byte[] box)
+    {
+        try
+        {
+            return SealedBox.Open(Secret(Path.Combine(dataDirectory, Folder), IdentityFile), box);
+        }
+        catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
+        {
+            throw new DataDirectoryException(
+                $"The identity key cannot be read: {unread.Message}", unread);
+        }
+    }
+
     /// <summary>The company's record with these keys, signed by the identity key.</summary>
     public SignedMember SignedMember(CompanyId company, string name)
     {
