@@ -951,7 +951,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-replace"
-    summary: "Asks for a trip in place of a confirmed one."
+    summary: "Asks for a trip in place of a confirmed or broken one."
     bindings:
       mqtt:
         qos: 1
@@ -1221,7 +1221,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/event-leg-broken"
-    summary: "An owner could not keep a leg; what is near and free instead."
+    summary: "An owner could not keep a leg; what is near and free, for request/replace."
     bindings:
       mqtt:
         qos: 1
@@ -1514,7 +1514,7 @@ components:
                 "$ref": "#/components/schemas/reply-cancel"
     request-replace:
       name: "request-replace"
-      summary: "Asks for a trip in place of a confirmed one."
+      summary: "Asks for a trip in place of a confirmed or broken one."
       payload:
         allOf:
           -
@@ -1811,7 +1811,7 @@ components:
                 "$ref": "#/components/schemas/event-receipt"
     event-leg-broken:
       name: "event-leg-broken"
-      summary: "An owner could not keep a leg; what is near and free instead."
+      summary: "An owner could not keep a leg; what is near and free, for request/replace."
       payload:
         allOf:
           -

@@ -74,12 +74,14 @@ public sealed class ConflictTests
             stop);
         Assert.Equal("PARTIAL", (string?)seen["state"]);
 
-        // The best of what was offered can be had.
+        // The best of what was offered can be had, in the place of what broke.
         JsonNode best = others[0]!;
         JsonNode instead = await car.AskAsync(
-            "reserve",
+            "replace",
             new JsonObject
             {
+                ["trip"] = leg.Trip.ToString(),
+                ["leg"] = leg.Number,
                 ["legs"] = new JsonArray(new JsonObject
                 {
                     ["evse"] = best["evse"]!.DeepClone(),
@@ -90,6 +92,10 @@ public sealed class ConflictTests
             stop);
         Assert.True((bool)instead["ok"]!, instead.ToJsonString());
         await network.OneRootAsync(stop);
+        Assert.Equal(
+            (string?)instead["body"]!["trip"],
+            (string?)(await network.C.GetAsync($"/v1/trips/{leg.Trip}", stop))
+                .Json["legs"]![0]!["replacedBy"]);
     }
 
     private static async Task<(LegId Leg, Timestamp From)> ReserveAsync(

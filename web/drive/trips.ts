@@ -145,13 +145,17 @@ export function read(trips: KeptTrip[], said: PublicTrip): KeptTrip[] {
     : keep(trips, trip);
 }
 
-/** All stops of a journey in driving order; one that was replaced gives its place. */
+/**
+ * All stops of a journey in driving order. One that was replaced gives its place, also where it
+ * broke or was given up; only a car that came all the same keeps it.
+ */
 export function stopsOf(trip: KeptTrip, trips: readonly KeptTrip[]): KeptLeg[] {
   return trip.legs.flatMap((leg) => {
     const instead = trips.find(
       (each) => each.within?.trip === trip.id && each.within.leg === numberOf(leg),
     );
-    return instead && leg.state === 'REPLACED' ? stopsOf(instead, trips) : [leg];
+    const used = leg.state === 'CHARGING' || leg.state === 'FULFILLED';
+    return instead ? [...(used ? [leg] : []), ...stopsOf(instead, trips)] : [leg];
   });
 }
 

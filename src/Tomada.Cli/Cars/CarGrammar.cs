@@ -33,7 +33,7 @@ internal sealed class CarGrammar
         _root.Add(Simple("costs", "What can still be done with the trip, and what that costs.",
             (_, stop) => Shell.Changes.ShowCostsAsync(stop)));
         _root.Add(Snooze());
-        _root.Add(Simple("take", "Reserves the plan that was made instead of a refused one.",
+        _root.Add(Simple("take", "Reserves what was offered for a refusal or a broken stop.",
             (_, stop) => Shell.TakeAsync(stop)));
         _root.Add(Drive());
         _root.Add(Charge());

@@ -281,6 +281,9 @@ internal sealed class CarRun
                 case CarEvent.ReservationChanged changed:
                     run._shell.Trips.Take(changed.Reservation);
                     break;
+                case CarEvent.LegBroken broken:
+                    run._shell.Trips.Broken = broken.Broken;
+                    break;
             }
 
             run._voice.Report(value);

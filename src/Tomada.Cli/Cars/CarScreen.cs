@@ -155,7 +155,8 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoi
                 + $"it stays reserved. Free near it: {Others(each.Alternatives)}",
         CarEvent.LegBroken { Broken: var each } =>
             $"[red]{Markup.Escape(each.Evse.ToString())} cannot be kept[/] ({each.Reason}). "
-                + $"Free near it: {Others(each.Alternatives)}",
+                + $"Free near it: {Others(each.Alternatives)}"
+                + (each.Alternatives.IsEmpty ? "" : "; 'take' reserves the first in its place"),
         CarEvent.ChargedElsewhere each =>
             $"charged {CarText.Energy(each.EnergyWh)} at "
                 + $"{Markup.Escape(each.Evse.ToString())} without this program: [bold]"

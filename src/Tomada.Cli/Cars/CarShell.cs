@@ -99,12 +99,23 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
             : ReserveAsync(plan, _journey, wish, stop);
     }
 
-    /// <summary>Reserves what the company made instead of a refused reservation.</summary>
+    /// <summary>
+    /// Reserves what the company made instead of a refused reservation, or else the best that it
+    /// offered for a broken stop.
+    /// </summary>
     public Task<CarResult> TakeAsync(CancellationToken stop) => Instead is { } plan
         ? plan.Stops.IsEmpty
             ? throw Refused("the plan needs no stop any more: there is nothing to reserve")
             : ReserveAsync(plan, _journeyInstead, _wish, stop)
-        : throw Refused("there is nothing to take: no reservation was refused with another plan");
+        : Trips.Broken is { Alternatives: [var best, ..] } broken
+        ? ReserveAsync(
+            limit => car.ReserveAsync(
+                new ReserveRequest([new LegBody(best.Evse, best.Window, best.EnergyWh)]),
+                limit, Pending, ReplacedTrip.Of(broken)),
+            new ReserveWish().Patience,
+            stop)
+        : throw Refused("there is nothing to take: no reservation was refused with another plan, "
+            + "and nothing was offered for a broken stop");
 
     /// <summary>Reserves without a plan.</summary>
     public Task<CarResult> ReserveAsync(
@@ -256,8 +267,11 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
             : throw Refused($"there is no plan {number}; allowed are 1 to {Plans.Length}");
     }
 
-    private ReplacedTrip? ReplacedBy(ReserveWish wish) =>
-        wish.IsInstead ? new ReplacedTrip(RequireTrip().Trip, wish.Stop) : null;
+    // A trip whose last stop broke is at its end, and still what the driver means.
+    private ReplacedTrip? ReplacedBy(ReserveWish wish) => wish.IsInstead
+        ? new ReplacedTrip(
+            car.Trip?.Trip ?? Trips.Broken?.Leg.Trip ?? RequireTrip().Trip, wish.Stop)
+        : null;
 
     public KeptTrip RequireTrip() => car.Trip
         ?? throw Refused("no trip is reserved, or the last one is at its end: 'reserve' first");
@@ -321,7 +335,7 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
         if (reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
             && reserved is { Trip: { } trip, Legs: { } legs })
         {
-            Trip = trip;
+            (Trip, Trips.Broken) = (trip, null);
             Trips.Take(new ReservationBody(
                 trip, ReservationState.Confirmed, [.. legs.Select(_ => "CONFIRMED")]));
             voice.Show(new Markup(

@@ -8,6 +8,14 @@ internal sealed class HeardTrips
 {
     private readonly SortedDictionary<TripId, ReservationBody> _trips = [];
     private readonly Lock _gate = new();
+    private volatile LegBrokenBody? _broken;
+
+    /// <summary>The stop that broke last, until the driver has reserved again.</summary>
+    public LegBrokenBody? Broken
+    {
+        get => _broken;
+        set => _broken = value;
+    }
 
     /// <summary>The trip that waits for its stops; null when none does.</summary>
     public TripId? Waiting

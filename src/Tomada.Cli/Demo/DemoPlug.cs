@@ -78,7 +78,8 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         // The next window but one: its lead has begun, and the driver can still come.
         long gridMs = Rules.Default.GridMs;
         Timestamp from = new(((car.Clock.Now.UnixMs / gridMs) + 2) * gridMs);
-        await ReserveAsync(s_evse, new TimeWindow(from, from.Plus(TimeSpan.FromHours(1))), stop);
+        TimeWindow window = new(from, from.Plus(TimeSpan.FromHours(1)));
+        await ReserveAsync(s_evse, window, null, stop);
         station.SetFault(s_evse, "the plug is broken");
         world.Display.Step(
             $"meanwhile {s_evse} fails, which a driver of {world.C.Name} has reserved; its owner "
@@ -88,7 +89,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         LegBrokenBody lost = await broken.WaitAsync(stop);
         AlternativeBody best = lost.Alternatives.FirstOrDefault()
             ?? throw CommandException.Failed($"nothing was offered instead of {lost.Leg}");
-        TripId instead = await ReserveAsync(best.Evse, best.Window, stop);
+        TripId instead = await ReserveAsync(best.Evse, best.Window, ReplacedTrip.Of(lost), stop);
         return Criterion.Within(
             "leg-replaced",
             await ReplacedAfterMsAsync(instead, stop),
@@ -97,10 +98,11 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
             + $"{world.A.Name} owes {lost.Penalty} for it");
     }
 
-    private async Task<TripId> ReserveAsync(EvseId evse, TimeWindow window, CancellationToken stop)
+    private async Task<TripId> ReserveAsync(
+        EvseId evse, TimeWindow window, ReplacedTrip? replaces, CancellationToken stop)
     {
         Reply reply = await car.ReserveAsync(
-            new ReserveRequest([new LegBody(evse, window, EnergyWh)]), stop);
+            new ReserveRequest([new LegBody(evse, window, EnergyWh)]), stop, replaces: replaces);
         return reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
             ? reserved.Trip!.Value
             : throw CommandException.Failed($"{evse} was not confirmed: {reply.Why}");

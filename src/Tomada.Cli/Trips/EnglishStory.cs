@@ -22,6 +22,8 @@ internal sealed class EnglishStory : IStoryWords
 
     public string EarlierStands => "The earlier trip that it was to replace is as it was.";
 
+    public string TookItsPlace => "A later trip took its place.";
+
     public string UnknownPenalty =>
         "What is owed for a stop that its owner could not keep is not known to this node, and is "
         + "missing here.";

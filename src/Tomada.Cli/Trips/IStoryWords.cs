@@ -31,6 +31,9 @@ internal interface IStoryWords
     /// <summary>Said of a trip that was to replace another and was not promised.</summary>
     string EarlierStands { get; }
 
+    /// <summary>Said of a stop that was replaced after it broke, or too late to be free.</summary>
+    string TookItsPlace { get; }
+
     /// <summary>Said of a stop that the driver made longer.</summary>
     string Longer(string firstUntil);
 

@@ -22,6 +22,8 @@ internal sealed class PortugueseStory : IStoryWords
 
     public string EarlierStands => "A viagem anterior, que ela substituiria, continua como estava.";
 
+    public string TookItsPlace => "Uma viagem posterior tomou o seu lugar.";
+
     public string UnknownPenalty =>
         "Este nó não sabe o que se deve por uma parada que o dono não pôde manter; isso falta "
         + "aqui.";

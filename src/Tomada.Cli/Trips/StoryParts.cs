@@ -62,6 +62,9 @@ internal sealed class StoryParts(PublicNode node)
             state)
         {
             IsOwn = evse.Company == home,
+            ReplacedBy = leg.TryGetProperty("replacedBy", out JsonElement by)
+                ? new TripId(Digest.Parse(by.GetString()!))
+                : null,
             Charge = leg.TryGetProperty("session", out JsonElement session)
                 ? await ChargeAsync(leg, session, stop)
                 : null,

@@ -39,15 +39,35 @@ internal sealed class StoryReader(PublicNode node, Language language)
             earlier = before.Body.Replaces;
         }
 
-        if (chain[^1].Stops.Any(stop => stop.State == LegState.Replaced))
+        if (chain[^1].Stops.Any(stop => stop is { State: LegState.Replaced, ReplacedBy: null }))
         {
             await AddLaterAsync(chain, asked, stop);
         }
 
-        return [.. chain];
+        await AddNamedAsync(chain, stop);
+        return [.. chain.OrderBy(trip => trip.AskedAt)];
     }
 
-    /// <summary>Of those that were to take a trip's place, the one that was promised did.</summary>
+    /// <summary>Each stop may have given its place to another trip, and those of that one again.
+    /// </summary>
+    private async Task AddNamedAsync(List<TripFacts> chain, CancellationToken stop)
+    {
+        for (int i = 0; i < chain.Count; i++)
+        {
+            foreach (TripId id in chain[i].Stops.Select(each => each.ReplacedBy).OfType<TripId>())
+            {
+                if (chain.Count < ChainMax && !chain.Exists(trip => trip.Id == id))
+                {
+                    chain.Add(await TripAsync((await AskedAsync(id, stop))!, stop));
+                }
+            }
+        }
+    }
+
+    /// <summary>
+    /// In edition 1 a stop does not name what took its place: of those that were to, the one that
+    /// was promised did.
+    /// </summary>
     private async Task AddLaterAsync(List<TripFacts> chain, Asked asked, CancellationToken stop)
     {
         List<Asked> later = [];

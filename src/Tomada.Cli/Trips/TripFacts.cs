@@ -75,6 +75,9 @@ internal sealed record StopFacts(
     /// <summary>The end that was asked for first; null when the driver did not want more.</summary>
     public Timestamp? FirstUntil { get; init; }
 
+    /// <summary>The trip that took its place; null also where edition 1 does not say it.</summary>
+    public TripId? ReplacedBy { get; init; }
+
     /// <summary>What was charged; null when no car came.</summary>
     public ChargeFacts? Charge { get; init; }
 

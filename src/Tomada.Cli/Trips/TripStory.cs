@@ -16,7 +16,8 @@ internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Tr
     private static readonly EnglishStory s_english = new();
     private static readonly PortugueseStory s_portuguese = new();
 
-    /// <param name="trips">The oldest first; each took the place of the one before.</param>
+    /// <param name="trips">The oldest first; each took the place of an earlier one, or of a stop.
+    /// </param>
     /// <param name="language">Of the sentences.</param>
     public static TripStory Tell(ImmutableArray<TripFacts> trips, Language language)
     {
@@ -85,7 +86,10 @@ internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Tr
             ? StoryClock.Hour(charge.From, stop.TimeZone)
                 + (charge.Until is { } until ? $"–{StoryClock.Hour(until, stop.TimeZone)}" : "")
             : null;
-        return trip.WasPromised ? $"{what}: {words.Fate(stop, charged)}" : $"{what}.";
+        string instead = stop is { ReplacedBy: not null, State: not LegState.Replaced }
+            ? $" {words.TookItsPlace}"
+            : "";
+        return trip.WasPromised ? $"{what}: {words.Fate(stop, charged)}{instead}" : $"{what}.";
     }
 
     /// <summary>What it comes to.</summary>

@@ -106,7 +106,7 @@ public static class DeviceContract
         Ask<CancelRequest>(RequestOp.Cancel, s_car, "Takes back a trip, or one leg of it."),
         Answer<ReservationBody>(RequestOp.Cancel, s_car),
         Ask<ReplaceRequest>(
-            RequestOp.Replace, s_car, "Asks for a trip in place of a confirmed one."),
+            RequestOp.Replace, s_car, "Asks for a trip in place of a confirmed or broken one."),
         Answer<ReserveReply>(RequestOp.Replace, s_car),
         Ask<SnoozeRequest>(
             RequestOp.Snooze, s_car, "A trip on the waiting list takes nothing for a while."),
@@ -150,7 +150,7 @@ public static class DeviceContract
             "The proof that a trip of this car is confirmed."),
         Down<LegBrokenBody>(
             "event-leg-broken", new DownTopic.LegBrokenEvent(), s_car,
-            "An owner could not keep a leg; what is near and free instead."),
+            "An owner could not keep a leg; what is near and free, for request/replace."),
         Down<PlanAdviceBody>(
             "event-plan-advice", new DownTopic.PlanAdviceEvent(), s_car,
             "A reserved stop does not work now; what is near and free instead."),

@@ -21,7 +21,7 @@ public sealed record CancelRequest(TripId Trip, int? Leg = null) : IDeviceBody<C
 /// <summary>
 /// Asks for a trip in place of another one, which stands until the new one is confirmed.
 /// </summary>
-/// <param name="Trip">A confirmed trip of this car.</param>
+/// <param name="Trip">A trip of this car that is confirmed, or has a broken leg.</param>
 /// <param name="Legs">As of a reservation.</param>
 /// <param name="DecideWithinMs">As of a reservation.</param>
 /// <param name="Journey">As of a reservation.</param>

@@ -51,7 +51,7 @@ public sealed record AlternativeBody(
 /// <param name="Reason">From the ledger's closed list, as FAULTED.</param>
 /// <param name="Penalty">What the owner owes the driver's company for it.</param>
 /// <param name="Alternatives">The soonest charged first; empty when nothing near is free. Nothing
-/// is held: who wants one reserves it.</param>
+/// is held: who wants one asks to replace the leg by it.</param>
 public sealed record LegBrokenBody(
     LegId Leg,
     EvseId Evse,

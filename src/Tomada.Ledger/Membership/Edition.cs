@@ -14,11 +14,12 @@ namespace Tomada.Ledger;
 /// leave the state; OCPI tariffs may name newer time zones; plugs have prices and sites have hours;
 /// EVSEs, sites and price lists can be withdrawn; a trip of one leg may begin at once; trips may
 /// wait for time that is taken, replace one leg, have more of one, and give one up whose lead has
-/// begun; a reservation that nobody used costs what its price list asks; how companies keep their
-/// word is counted, and emergencies are few; a creditor may limit what each debtor owes it; CDRs
-/// can be disputed and credited; the rules may end periods, and say how long payments may take;
-/// what a company does not pay returns to whom it owed; a period has no bound of CDRs; one
-/// signature may stand for several transactions; companies say where their pages are.</item>
+/// begun; a broken leg can be replaced, and a leg names the trip that took its place; a reservation
+/// that nobody used costs what its price list asks; how companies keep their word is counted, and
+/// emergencies are few; a creditor may limit what each debtor owes it; CDRs can be disputed and
+/// credited; the rules may end periods, and say how long payments may take; what a company does not
+/// pay returns to whom it owed; a period has no bound of CDRs; one signature may stand for several
+/// transactions; companies say where their pages are.</item>
 /// </list>
 /// </summary>
 /// <param name="Number">From 1.</param>
@@ -58,6 +59,9 @@ public readonly record struct Edition(int Number)
 
     /// <summary>Whether a leg can be given up whose lead has begun.</summary>
     public bool LetsDriversGiveUp => Number >= 2;
+
+    /// <summary>Whether a broken leg can be replaced, and a leg says by which trip.</summary>
+    public bool ReplacesBrokenLegs => Number >= 2;
 
     /// <summary>Whether the ledger counts how companies keep their word.</summary>
     public bool CountsConduct => Number >= 2;

@@ -30,14 +30,34 @@ internal static class CancelRules
     }
 
     /// <summary>
-    /// The leg of that number ends as replaced, or every one, where it may still be taken back.
+    /// A trip that was confirmed just now takes the place of the leg of that number, or of every
+    /// one. Each ends as replaced where it may still be taken back, and is given up where it is
+    /// too late for that. A broken one stays broken, with what its owner owes for it.
     /// </summary>
-    public static void Replace(Working state, TripId id, int? leg)
+    public static void Replace(Working state, TripId id, int? number, TripId by)
     {
-        if (state.Trips.TryGet(id, out Trip? trip))
+        if (!state.Trips.TryGet(id, out Trip? trip))
         {
-            End(state, Cancelable(state, trip, leg), LegState.Replaced);
+            return;
         }
+
+        if (state.Edition.ReplacesBrokenLegs)
+        {
+            trip = trip with
+            {
+                Legs =
+                [
+                    .. trip.Legs.Select(leg =>
+                        (number is null || leg.Number == number) && leg.IsReplaceable
+                            ? leg with { ReplacedBy = by }
+                            : leg),
+                ],
+            };
+            state.Trips.Put(id, trip);
+        }
+
+        GiveUp(state, trip, number);
+        End(state, Cancelable(state, trip, number), LegState.Replaced);
     }
 
     private static Outcome ApplyHeld(Working state, Trip trip, CancelTrip body)

@@ -74,18 +74,30 @@ public enum LegState
 /// <param name="Attempt">Sessions started so far.</param>
 /// <param name="GivenUpAt">When its home said that nobody comes, too late to take it back; its
 /// owner may free it.</param>
+/// <param name="ReplacedBy">The trip that was confirmed in its place. Edition 1 does not say it.
+/// </param>
 public sealed record Leg(
-    int Number, LegRequest Request, LegState State, int Attempt, Timestamp? GivenUpAt = null)
+    int Number,
+    LegRequest Request,
+    LegState State,
+    int Attempt,
+    Timestamp? GivenUpAt = null,
+    TripId? ReplacedBy = null)
 {
     public static Codec<Leg> Codec { get; } = RecordCodec<Leg>.Part()
         .Field(1, "number", x => x.Number, Codecs.Int(1, LegId.NumberMax))
         .Field(2, "request", x => x.Request, LegRequest.Codec)
         .Field(3, "state", x => x.State, Codecs.Enum<LegState>())
         .Field(4, "attempt", x => x.Attempt, Codecs.Int(0, SessionId.AttemptMax))
-        .OptionalValue(5, "givenUpAt", x => x.GivenUpAt, Timestamp.Codec);
+        .OptionalValue(5, "givenUpAt", x => x.GivenUpAt, Timestamp.Codec)
+        .OptionalValue(6, "replacedBy", x => x.ReplacedBy, TripId.Codec);
 
     /// <summary>The company whose EVSE it is.</summary>
     public CompanyId Owner => Request.Evse.Company;
+
+    /// <summary>Whether another trip can take its place; that happens once.</summary>
+    public bool IsReplaceable =>
+        State is LegState.Confirmed or LegState.Broken && ReplacedBy is null;
 }
 
 /// <summary>A trip on the ledger.</summary>

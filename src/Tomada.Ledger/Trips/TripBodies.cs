@@ -60,14 +60,14 @@ public sealed record LegRequest(
 }
 
 /// <summary>Asks for every leg of a trip at once; the sender is the home company.</summary>
-/// <param name="Driver">HMAC of the trip under a key that only the home company holds: a pseudonym
-/// for one trip.</param>
+/// <param name="Driver">A pseudonym for one trip, which only the home company can connect with a
+/// car.</param>
 /// <param name="Priority">Order within the block.</param>
 /// <param name="DecideWithinMs">Time for the owners to answer after inclusion; 1 s to the rules'
 /// maximum.</param>
 /// <param name="Legs">1 to 16, in driving order; windows ascend.</param>
-/// <param name="Replaces">A confirmed trip of the sender. Its legs stand until this trip is
-/// confirmed, and end in that block where they may still be canceled.</param>
+/// <param name="Replaces">A trip of the sender that is confirmed, or has a broken leg. Its legs
+/// stand until this trip is confirmed, and are taken back in that block as by a cancel.</param>
 /// <param name="Wait">Puts the trip on the waiting list where its time is taken; absent: it is
 /// refused.</param>
 /// <param name="ReplacedLeg">The number of the one leg whose place the trip takes; absent: that of

@@ -98,17 +98,25 @@ internal static class TripProposals
             return body.ReplacedLeg is null ? null : Outcome.Refused(ReasonCode.ReplacedUnknown);
         }
 
-        return !state.Trips.TryGet(id, out Trip? trip)
-            ? Outcome.Refused(ReasonCode.ReplacedUnknown)
-            : trip.Home != home
+        if (!state.Trips.TryGet(id, out Trip? trip))
+        {
+            return Outcome.Refused(ReasonCode.ReplacedUnknown);
+        }
+
+        // A trip ends with its last leg, also where that broke and its driver still has to charge.
+        bool isOpen = trip.State == TripState.Confirmed
+            || (state.Edition.ReplacesBrokenLegs && trip.Legs.Any(
+                each => each is { State: LegState.Broken, ReplacedBy: null }));
+        Leg? named = trip.Legs.FirstOrDefault(each => each.Number == body.ReplacedLeg);
+        return trip.Home != home
             ? Outcome.Refused(ReasonCode.ReplacedOfOther, trip.Home)
-            : trip.State != TripState.Confirmed
-            ? Outcome.Refused(ReasonCode.ReplacedNotConfirmed, trip.State.ToString())
-            : body.ReplacedLeg is not { } leg ? null
-            : leg > trip.Legs.Length ? Outcome.Refused(ReasonCode.LegUnknown)
-            : trip.Legs[leg - 1].State != LegState.Confirmed ? Outcome.Refused(
-                ReasonCode.LegNotCancelable, leg, trip.Legs[leg - 1].State.ToString())
-            : null;
+            : named?.ReplacedBy is not null
+            ? Outcome.Refused(ReasonCode.LegNotCancelable, named.Number, nameof(LegState.Replaced))
+            : !isOpen ? Outcome.Refused(ReasonCode.ReplacedNotConfirmed, trip.State.ToString())
+            : body.ReplacedLeg is null ? null
+            : named is null ? Outcome.Refused(ReasonCode.LegUnknown)
+            : named.IsReplaceable ? null
+            : Outcome.Refused(ReasonCode.LegNotCancelable, named.Number, named.State.ToString());
     }
 
     private static Outcome? RefuseWindow(Working state, ImmutableArray<LegRequest> legs, int index)

@@ -78,7 +78,7 @@ public static class TripRules
         state.Emit(new TripConfirmed(trip.Id));
         if (trip.Replaces is { } replaced)
         {
-            CancelRules.Replace(state, replaced, trip.ReplacedLeg);
+            CancelRules.Replace(state, replaced, trip.ReplacedLeg, trip.Id);
         }
     }
 

@@ -114,6 +114,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         {
             Session = session is null ? null : Short(session, steps),
             Cdr = cdr is null ? null : Short(cdr, steps),
+            ReplacedBy = leg.ReplacedBy,
         };
     }
 

@@ -83,6 +83,34 @@ public sealed class ConflictDeskTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_node_that_starts_offers_nothing_for_a_leg_that_was_replaced()
+    {
+        using TestClient car = await _world.ConnectAsync(BrokerWorld.Car);
+        await car.SubscribeAsync(BrokerWorld.Car.DownPrefix + "event/#");
+        LegId replaced = Broken(minutesAhead: 100);
+        Confirm(minutesAhead: 200, replaced.Trip);
+        _desk.Start(_ledger.State);
+        Work();
+        LegId lost = Broken(minutesAhead: 300);
+        _desk.On(new LegBroken(_ledger.State.Of(Tables.BrokenLegs)[lost]));
+        Work();
+
+        (_, string payload) = await car.NextAsync();
+        Assert.Equal(lost.ToString(), (string?)JsonNode.Parse(payload)!["body"]!["leg"]);
+
+        LegId Broken(int minutesAhead)
+        {
+            LegId leg = Confirm(minutesAhead);
+            MessageId request = _world.Broker.NewId();
+            _world.Devices.PutReservation(BrokerWorld.Car.User, request, new byte[] { 48 });
+            _world.Devices.SetTrip(BrokerWorld.Car.User, request, leg.Trip);
+            _ledger.Submit(new BreakLeg(
+                new LegBreak(leg, s_evse, BreakReason.Faulted, _ledger.State.Time), null));
+            return leg;
+        }
+    }
+
+    [Fact]
     public void A_fault_that_passes_or_is_far_ahead_breaks_nothing()
     {
         LegId soon = Confirm(minutesAhead: 10);
@@ -234,7 +262,7 @@ public sealed class ConflictDeskTests : IAsyncLifetime
         _desk.On(message);
     }
 
-    private LegId Confirm(int minutesAhead)
+    private LegId Confirm(int minutesAhead, TripId? replaces = null)
     {
         long gridMs = Rules.Default.GridMs;
         long ahead = _ledger.Now().UnixMs + (minutesAhead * 60_000L);
@@ -244,7 +272,7 @@ public sealed class ConflictDeskTests : IAsyncLifetime
             _ledger.State.TariffHashes.Values.Single(), new Money(5_000, Currency.Brl),
             LegRequest.HashSecret(new byte[32]));
         Submission held = _ledger.Submit(
-            new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]));
+            new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request], replaces));
         LegId leg = new(new TripId(held.Id.Digest), 1);
         Assert.Equal(Outcome.Applied, _ledger.Submit(new AnswerLeg(leg, null)).Outcome);
         return leg;

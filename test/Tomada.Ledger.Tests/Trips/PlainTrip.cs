@@ -14,6 +14,9 @@ internal sealed class PlainLeg(string owner, string evse, long from, long until)
     /// <summary>Its driver said too late that he does not come.</summary>
     public bool IsGivenUp { get; set; }
 
+    /// <summary>The name of the trip that took its place; empty: none did.</summary>
+    public string ReplacedBy { get; set; } = "";
+
     public LegState State { get; set; } = LegState.Held;
 
     public long ChargesFrom { get; set; }

@@ -101,6 +101,9 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
             Mark(trip, LegState.Confirmed);
             if (trip.Replaces is { } old)
             {
+                Array.ForEach(
+                    Replaceable(old, trip.ReplacedLeg), each => each.ReplacedBy = trip.Name);
+                GiveUp(old, trip.ReplacedLeg);
                 TakeBack(old, trip.ReplacedLeg, LegState.Replaced);
             }
         }
@@ -122,11 +125,8 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
             return Done();
         }
 
-        PlainLeg[] late = [.. trip.Legs.Where((each, i) => (leg == 0 || leg == i + 1)
-            && each.State == LegState.Confirmed && !each.IsGivenUp
-            && Now >= each.From - leadMs && Now < each.Until)];
-        Array.ForEach(late, each => each.IsGivenUp = true);
-        return (TakeBack(trip, leg, LegState.Canceled) || late.Length > 0) && Done();
+        bool isLate = GiveUp(trip, leg);
+        return (TakeBack(trip, leg, LegState.Canceled) || isLate) && Done();
     }
 
     /// <summary>The owner lets nobody in for a leg that was given up.</summary>
@@ -213,9 +213,15 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
     }
 
     private static bool MayReplace(PlainTrip trip, PlainTrip old) =>
-        old.Home == trip.Home && old.State == TripState.Confirmed
-        && trip.ReplacedLeg <= old.Legs.Length
-        && (trip.ReplacedLeg == 0 || old.Legs[trip.ReplacedLeg - 1].State == LegState.Confirmed);
+        old.Home == trip.Home
+        && ((trip.ReplacedLeg == 0 && old.State == TripState.Confirmed)
+            || Replaceable(old, trip.ReplacedLeg).Length > 0);
+
+    private static PlainLeg[] Replaceable(PlainTrip trip, int number) =>
+    [
+        .. trip.Legs.Where((leg, i) => (number == 0 || number == i + 1)
+            && leg.State is LegState.Confirmed or LegState.Broken && leg.ReplacedBy.Length == 0),
+    ];
 
     private static void Mark(PlainTrip trip, LegState state) =>
         Array.ForEach(trip.Legs, leg => leg.State = state);
@@ -244,6 +250,16 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
         }
 
         return true;
+    }
+
+    /// <summary>Confirmed legs whose lead has begun; whether there was one.</summary>
+    private bool GiveUp(PlainTrip trip, int number)
+    {
+        PlainLeg[] late = [.. trip.Legs.Where((leg, i) => (number == 0 || number == i + 1)
+            && leg.State == LegState.Confirmed && !leg.IsGivenUp
+            && Now >= leg.From - leadMs && Now < leg.Until)];
+        Array.ForEach(late, leg => leg.IsGivenUp = true);
+        return late.Length > 0;
     }
 
     /// <summary>Confirmed legs whose lead has not begun; whether there was one.</summary>

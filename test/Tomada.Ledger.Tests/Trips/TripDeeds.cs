@@ -66,7 +66,7 @@ internal sealed class TripDeeds(LedgerWorld world, PlainTrips plain)
     private TripDeed Ask(TripStep.Ask ask)
     {
         PlainTrip? old = ask.Replaced <= ReplacedLegMax
-            ? Pick(ask.Home, ask.Word, TripState.Confirmed) : null;
+            ? Pick(ask.Home, ask.Word, TripState.Confirmed, TripState.Partial) : null;
         CompanyId home = old is null || ask.Word == 0
             ? LedgerWorld.Companies[ask.Home] : CompanyId.Parse(old.Home);
         LegRequest[][] choices = [.. Enumerable.Range(0, Math.Max(1, ask.Wait)).Select(

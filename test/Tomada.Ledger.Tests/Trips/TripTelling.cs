@@ -12,7 +12,9 @@ internal static class TripTelling
     [
         .. plain.All.OrderBy(trip => trip.Name, StringComparer.Ordinal).Select(trip => OfTrip(
             trip.Name, trip.State, trip.DecideBy,
-            trip.Legs.Select(leg => (leg.Evse, leg.From, leg.Until, leg.State, leg.Owes)))),
+            trip.Legs.Select(leg => (
+                leg.Evse, leg.From, leg.Until, leg.State, leg.Owes, leg.IsGivenUp,
+                leg.ReplacedBy)))),
         .. TripDeeds.Evses.Select(evse => OfEvse(
             evse,
             from trip in plain.All
@@ -34,7 +36,8 @@ internal static class TripTelling
             trip.Legs.Select(leg => (
                 $"{leg.Request.Evse}", leg.Request.Window.From.UnixMs,
                 leg.Request.Window.Until.UnixMs, leg.State,
-                OwedFor(state, new LegId(trip.Id, leg.Number)))))),
+                OwedFor(state, new LegId(trip.Id, leg.Number)), leg.GivenUpAt is not null,
+                $"{leg.ReplacedBy?.Digest}")))),
         .. TripDeeds.Evses.Select(evse => OfEvse(
             evse,
             state.Calendar.GetValueOrDefault(evse, []).Select(each => (
@@ -45,7 +48,8 @@ internal static class TripTelling
 
     private static string OfTrip(
         string trip, TripState state, long decideBy,
-        IEnumerable<(string Evse, long From, long Until, LegState State, long Owes)> legs) =>
+        IEnumerable<(string Evse, long From, long Until, LegState State, long Owes,
+            bool IsGivenUp, string ReplacedBy)> legs) =>
         $"{trip} {state} {decideBy}: {string.Join(' ', legs)}";
 
     private static string OfEvse(

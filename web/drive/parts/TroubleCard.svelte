@@ -15,19 +15,15 @@
 
   const place = $derived(visible(network.nameOf(trouble.evse)));
 
-  /** In place of the stop that still stands, or beside the others once it has ended. */
+  /** In place of the stop, whether it still stands or has broken: the journey stays one. */
   async function take({ evse, window, energyWh }: Alternative) {
-    const legs = [{ evse, window, energyWh }];
-    const taken = trouble.penalty
-      ? await driver.request('reserve', { legs })
-      : await driver.request('replace', {
-          trip: tripOf(trouble),
-          leg: numberOf(trouble),
-          legs,
-        });
+    const taken = await driver.request('replace', {
+      trip: tripOf(trouble),
+      leg: numberOf(trouble),
+      legs: [{ evse, window, energyWh }],
+    });
     if (taken) {
       driver.settled(trip.id);
-      location.hash = `#/trips/${trouble.penalty ? taken.id : trip.id}`;
     }
   }
 </script>

@@ -55,12 +55,17 @@ describe('a trip', () => {
     expect(other!.legs[0]!.plugCode).toBeUndefined();
   });
 
-  test('shows the stop that took another one’s place', () => {
+  test.each([
+    ['REPLACED', ['a/1', 'b/1']],
+    ['BROKEN', ['a/1', 'b/1']],
+    ['UNUSED', ['a/1', 'b/1']],
+    ['FULFILLED', ['a/1', 'a/2', 'b/1']],
+  ])('shows the stop that took the place of one that is %s', (state, stops) => {
     const old = changed([made('a')], {
-      trip: 'a', state: 'CONFIRMED', legs: ['CONFIRMED', 'REPLACED'],
+      trip: 'a', state: 'CONFIRMED', legs: ['CONFIRMED', state],
     })[0]!;
     const trips = [made('b', 1, { trip: 'a', leg: 2 }), old];
-    expect(stopsOf(old, trips).map((each) => each.leg)).toEqual(['a/1', 'b/1']);
+    expect(stopsOf(old, trips).map((each) => each.leg)).toEqual(stops);
   });
 
   test('that has ended makes room, one that goes on does not', () => {

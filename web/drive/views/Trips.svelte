@@ -5,7 +5,7 @@
   import { stateKey, t } from '../i18n/translate';
   import { network } from '../network.svelte';
   import { map } from '../scene.svelte';
-  import { isLive, stopsOf } from '../trips';
+  import { isLive, isOpen, stopsOf } from '../trips';
 
   const shown = $derived(driver.trips.filter((each) => !each.within));
   const title = (stops: { evse: string; location?: string }[]) =>
@@ -26,14 +26,16 @@
       {#each shown as trip (trip.id)}
         {@const stops = stopsOf(trip, driver.trips)}
         {@const paid = sumsOf(stops.flatMap((each) => each.price ?? []))}
+        {@const goesOn = stops.some(isOpen)}
+        {@const state = goesOn && !isLive(trip) ? 'CONFIRMED' : trip.state}
         <li>
           <a href="#/trips/{trip.id}"><strong>{title(stops)}</strong></a>
           <p class="row spread soft">
             <span
               >{$during(stops[0]?.window.from ?? '', stops.at(-1)?.window.until ?? '')}</span
             >
-            <span class:live={isLive(trip)}
-              >{$t(stateKey(trip.state))}{#each paid as sum (sum.currency)}
+            <span class:live={goesOn}
+              >{$t(stateKey(state))}{#each paid as sum (sum.currency)}
                 · {money(sum, $language)}{/each}</span
             >
           </p>

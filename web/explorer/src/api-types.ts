@@ -2057,7 +2057,7 @@ export interface components {
         };
         /** @description Asks for every leg of a trip at once; the sender is the home company. */
         LedgerProposeTrip: {
-            /** @description HMAC of the trip under a key that only the home company holds: a pseudonym for one trip. */
+            /** @description A pseudonym for one trip, which only the home company can connect with a car. */
             driver: components["schemas"]["Digest"];
             /** @description Order within the block. One of EMERGENCY, NORMAL, FLEXIBLE. */
             priority: string;
@@ -2065,7 +2065,7 @@ export interface components {
             decideWithinMs: number;
             /** @description 1 to 16, in driving order; windows ascend. A list of 1 to 16 items. */
             legs: components["schemas"]["LedgerLegRequest"][];
-            /** @description A confirmed trip of the sender. Its legs stand until this trip is confirmed, and end in that block where they may still be canceled. */
+            /** @description A trip of the sender that is confirmed, or has a broken leg. Its legs stand until this trip is confirmed, and are taken back in that block as by a cancel. */
             replaces?: components["schemas"]["Digest"];
             /** @description Puts the trip on the waiting list where its time is taken; absent: it is refused. */
             wait?: components["schemas"]["LedgerWaitRequest"];
@@ -2533,6 +2533,8 @@ export interface components {
             session?: components["schemas"]["LegSession"];
             /** @description What that session cost. */
             cdr?: components["schemas"]["LegCdr"];
+            /** @description The trip that was confirmed in its place, also of a leg that broke or was given up. Edition 1 does not say it. */
+            replacedBy?: components["schemas"]["Digest"];
         };
         /** @description What a session cost, in short. */
         LegCdr: {

@@ -182,9 +182,12 @@ internal sealed class ConflictDesk(
         }
     }
 
-    /// <summary>A trip leaves the state long after its last window.</summary>
+    /// <summary>
+    /// A trip leaves the state long after its last window; who has another stop needs no offer.
+    /// </summary>
     private static bool IsOver(LedgerState state, BrokenLeg broken, Timestamp now) =>
-        !state.Trips.ContainsKey(broken.Leg.Trip)
+        !state.Trips.TryGetValue(broken.Leg.Trip, out Trip? trip)
+        || trip.Legs[broken.Leg.Number - 1].ReplacedBy is not null
         || RequestOf(state, broken.Leg).Window.Until <= now;
 
     private bool Tell(LedgerState state, BrokenLeg broken, Timestamp now)

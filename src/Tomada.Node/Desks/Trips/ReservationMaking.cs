@@ -67,6 +67,18 @@ internal static class ReservationMaking
         };
 
     /// <summary>
+    /// What a proposal names as replaced. Where the rules replace no broken leg it names nothing:
+    /// the driver gets his stop all the same, as a trip of its own.
+    /// </summary>
+    public static (TripId Trip, int? Leg)? Replaced(
+        LedgerState state, (TripId Trip, int? Leg)? asked) =>
+        !state.Edition.ReplacesBrokenLegs && asked is { Trip: var id, Leg: { } number }
+        && state.Trips.GetValueOrDefault(id)?.Legs.ElementAtOrDefault(number - 1)
+            is { State: LegState.Broken }
+            ? null
+            : asked;
+
+    /// <summary>
     /// Pins today's tariff. The cap is what the promised energy over the whole window would cost:
     /// no session that keeps the promise can cost more.
     /// </summary>

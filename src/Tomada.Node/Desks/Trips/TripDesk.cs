@@ -32,8 +32,7 @@ internal sealed class TripDesk(
     /// <param name="message">The request.</param>
     /// <param name="request">Its body.</param>
     /// <param name="ct">Stops it.</param>
-    /// <param name="replaced">The trip whose place the new one takes, or one leg of it; default:
-    /// none.</param>
+    /// <param name="replaced">The trip whose place the new one takes, or one leg of it.</param>
     public void OnReserve(
         Received message, ReserveRequest request, CancellationToken ct,
         (TripId Trip, int? Leg)? replaced = null)
@@ -56,6 +55,7 @@ internal sealed class TripDesk(
         ImmutableArray<string> codes = [.. request.Legs.Select(
             _ => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length)))];
         ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
+        replaced = ReservationMaking.Replaced(state, replaced);
         ProposeTrip proposal = new(
             registry.Pseudonym(message.From, asked.Id),
             ReservationMaking.PriorityOf(state, ledger.Self, request),

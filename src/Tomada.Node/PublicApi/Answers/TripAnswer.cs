@@ -38,6 +38,8 @@ internal sealed record TripAnswer(
 /// end.</param>
 /// <param name="Session">Its newest session.</param>
 /// <param name="Cdr">What that session cost.</param>
+/// <param name="ReplacedBy">The trip that was confirmed in its place, also of a leg that broke or
+/// was given up. Edition 1 does not say it.</param>
 internal sealed record LegAnswer(
     int Number,
     EvseId Evse,
@@ -50,7 +52,8 @@ internal sealed record LegAnswer(
     LegState State,
     IEnumerable<TransactionId> Transactions,
     LegSessionAnswer? Session = null,
-    LegCdrAnswer? Cdr = null);
+    LegCdrAnswer? Cdr = null,
+    TripId? ReplacedBy = null);
 
 /// <summary>A charging session in short.</summary>
 /// <param name="Id">trip/number/attempt.</param>
