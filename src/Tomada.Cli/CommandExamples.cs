@@ -45,6 +45,7 @@ internal static class CommandExamples
         "tomada company add-device --data aratu station posto-1",
         "tomada device enrol --data aratu station/posto-1 --token",
         "tomada device revoke --data aratu station/posto-1",
+        "tomada device erase --data aratu car/ana",
         "tomada device list --data aratu",
         "tomada device authority --data aratu",
         "tomada broker mosquitto-conf --data aratu",

@@ -181,6 +181,10 @@ internal sealed class ControlClient : IDisposable
     public Task RevokeAsync(string kind, string id, CancellationToken stop) =>
         DeviceAsync("/revoked", kind, id, NodeJson.Default.TextAnswer, stop);
 
+    /// <summary>Forgets a car that was revoked.</summary>
+    public Task EraseAsync(string kind, string id, CancellationToken stop) =>
+        DeviceAsync("/erased", kind, id, NodeJson.Default.TextAnswer, stop);
+
     /// <summary>Every credential of a device.</summary>
     public async Task<DeviceAnswer[]> DevicesAsync(CancellationToken stop) => (await GetAsync(
         "/control/v1/devices", NodeJson.Default.DeviceAnswerArray, stop))!;

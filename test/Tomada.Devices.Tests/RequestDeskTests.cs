@@ -244,7 +244,7 @@ public sealed class RequestDeskTests : IDisposable
         Submitter submitter = new(ledger, (_, _) => ValueTask.CompletedTask);
         _own = new OwnTrips(ledger, world.Devices);
         TripDesk trips = new(
-            ledger, world.Broker, world.Registry, world.Devices, submitter, _wall, receipts,
+            ledger, world.Broker, world.Devices, submitter, _wall, receipts,
             new ReplanDesk(plans, (_, _) => default), _own, () => []);
         return new RequestDesk(
             ledger, world.Broker, world.Devices, world.Registry, null!, trips, plans, _wall,

@@ -34,12 +34,12 @@ internal sealed class TripWorld : IAsyncDisposable
     private readonly NodeStore _store;
     private DeviceDesks _desks = null!;
 
-    private TripWorld(bool isTooFast)
+    private TripWorld(bool isTooFast, int factor)
     {
         _store = NodeStore.Open(_folder, DeviceStore.Extension);
         Ledger = new LocalLedger(s_company, Rules.Default with
         {
-            ClockFactor = Factor,
+            ClockFactor = factor,
             DecisionMaxMs = 3_600_000,
         })
         {
@@ -56,11 +56,21 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public CarClient Car { get; private set; } = null!;
 
+    private string Keys => Path.Combine(_folder, "keys");
+
     private string Cables => Path.Combine(_folder, "cables");
 
-    public static async Task<TripWorld> StartAsync(bool withStation = true, bool isTooFast = false)
+    public static async Task<TripWorld> StartAsync(
+        bool withStation = true, bool isTooFast = false, int factor = Factor,
+        TripWorld? keysOf = null)
     {
-        TripWorld world = new(isTooFast);
+        TripWorld world = new(isTooFast, factor);
+        foreach (string key in keysOf is null ? [] : Directory.GetFiles(keysOf.Keys))
+        {
+            Directory.CreateDirectory(world.Keys);
+            File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
+        }
+
         world._desks = await DeviceDesks.StartAsync(
             new DeviceDesksOptions
             {

@@ -13,6 +13,7 @@ internal static class DeviceCommand
     {
         Enrol(),
         Revoke(),
+        Erase(),
         List(),
         Authority(),
     };
@@ -59,6 +60,26 @@ internal static class DeviceCommand
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             await control.RevokeAsync(kind, id, stop);
             Console.WriteLine($"{kind}/{id} is revoked.");
+            return ExitCodes.Passed;
+        });
+        return command;
+    }
+
+    private static Command Erase()
+    {
+        (Option<DirectoryInfo> data, Argument<string> device) = Common();
+        Command command = new(
+            "erase", "Forgets a revoked car: what it said, and which trips were its own.")
+        {
+            data, device,
+        };
+        command.SetAction(async (parsed, stop) =>
+        {
+            (string kind, string id) = Device(parsed.GetRequiredValue(device));
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            await control.EraseAsync(kind, id, stop);
+            Console.WriteLine($"{kind}/{id} is erased.");
             return ExitCodes.Passed;
         });
         return command;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
@@ -26,6 +27,9 @@ internal static class DeviceControl
             : ControlApi.Problem(
                 StatusCodes.Status404NotFound,
                 $"{DeviceAddress.KindName(kind)}/{id} has no credential."));
+        Map(control, status, "/erased", (kind, id, registry) => kind == DeviceKind.Car
+            ? Describe(id, registry.Erase(id, trip => GoesOn(status.Desk!.State, trip)))
+            : status.BadInput("control", "kind is 'car': what a station said proves its bills"));
         control.MapGet("/devices/authority", IResult () => status.Registry is { } registry
             ? TypedResults.Json(
                 new TextAnswer(registry.Authority.Pem), NodeJson.Default.TextAnswer)
@@ -60,6 +64,24 @@ internal static class DeviceControl
             ? status.BadInput("control", $"id is {IdRules.NameAllowed}")
             : answer(kind, id!, registry);
     }
+
+    private static bool GoesOn(LedgerState state, TripId trip) =>
+        state.Trips.GetValueOrDefault(trip)?.State
+            is TripState.Waiting or TripState.Held or TripState.Confirmed;
+
+    private static IResult Describe(string car, Erasure end) => end switch
+    {
+        Erasure.Done => TypedResults.Json(new TextAnswer("erased"), NodeJson.Default.TextAnswer),
+        Erasure.Unknown => ControlApi.Problem(
+            StatusCodes.Status404NotFound, $"Nothing is kept of car/{car}."),
+        Erasure.NotRevoked => ControlApi.Problem(
+            StatusCodes.Status422UnprocessableEntity,
+            $"car/{car} has a credential; revoke it first."),
+        Erasure.UnderWay => ControlApi.Problem(
+            StatusCodes.Status422UnprocessableEntity,
+            $"car/{car} has a request or a trip that has not ended; ask again when it has."),
+        _ => throw new System.Diagnostics.UnreachableException(end.ToString()),
+    };
 
     private static DeviceAnswer Describe(KnownCredential each) => new(
         DeviceAddress.KindName(each.Device.Kind), each.Device.Id,

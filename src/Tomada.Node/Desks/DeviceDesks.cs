@@ -79,7 +79,7 @@ public sealed class DeviceDesks : IAsyncDisposable
         _own = new OwnTrips(
             _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
         _trips = new TripDesk(
-            _ledger, broker, registry, store, _submitter, options.Wall, receipts,
+            _ledger, broker, store, _submitter, options.Wall, receipts,
             new ReplanDesk(plans, _inputs.Writer.WriteAsync), _own,
             options.Owners?.Silent ?? (() => []));
         _changes = new ChangeDesk(_ledger, broker, store, _submitter, options.Wall, _own);

@@ -192,14 +192,17 @@ public sealed class DeviceRegistry : IDisposable
     }
 
     /// <summary>
-    /// A pseudonym that only this company can connect with the device: one per request.
+    /// Forgets all that is kept of a car, and with it which trips on the ledger were its own.
     /// </summary>
-    public Digest Pseudonym(DeviceAddress device, MessageId request)
+    /// <param name="id">Of a car that was revoked.</param>
+    /// <param name="goesOn">Whether a trip has yet to end.</param>
+    public Erasure Erase(string id, Func<TripId, bool> goesOn)
     {
-        byte[] driverKey =
-            HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes("driver\0" + device.User));
-        return new Digest(
-            HMACSHA256.HashData(driverKey, Encoding.UTF8.GetBytes(request.ToString())));
+        DeviceAddress car = AddressOf(DeviceKind.Car, id);
+        return s_best.Any(kind => _known.ContainsKey(KeyOf(car.User, kind)))
+            ? Erasure.NotRevoked
+            : _store.Erase(
+                car.User, goesOn, new Timestamp(_wall.GetUtcNow().ToUnixTimeMilliseconds()));
     }
 
     public void Dispose() => Authority.Dispose();

@@ -161,6 +161,24 @@ public sealed class DeviceStore
             connection, kept.Device, EventTopic.Trip + kept.Request));
 
     /// <summary>
+    /// Removes every row of a car, as one write; none while the desks still work with them.
+    /// </summary>
+    internal Erasure Erase(string car, Func<TripId, bool> goesOn, Timestamp wallNow) =>
+        _store.Write(connection =>
+        {
+            if (ReplyRows.IsWorkedOn(connection, car, wallNow)
+                || ReservationRows.ReadTrips(connection, car, int.MaxValue)
+                    .Exists(kept => goesOn(kept.Trip!.Value)))
+            {
+                return Erasure.UnderWay;
+            }
+
+            ReplyRows.Erase(connection, car);
+            ReservationRows.Erase(connection, car);
+            return LogRows.Erase(connection, car) > 0 ? Erasure.Done : Erasure.Unknown;
+        });
+
+    /// <summary>
     /// Throws away what follows from the log and makes it again, as one write.
     /// </summary>
     /// <returns>Digest of the tables before and after, and their rows after.</returns>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -77,6 +78,12 @@ internal static class ReservationMaking
             is { State: LegState.Broken }
             ? null
             : asked;
+
+    /// <summary>
+    /// A pseudonym for one trip. It is drawn and not derived, so that no key leads from a car to
+    /// its trips: only the company's own rows do, and those can be erased.
+    /// </summary>
+    public static Digest Pseudonym() => new(RandomNumberGenerator.GetBytes(Digest.Size));
 
     /// <summary>
     /// Pins today's tariff. The cap is what the promised energy over the whole window would cost:

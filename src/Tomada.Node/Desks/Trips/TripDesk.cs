@@ -15,8 +15,8 @@ namespace Tomada.Node.Desks.Trips;
 /// ledger's word, and gives the car exactly one final reply.
 /// </summary>
 internal sealed class TripDesk(
-    DeskLedger ledger, DeviceBroker broker, DeviceRegistry registry, DeviceStore store,
-    Submitter submitter, TimeProvider wall, ReceiptDesk receipts, ReplanDesk replans, OwnTrips own,
+    DeskLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
+    TimeProvider wall, ReceiptDesk receipts, ReplanDesk replans, OwnTrips own,
     Func<ImmutableSortedSet<CompanyId>> silent)
 {
     private readonly SortedDictionary<string, WaitingRequest> _proposing =
@@ -57,7 +57,7 @@ internal sealed class TripDesk(
         ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
         replaced = ReservationMaking.Replaced(state, replaced);
         ProposeTrip proposal = new(
-            registry.Pseudonym(message.From, asked.Id),
+            ReservationMaking.Pseudonym(),
             ReservationMaking.PriorityOf(state, ledger.Self, request),
             ReservationMaking.DecideWithinMs(state, request, silent()),
             [.. request.Legs.Select((leg, i) => ReservationMaking.Pin(state, leg, secrets[i]))],

@@ -118,6 +118,10 @@ internal sealed class LogRows
         connection.Execute(
             "DELETE FROM device_log WHERE topic = ?1 AND device = ?2", topic, device);
 
+    /// <summary>All that a device said and that was done for it; how many rows went.</summary>
+    public static int Erase(SqliteConnection connection, string device) =>
+        connection.Execute("DELETE FROM device_log WHERE device = ?1", device);
+
     /// <summary>Each range is looked at once: what stays in it is not looked at again.</summary>
     private int PruneAll(SqliteConnection connection)
     {

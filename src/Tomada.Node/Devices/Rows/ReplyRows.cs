@@ -60,6 +60,17 @@ internal static class ReplyRows
             EventTopic.Reply + row.GetString(1),
             Encode(new Timestamp(row.GetInt64(2)), new Digest(row.Blob(3)), row.Blob(4))));
 
+    /// <summary>Whether a request of the last day still lacks its final reply.</summary>
+    public static bool IsWorkedOn(SqliteConnection connection, string device, Timestamp wallNow) =>
+        connection.Select(
+            "SELECT 1 FROM device_replies WHERE device = ?1 AND length(bytes) = 0 AND at_ms >= ?2",
+            row => row.GetInt32(0),
+            device,
+            wallNow.UnixMs - (long)DeviceLimits.ReplyKept.TotalMilliseconds).Count > 0;
+
+    public static void Erase(SqliteConnection connection, string device) =>
+        connection.Execute("DELETE FROM device_replies WHERE device = ?1", device);
+
     public static void Clear(SqliteConnection connection) =>
         connection.Execute("DELETE FROM device_replies");
 

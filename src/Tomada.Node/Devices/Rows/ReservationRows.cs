@@ -100,6 +100,9 @@ internal static class ReservationRows
         }
     }
 
+    public static void Erase(SqliteConnection connection, string device) =>
+        connection.Execute("DELETE FROM device_reservations WHERE device = ?1", device);
+
     public static void Clear(SqliteConnection connection) =>
         connection.Execute("DELETE FROM device_reservations");
 
