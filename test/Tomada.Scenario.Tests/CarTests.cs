@@ -114,6 +114,8 @@ public sealed class CarTests : IAsyncLifetime
                 each => each["state"]?.GetValue<string>() == "CONFIRMED",
                 stop);
         }
+
+        await BrokenStop.ToItsEndAsync(_network, stop);
     }
 
     /// <summary>

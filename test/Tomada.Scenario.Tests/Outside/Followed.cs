@@ -36,6 +36,7 @@ internal static class Followed
         Ended last = await OutsideProcess.RunAsync(
             stop, "audit", "verify-receipt", files[^1], "--policy", Path.Combine(mirror, "policy"));
         Assert.True(last.ExitCode == 0, last.ToString());
+        await ClosedBooks.AfterPayingAsync(network, mirror, trip, stop);
     }
 
     /// <summary>Closes the period; every debtor pays and every creditor says so.</summary>
@@ -43,6 +44,7 @@ internal static class Followed
     {
         string last = await SubmitAsync(network.A, "ClosePeriod", [], stop);
         JsonNode period = (await network.A.GetAsync("/v1/settlements/1", stop)).Json;
+        await ClosedBooks.BeforePayingAsync(network, period, stop);
         foreach (JsonNode? payment in period["payments"]!.AsArray())
         {
             JsonObject said = new()
