@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -65,6 +66,24 @@ internal static class ReservationMaking
             TripPriority.Flexible => PriorityClass.Flexible,
             _ => PriorityClass.Normal,
         };
+
+    /// <summary>
+    /// What a proposal names as replaced. Where the rules replace no broken leg it names nothing:
+    /// the driver gets his stop all the same, as a trip of its own.
+    /// </summary>
+    public static (TripId Trip, int? Leg)? Replaced(
+        LedgerState state, (TripId Trip, int? Leg)? asked) =>
+        !state.Edition.ReplacesBrokenLegs && asked is { Trip: var id, Leg: { } number }
+        && state.Trips.GetValueOrDefault(id)?.Legs.ElementAtOrDefault(number - 1)
+            is { State: LegState.Broken }
+            ? null
+            : asked;
+
+    /// <summary>
+    /// A pseudonym for one trip. It is drawn and not derived, so that no key leads from a car to
+    /// its trips: only the company's own rows do, and those can be erased.
+    /// </summary>
+    public static Digest Pseudonym() => new(RandomNumberGenerator.GetBytes(Digest.Size));
 
     /// <summary>
     /// Pins today's tariff. The cap is what the promised energy over the whole window would cost:

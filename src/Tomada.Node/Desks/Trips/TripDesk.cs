@@ -15,8 +15,8 @@ namespace Tomada.Node.Desks.Trips;
 /// ledger's word, and gives the car exactly one final reply.
 /// </summary>
 internal sealed class TripDesk(
-    DeskLedger ledger, DeviceBroker broker, DeviceRegistry registry, DeviceStore store,
-    Submitter submitter, TimeProvider wall, ReceiptDesk receipts, ReplanDesk replans, OwnTrips own,
+    DeskLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
+    TimeProvider wall, ReceiptDesk receipts, ReplanDesk replans, OwnTrips own,
     Func<ImmutableSortedSet<CompanyId>> silent)
 {
     private readonly SortedDictionary<string, WaitingRequest> _proposing =
@@ -32,8 +32,7 @@ internal sealed class TripDesk(
     /// <param name="message">The request.</param>
     /// <param name="request">Its body.</param>
     /// <param name="ct">Stops it.</param>
-    /// <param name="replaced">The trip whose place the new one takes, or one leg of it; default:
-    /// none.</param>
+    /// <param name="replaced">The trip whose place the new one takes, or one leg of it.</param>
     public void OnReserve(
         Received message, ReserveRequest request, CancellationToken ct,
         (TripId Trip, int? Leg)? replaced = null)
@@ -56,8 +55,9 @@ internal sealed class TripDesk(
         ImmutableArray<string> codes = [.. request.Legs.Select(
             _ => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length)))];
         ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
+        replaced = ReservationMaking.Replaced(state, replaced);
         ProposeTrip proposal = new(
-            registry.Pseudonym(message.From, asked.Id),
+            ReservationMaking.Pseudonym(),
             ReservationMaking.PriorityOf(state, ledger.Self, request),
             ReservationMaking.DecideWithinMs(state, request, silent()),
             [.. request.Legs.Select((leg, i) => ReservationMaking.Pin(state, leg, secrets[i]))],
