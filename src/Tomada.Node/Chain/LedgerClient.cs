@@ -196,10 +196,10 @@ public sealed class LedgerClient
     }
 
     /// <summary>
-    /// Whoever needs every block follows by now, so that what all have read can go: each block
+    /// How many need every block. While all of them follow, what they have read can go: each block
     /// holds a state, and what lives long costs the garbage collector most.
     /// </summary>
-    internal void AllFollow() => _recent.AllFollow();
+    internal void ExpectFollowers(int count) => _recent.Expect(count);
 
     /// <summary>The loop took up a snapshot, before anybody followed.</summary>
     internal void StandAt(LedgerState state) => Volatile.Write(ref _state, state);

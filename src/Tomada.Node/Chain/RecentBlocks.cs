@@ -14,7 +14,7 @@ internal sealed class RecentBlocks
     private readonly Dictionary<long, AppliedBlock> _byHeight = [];
     private readonly List<StrongBox<long>> _followers = [];
     private long _bytes;
-    private bool _areAllFollowing;
+    private int _expected = int.MaxValue;
 
     /// <summary>Blocks above a height stay, within the bounds, until the follower has moved it
     /// or left.</summary>
@@ -34,8 +34,8 @@ internal sealed class RecentBlocks
         }
     }
 
-    /// <summary>From now on what every follower has read goes.</summary>
-    public void AllFollow() => Volatile.Write(ref _areAllFollowing, true);
+    /// <summary>While so many follow, what all of them have read goes.</summary>
+    public void Expect(int followers) => Volatile.Write(ref _expected, followers);
 
     /// <summary>Adds the next block.</summary>
     public void Add(AppliedBlock block)
@@ -68,6 +68,6 @@ internal sealed class RecentBlocks
         }
     }
 
-    private bool IsRead_NeedsLock(long height) => _areAllFollowing
+    private bool IsRead_NeedsLock(long height) => _followers.Count >= _expected
         && _followers.TrueForAll(known => Volatile.Read(ref known.Value) >= height);
 }

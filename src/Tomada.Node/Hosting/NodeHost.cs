@@ -17,6 +17,9 @@ namespace Tomada.Node.Hosting;
 /// </summary>
 public static partial class NodeHost
 {
+    /// <summary>The public log, and the desks.</summary>
+    private const int BlockFollowers = 2;
+
     /// <summary>Runs the node of a data directory until stopped.</summary>
     /// <param name="dataDirectory">Written by <c>tomada init</c>.</param>
     /// <param name="stop">Stops it.</param>
@@ -115,6 +118,7 @@ public static partial class NodeHost
     {
         ReplicationLoop loop = OpenLoop(member, genesis);
         LedgerClient desk = loop.Desk;
+        desk.ExpectFollowers(BlockFollowers);
         member.Peers.EnterNetwork(genesis.NetworkId, () => desk.State);
         status.Runs(loop, member.Store);
         await loop.SyncAsync(stop);
@@ -150,7 +154,7 @@ public static partial class NodeHost
         Task ended = await EndOfFirstAsync(
             [
                 loop.RunAsync(ending.Token),
-                RunDesks(devices, desk, ending.Token),
+                devices.RunAsync(ending.Token),
                 loop.Outlooks.RunAsync(devices.ShownAsync, ending.Token),
                 .. WatchOverVotes(loop, member.Logs, ending.Token),
                 PublishPage(member, loop, api.Endpoint, ending.Token),
@@ -175,15 +179,6 @@ public static partial class NodeHost
             look: member.Look.InNetworkOf(
                 TimeProvider.System.GetUtcNow() - genesis.Draft.Time.ToDateTimeOffset(),
                 TimeProvider.System));
-
-    /// <summary>The desks follow from their start on; the log reads the store for what it
-    /// missed.</summary>
-    private static Task RunDesks(DeviceService devices, LedgerClient desk, CancellationToken stop)
-    {
-        Task running = devices.RunAsync(stop);
-        desk.AllFollow();
-        return running;
-    }
 
     private static Task PublishPage(
         Member member, ReplicationLoop loop, IPEndPoint bound, CancellationToken stop) =>

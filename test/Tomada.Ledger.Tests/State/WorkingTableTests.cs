@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CsCheck;
+using Xunit;
 
 namespace Tomada.Ledger.Tests;
 
@@ -55,8 +56,8 @@ public sealed class WorkingTableTests
                         break;
                 }
 
-                Assert.Equal(plain.TryGetValue(key, out int wanted), table.TryGet(key, out int got));
-                Assert.Equal(wanted, got);
+                Assert.Equal(plain.ContainsKey(key), table.TryGet(key, out int got));
+                Assert.Equal(plain.GetValueOrDefault(key), got);
             }
 
             AssertSame(before, plain, table);

@@ -50,7 +50,7 @@ public sealed class LedgerClientTests : IDisposable
             .FollowAsync(0, TestContext.Current.CancellationToken)
             .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         ValueTask<bool> first = slow.MoveNextAsync();
-        desk.AllFollow();
+        desk.ExpectFollowers(1);
         for (int i = 0; i < 4; i++)
         {
             desk.Publish(Block(desk.State));
@@ -61,6 +61,12 @@ public sealed class LedgerClientTests : IDisposable
         Assert.True(await slow.MoveNextAsync() && await slow.MoveNextAsync());
         desk.Publish(Block(desk.State));
         await Assert.ThrowsAsync<FollowerTooSlowException>(async () => await Next(desk, 1));
+        Assert.Equal(3, (await Next(desk, 2)).Seal.Height);
+
+        // And for who is expected, but does not follow just now.
+        desk.ExpectFollowers(2);
+        Assert.True(await slow.MoveNextAsync() && await slow.MoveNextAsync());
+        desk.Publish(Block(desk.State));
         Assert.Equal(3, (await Next(desk, 2)).Seal.Height);
     }
 
