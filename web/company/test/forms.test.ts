@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { linesOf, readLine, readLines } from '../src/hours';
 import { fieldsOf, readPrice, typed, withPrices, type Listed } from '../src/prices';
-import { changesOf, duration } from '../src/rules';
+import { changesOf, duration } from '../../shared/rules';
 
 describe('prices', () => {
   const list: Listed = {
@@ -83,8 +83,11 @@ describe('rules', () => {
       { version: 2, leadMs: 900_000, idleCapPermille: 500, newOne: 3 },
       'en',
     )).toEqual([
-      { name: 'idleCapPermille', key: 'rule.idleCapPermille', from: '100%', to: '50%' },
-      { name: 'newOne', key: null, from: null, to: '3' },
+      {
+        name: 'idleCapPermille', label: 'Most that a car costs that stays too long',
+        from: '100%', to: '50%',
+      },
+      { name: 'newOne', label: 'newOne', from: null, to: '3' },
     ]);
   });
 });

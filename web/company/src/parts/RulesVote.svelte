@@ -1,7 +1,7 @@
 <script lang="ts">
   // Other rules that members ask for: each change in words, and a vote for all of them.
+  import { changesOf } from '../../../shared/rules';
   import type { Rules } from '../answers';
-  import { changesOf } from '../rules';
   import { control, language, named, t } from '../world';
   import Deed from './Deed.svelte';
 
@@ -13,8 +13,8 @@
 
 <p><strong>{$t('rules.title', { company: $named(votes[0] ?? '') })}</strong></p>
 <ul>
-  {#each changes as { name, key, from, to } (name)}
-    <li>{key === null ? name : $t(key)}: {from ?? $t('rules.absent')} → {to ?? $t('rules.absent')}</li>
+  {#each changes as { name, label, from, to } (name)}
+    <li>{label}: {from ?? $t('rules.absent')} → {to ?? $t('rules.absent')}</li>
   {/each}
 </ul>
 <p class="soft small">{said}</p>
