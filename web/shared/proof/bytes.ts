@@ -22,6 +22,9 @@ export const hashOf = (...parts: Uint8Array[]): Bytes => Uint8Array.from(sha256(
 export const hex = (bytes: Uint8Array) =>
   Array.from(bytes, (each) => each.toString(16).padStart(2, '0')).join('');
 
+export const unhex = (text: string): Bytes =>
+  Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+
 export const same = (one: Uint8Array, other: Uint8Array) =>
   one.length === other.length && one.every((each, i) => each === other[i]);
 

@@ -1,8 +1,11 @@
 // Checks what a page shows against what the companies signed. The node that answers is believed in
-// nothing: heads by their cosignatures, entries by the head's root, records by their entry.
-import { same, unbase64, type Bytes } from './bytes';
+// nothing: heads by their cosignatures, entries by the head's root, records by their entry, rows
+// of the state by the seal of their block.
+import { hex, same, unbase64, unhex, type Bytes } from './bytes';
 import { readEntry, Unknown, type Json, type ProvenEntry, type ProvenTransaction } from './entry';
+import { equal } from './equal';
 import { cosignersOf, parseHead, parsePolicy, type Policy, type SignedHead } from './note';
+import { keyText, readRow, type Rows } from './state';
 import { Lie, Tree } from './tree';
 
 /** What a page says of a transaction. */
@@ -48,21 +51,12 @@ class Doubt extends Error {
 const tileWidth = 256;
 /** A head is read anew at most this often, in ms. */
 const headEveryMs = 1_000;
+/** How long a node may hold back a row until a cosigned head has its block. */
+const rowWait = '5s';
 /** Bundles of proven entries that are kept; the oldest goes first. */
 const bundlesMax = 40;
 
 const text = new TextDecoder();
-
-function equal(one: unknown, other: unknown): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) {
-    return one === other;
-  }
-  const [these, those] = [one, other].map((each) => Object.entries(each)
-    .filter(([, value]) => value !== undefined && value !== null));
-  const named = other as Record<string, unknown>;
-  return these?.length === those?.length && Array.isArray(one) === Array.isArray(other)
-    && (these ?? []).every(([name, value]) => equal(value, named[name]));
-}
 
 const rootThen = (tree: Tree, size: number) =>
   size === tree.size ? tree.root : tree.rootAt(size);
@@ -89,7 +83,7 @@ export class Checker {
   }
 
   async check(shown: Shown): Promise<Verdict> {
-    return this.judge(async () => {
+    return this.judge<Verdict>(async () => {
       const entry = await this.entry(shown.index);
       if (entry === null) {
         return { state: 'waiting' };
@@ -100,14 +94,58 @@ export class Checker {
     });
   }
 
+  /** The entry at an index in hexadecimal; null while no cosigned head holds it. */
+  async digitsAt(index: number): Promise<string | null> {
+    const bytes = await this.bytesAt(index);
+    return bytes && hex(bytes);
+  }
+
+  private async bytesAt(index: number): Promise<Bytes | null> {
+    const tile = Math.floor(index / tileWidth);
+    if (index >= tile * tileWidth + (this.counts.get(tile) ?? 0)) {
+      const tree = this.tree !== null && index < this.tree.size
+        ? this.tree : await this.current(false);
+      if (tree === null || index >= tree.size) {
+        return null;
+      }
+      this.keep(tile, tree);
+    }
+    return (await this.bundles.get(tile))?.[index % tileWidth] ?? null;
+  }
+
+  /** Rows of the state after a block. They throw what `judge` makes a verdict of. */
+  rowsAt(height: number): Rows {
+    return async (table, key) => {
+      const query = new URLSearchParams({
+        table, key: keyText(key), height: String(height), wait: rowWait,
+      });
+      const { bytes } = JSON.parse(
+        text.decode(await this.world.read(`/v1/state?${query.toString()}`))) as { bytes: string };
+      const { seal, row } = readRow(unhex(bytes), table, key);
+      const index = seal.firstIndex + seal.count;
+      // A reading that is under way may have begun before the block was cosigned.
+      for (let i = 0; i < 2 && (this.tree?.size ?? 0) <= index; i++) {
+        await this.current(true);
+      }
+      const signed = await this.entry(index);
+      if (signed === null) {
+        throw new Error(`no cosigned head holds block ${height}`);
+      }
+      if (seal.height !== height || !equal(signed, seal)) {
+        throw new Doubt('log');
+      }
+      return row;
+    };
+  }
+
   /** Reads the newest head, and checks that it goes on from the one before. */
   async follow(): Promise<Verdict> {
-    return this.judge(async () => ({ state: await this.current(true) ? 'checked' : 'waiting' }));
+    return this.judge<Verdict>(async () => ({ state: await this.current(true) ? 'checked' : 'waiting' }));
   }
 
   /** Whether a head that another node shows is of the log that this one shows. */
   async compare(note: string): Promise<Verdict> {
-    return this.judge(async () => {
+    return this.judge<Verdict>(async () => {
       const other = parseHead(note);
       if (this.head === null || this.policy === null) {
         return { state: 'waiting' };
@@ -128,7 +166,8 @@ export class Checker {
     });
   }
 
-  private async judge(look: () => Promise<Verdict>): Promise<Verdict> {
+  /** What a look found, or the verdict of what it met on its way. */
+  async judge<T>(look: () => Promise<T>): Promise<T | Verdict> {
     try {
       return await look();
     } catch (cause) {
@@ -164,17 +203,8 @@ export class Checker {
   }
 
   private async entry(index: number): Promise<ProvenEntry | null> {
-    const tile = Math.floor(index / tileWidth);
-    if (index >= tile * tileWidth + (this.counts.get(tile) ?? 0)) {
-      const tree = this.tree !== null && index < this.tree.size
-        ? this.tree : await this.current(false);
-      if (tree === null || index >= tree.size) {
-        return null;
-      }
-      this.keep(tile, tree);
-    }
-    const bytes = (await this.bundles.get(tile))?.[index % tileWidth];
-    return bytes === undefined ? null : this.read(bytes);
+    const bytes = await this.bytesAt(index);
+    return bytes === null ? null : this.read(bytes);
   }
 
   /** Each row looks at the entries behind its own, up to the end of the block. */

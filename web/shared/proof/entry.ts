@@ -103,11 +103,16 @@ function json(value: Cbor, type: string): Json {
 export interface ProvenTransaction { type: 'transaction'; id: string; shown: Record<string, Json> }
 export interface ProvenSeal {
   type: 'seal'; height: number; firstIndex: number; count: number; time: string;
+  stateRoot: string;
 }
 export type ProvenEntry = ProvenTransaction | ProvenSeal | { type: 'rule' };
 
 /** Reads a record of the log by the name of its layout. */
 export const readRecord = (bytes: Bytes, type: string): Json => json(decode(bytes), type);
+
+/** How the ledger writes a value of an enum. */
+export const numberOf = (type: string, name: string): number =>
+  Number(Object.entries(enums[type] ?? {}).find(([, each]) => each === name)?.[0]);
 
 export function readEntry(bytes: Bytes): ProvenEntry {
   const whole = decode(bytes);

@@ -1,4 +1,4 @@
-// Writes layout.json: the records of the log, as the made parts of spec/encoding.md list them.
+// Writes layout.json: records of the log and the state, as the made parts of spec/encoding.md list them.
 // --check: fails when the file is another one.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,8 +27,9 @@ for (const part of made('layout').join('\n').split(/\n\n+/)) {
       [key, [field, typeOf(type.join(' '))]]));
   }
 }
-// The one list of lists, which the table calls by its form alone.
+// Lists of lists, which the table calls by their form alone.
 records.WaitRequest['2'][1] = '**LegRequest';
+records.WaitingTrip['3'][1] = '**LegRequest';
 for (const line of made('enums').join('\n').trim().split('\n')) {
   const [name, values] = line.split(': ');
   enums[name] = Object.fromEntries(values.split(', ').map((value) => value.split(' ')));
@@ -48,6 +49,8 @@ const take = (name) => {
   }
 };
 ['Entry', 'Transaction'].forEach(take);
+// What state.ts reads beside those.
+['StateAnswer', 'MemberProposal', 'Evse', 'Trip', 'Session', 'Dispute', 'DeadlineKind'].forEach(take);
 
 const content = `${JSON.stringify(layout, null, 1)}\n`;
 if (!process.argv.includes('--check')) {
