@@ -130,7 +130,8 @@
       {:else if view === 'car'}<Car />
       {:else if !reserving}<Plan reserved={go} />{/if}
     {:else}
-      <SignIn {link} />
+      <!-- A link that is opened where this page is open already does not load it anew. -->
+      {#key hash}<SignIn {link} />{/key}
     {/if}
     <footer>
       <p>{$t('time.zone', { zone: ownZone() })}</p>
