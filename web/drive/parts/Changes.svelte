@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { money, sumsOf, visible } from '../../shared/format';
   import { language, wallMs, when } from '../../shared/reader';
   import type { LegCosts, OtherStop, Reply } from '../contract';
@@ -57,6 +58,9 @@
     }
   }
 
+  let isGone = false;
+  onDestroy(() => (isGone = true));
+
   async function act(doing: () => Promise<Reply | null>, told: Told) {
     [working, problem, done] = [true, null, null];
     // Kept, for with its last stop the trip takes this part of the page away.
@@ -64,6 +68,9 @@
     const reply = await doing();
     for (const each of before) {
       await driver.look(each);
+    }
+    if (isGone) {
+      return;
     }
     // Another stop in its place is a trip of its own.
     costs = await driver.costs([...new Set([...before, ...trips])]);
