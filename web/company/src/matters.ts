@@ -81,6 +81,10 @@ export const isReached = (each: Limit) => each.owed.amount >= each.limit.amount;
 /** Its debtor says that it is paid, and nobody has found that it is not. */
 export const isReported = ({ state }: Payment) => state === 'REPORTED' || state === 'CONTESTED';
 
+/** The rules take a creditor's word only after the debtor's, also one that was not believed. */
+export const isConfirmable = (payment: Payment): boolean =>
+  isReported(payment) || (payment.state === 'OVERDUE' && payment.referenceHash !== undefined);
+
 function ofMoney({ accounts, network: { self } }: Facts, nowMs: number): Matter[] {
   const at = '#/money';
   const payments = (accounts?.open ?? []).flatMap((open): Matter[] => {

@@ -236,6 +236,7 @@ export const en = {
   'pay.report': 'It is paid',
   'pay.reportMeans': 'You say on the ledger that your bank has sent the money with the reference '
     + '{reference}. {company} confirms it when it has come.',
+  'pay.notYet': 'You can confirm it as soon as {company} has said that it is paid.',
   'pay.confirm': 'It has come',
   'pay.confirmMeans': 'You say on the ledger that {amount} of {company} are on your account. This '
     + 'cannot be taken back.',

@@ -234,6 +234,7 @@ export const pt: Record<Key, string> = {
   'pay.report': 'Foi pago',
   'pay.reportMeans': 'Você diz no livro que seu banco enviou o dinheiro com a referência '
     + '{reference}. {company} confirma quando chegar.',
+  'pay.notYet': 'Você pode confirmá-lo assim que {company} disser que pagou.',
   'pay.confirm': 'Chegou',
   'pay.confirmMeans': 'Você diz no livro que {amount} de {company} estão em sua conta. Isto não pode '
     + 'ser desfeito.',

@@ -2,7 +2,7 @@
   import { isDigest } from '../../../shared/format';
   import type { OpenPayment } from '../answers';
   import { cash, control, ledgerMs, named, t } from '../world';
-  import { isReported } from '../matters';
+  import { isConfirmable, isReported } from '../matters';
   import Deed from './Deed.svelte';
   import Evidence from './Evidence.svelte';
   import When from './When.svelte';
@@ -54,6 +54,8 @@
                 act={() => control.submit(
                   'ReportPayment', { period, number: payment.number, referenceHash })}
               />
+            {:else if payment.to === self && !isConfirmable(payment)}
+              <p class="soft small">{$t('pay.notYet', { company: $named(payment.from) })}</p>
             {:else if payment.to === self}
               <Deed
                 label={$t('pay.confirm')}
