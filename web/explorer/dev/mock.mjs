@@ -255,6 +255,9 @@ function answer(url) {
       return page(tariffs, url);
     case 'state':
       return rowOf(url.searchParams.get('table'), url.searchParams.get('key'));
+    case 'governance':
+    case 'waiting':
+      return page([], url);
     case 'cdrs':
       return cdrOf(trips, id);
     case 'blocks':

@@ -13,6 +13,11 @@ export function rowOf(table, key) {
       return rowOfSite(key);
     case 'tariff-content':
       return { row: { currency: 'BRL', elements: [{ components: simplePrices }] } };
+    case 'rules':
+      return { row: { version: 1, gridMs: 300_000, leadMs: 900_000, acceptanceMs: 259_200_000 } };
+    case 'dispute':
+    case 'rules-vote':
+      return { row: null };
     default:
       return { row: {} };
   }
@@ -42,11 +47,13 @@ export function cdrOf(trips, id) {
 /** Nets all bills that there are; of three companies one pays two, or two pay one. */
 export function settle(trips, from, until) {
   const nets = Object.fromEntries(ids.map((id) => [id, 0]));
+  const debts = [];
   for (const trip of trips) {
     for (const { owner, cdr } of trip.legs.filter((leg) => leg.cdr !== null)) {
       cdr.state = 'SETTLED';
       nets[trip.home] -= cdr.total.amount;
       nets[owner] += cdr.total.amount;
+      debts.push({ from: trip.home, to: owner, amount: cdr.total });
     }
   }
   const [alone, ...others] = ids.toSorted((a, b) => Math.abs(nets[b]) - Math.abs(nets[a]));
@@ -67,5 +74,6 @@ export function settle(trips, from, until) {
       reference: hash(`pix ${i}`),
     })),
     transaction: hash('close 1'),
+    debts: debts.filter((each) => each.from !== each.to),
   };
 }

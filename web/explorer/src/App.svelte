@@ -7,6 +7,7 @@
   import Alarm from './parts/Alarm.svelte';
   import ConnectionState from './parts/ConnectionState.svelte';
   import Elsewhere from './parts/Elsewhere.svelte';
+  import Lazy from './parts/Lazy.svelte';
   import Mark from './parts/Mark.svelte';
   import SearchField from './parts/SearchField.svelte';
   import { isNarrowed, link, type Route } from './route';
@@ -17,7 +18,6 @@
   import Consensus from './views/Consensus.svelte';
   import Evidence from './views/Evidence.svelte';
   import Evidences from './views/Evidences.svelte';
-  import Numbers from './views/Numbers.svelte';
   import Overview from './views/Overview.svelte';
   import Search from './views/Search.svelte';
   import Site from './views/Site.svelte';
@@ -40,8 +40,10 @@
       views: ['transactions', 'transaction'],
     },
     { name: 'nav.trips', href: link(['trips']), views: ['trips', 'trip', 'bill'] },
+    { name: 'nav.waiting', href: link(['waiting']), views: ['waiting'] },
     { name: 'nav.companies', href: link(['companies']), views: ['companies'] },
     { name: 'nav.consensus', href: link(['consensus']), views: ['consensus'] },
+    { name: 'nav.governance', href: link(['governance']), views: ['governance'] },
     { name: 'nav.settlements', href: link(['settlements']), views: ['settlements', 'settlement'] },
     { name: 'nav.numbers', href: link(['numbers']), views: ['numbers'] },
     { name: 'nav.evidence', href: link(['evidence']), views: ['evidences', 'evidence'] },
@@ -170,7 +172,12 @@
   {:else if $route.view === 'trip'}<Trip id={$route.id} />
   {:else if $route.view === 'settlements'}<Settlements />
   {:else if $route.view === 'settlement'}<Settlement period={$route.period} />
-  {:else if $route.view === 'numbers'}<Numbers />
+  {:else if $route.view === 'numbers'}
+    <Lazy title={$t('nav.numbers')} script={() => import('./views/Numbers.svelte')} />
+  {:else if $route.view === 'governance'}
+    <Lazy title={$t('nav.governance')} script={() => import('./views/Governance.svelte')} />
+  {:else if $route.view === 'waiting'}
+    <Lazy title={$t('nav.waiting')} script={() => import('./views/Waiting.svelte')} />
   {:else if $route.view === 'evidences'}<Evidences />
   {:else if $route.view === 'evidence'}<Evidence id={$route.id} />
   {:else}

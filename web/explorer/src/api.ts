@@ -6,10 +6,9 @@ import {
 } from './proofs';
 import { ApiError, object, type Read } from './reading';
 import {
-  readBlock, readBlockSummary, readBrokenLeg, readCdr, readCdrRow, readCompany, readConsensus,
-  readEvidence, readLocation,
-  readNetwork, readPage, readPinnedPrices, readSettlement, readSiteRow, readStatistics,
-  readTariff, readTransaction, readTrip,
+  readAnyRow, readBlock, readBlockSummary, readCdr, readCdrRow, readCompany,
+  readConsensus, readEvidence, readLocation, readNetwork, readPage, readPinnedPrices, readProposal,
+  readSettlement, readSiteRow, readStatistics, readTariff, readTransaction, readTrip, readWaiting,
 } from './records';
 
 export { ApiError } from './reading';
@@ -104,6 +103,16 @@ export class Api {
     return this.get(address(['tariffs']), readPage(readTariff), signal);
   }
 
+  /** Changes of the members that wait, the oldest first. */
+  proposals(signal?: AbortSignal) {
+    return this.get(address(['governance', 'proposals']), readPage(readProposal), signal);
+  }
+
+  /** A row of the state as the node tells it; null when there is none. */
+  row(table: string, key: string | number, signal?: AbortSignal) {
+    return this.get(stateRow(table, String(key)), readAnyRow, signal);
+  }
+
   /** Of a site; null in `hours` means day and night. */
   siteRow(site: string, signal?: AbortSignal) {
     return this.get(stateRow('location', site), readSiteRow, signal);
@@ -119,11 +128,6 @@ export class Api {
 
   cdrRow(id: string, signal?: AbortSignal) {
     return this.get(stateRow('cdr', id), readCdrRow, signal);
-  }
-
-  /** What a leg that came to nothing left to be paid. */
-  brokenLeg(leg: string, signal?: AbortSignal) {
-    return this.get(stateRow('broken-leg', leg), readBrokenLeg, signal);
   }
 
   blocks(query: ListQuery, signal?: AbortSignal) {
@@ -148,6 +152,11 @@ export class Api {
 
   trip(id: string, signal?: AbortSignal) {
     return this.get(address(['trips', id]), readTrip, signal);
+  }
+
+  /** Trips on the waiting list, who is served first before the others. */
+  waiting(query: ListQuery, signal?: AbortSignal) {
+    return this.get(address(['waiting'], query), readPage(readWaiting), signal);
   }
 
   settlements(query: ListQuery, signal?: AbortSignal) {

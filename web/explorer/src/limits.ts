@@ -49,8 +49,12 @@ export const Limits = {
   searchTextMax: 200,
   /** Pages of each list that are looked through for the start of an id. */
   searchPagesMax: 4,
-  /** Debts of a settlement that are asked for one by one; of a larger one only payments show. */
-  debtsMax: 150,
+  /** Rows per request where a list is only looked through. */
+  widePageSize: 100,
+  /** Trips that waited and are asked for one by one, to compare companies; older ones are not. */
+  waitedMax: 100,
+  /** Places of the waiting list that are proven; the page says so of a longer one. */
+  waitingProven: 20,
   /** Hits shown; who gets so many says more. */
   searchHitsMax: 50,
   /** Children of one node of a JSON tree shown at once; the rest is only counted. */

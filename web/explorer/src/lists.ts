@@ -1,6 +1,8 @@
 // The lists of the page: how each is read and under which names its rows are remembered, so that a
 // thing seen in a list can be opened while the node is away.
-import type { BlockSummary, Evidence, ListQuery, Page, Settlement, Transaction, Trip } from './api';
+import type {
+  BlockSummary, Evidence, ListQuery, Page, Settlement, Transaction, Trip, Waiting,
+} from './api';
 import { Limits } from './limits';
 import { api } from './world';
 
@@ -28,7 +30,9 @@ export const keys = {
   consensus: 'consensus',
   tariffs: 'tariffs',
   bill: (id: string) => `bill ${id}`,
-  debts: (period: string) => `debts ${period}`,
+  dispute: (id: string) => `dispute ${id}`,
+  governance: 'governance',
+  fairness: 'fairness',
   siteRow: (id: string) => `site row ${id}`,
 };
 
@@ -51,6 +55,11 @@ export const tripList: List<Trip> = {
   key: 'trips',
   request: (before, signal) => api.trips({ before, limit }, signal),
   each: (trip) => keys.trip(trip.id),
+};
+
+export const waitingList: List<Waiting> = {
+  key: 'waiting',
+  request: (before, signal) => api.waiting({ before, limit }, signal),
 };
 
 export const settlementList: List<Settlement> = {

@@ -16,6 +16,7 @@ export interface Totals {
   roamingWh: number;
   revenue: Money[];
   revenueOf(company: string): Money[];
+  evses: number;
   /** Of the EVSEs' time, what somebody charged in; from 0 to 1, null without any EVSE. */
   utilisation: number | null;
   asked: number;
@@ -36,6 +37,7 @@ export function of(days: readonly Day[], pick: (own: Own) => number): number {
 export function totals(statistics: Statistics): Totals {
   const { days, uptime } = statistics;
   const all = days.flatMap((day) => day.companies);
+  const evses = sum(uptime.map((each) => each.evses));
   return {
     sessions: of(days, (own) => own.sessions),
     energyWh: of(days, (own) => own.energyWh),
@@ -43,7 +45,8 @@ export function totals(statistics: Statistics): Totals {
     revenue: sumsOf(all.flatMap((own) => own.revenue)),
     revenueOf: (company) =>
       sumsOf(all.filter((own) => own.company === company).flatMap((own) => own.revenue)),
-    utilisation: utilisation(days, sum(uptime.map((each) => each.evses))),
+    evses,
+    utilisation: utilisation(days, evses),
     asked: of(days, (own) => own.tripsAsked),
     waited: of(days, (own) => own.tripsWaited),
     confirmed: sum(days.map((day) => day.tripsConfirmed)),
@@ -94,7 +97,7 @@ export function saved({ owed, paid }: Netting): number | null {
   return owed.amount > 0 ? 1 - paid.amount / owed.amount : null;
 }
 
-/** A day's bar, and the part of it that is drawn in another colour. */
+/** A day's bar, and a second number in another colour: a part of it, or one beside it. */
 export interface Bar { day: string; whole: number; part: number }
 
 /** Every day from the first to the last, so that a chart shows the quiet ones too. */
@@ -121,6 +124,30 @@ export const energyOf = (day: Day): Omit<Bar, 'day'> => ({
   whole: of([day], (own) => own.energyWh),
   part: of([day], (own) => own.roamingEnergyWh),
 });
+
+/** Of the time of so many EVSEs, what somebody charged in, in ten-thousandths. */
+export const useOf = (evses: number) => (day: Day): Omit<Bar, 'day'> => ({
+  whole: evses === 0 ? 0 : Math.round(of([day], (own) => own.chargingMs) / (dayMs * evses) * 10_000),
+  part: 0,
+});
+
+/** What charging cost in a currency, and what of it other companies' drivers. */
+export const revenueIn = (currency: string) => (day: Day): Omit<Bar, 'day'> => {
+  const amount = (all: Money[]) =>
+    sum(all.filter((each) => each.currency === currency).map((each) => each.amount));
+  return {
+    whole: of([day], (own) => amount(own.revenue)),
+    part: of([day], (own) => amount(own.roamingRevenue)),
+  };
+};
+
+/** Reservations to which nobody came, and beside them those that their owners did not keep. */
+export const unusedOf = (day: Day): Omit<Bar, 'day'> =>
+  ({ whole: day.legsUnused, part: of([day], (own) => own.legsBroken) });
+
+/** Trips that began to wait, and beside them those that were served: maybe of an earlier day. */
+export const waitingOf = (day: Day): Omit<Bar, 'day'> =>
+  ({ whole: of([day], (own) => own.tripsWaited), part: day.tripsServed });
 
 /** What was owed in a currency, and what was left of it to pay. */
 export const debtsIn = (currency: string) => (day: Day): Omit<Bar, 'day'> => {

@@ -81,6 +81,12 @@ export const readTrip = part<Contract['Trip']>()({
   decideBy: maybe(text), reason: maybe(text), legs: or(list(leg), []), transaction: or(text, ''),
 });
 
+export const readWaiting = part<Contract['Waiting']>()({
+  place: integer, trip: text, home: text, class: text, since: text, until: text,
+  snoozedUntil: maybe(text), otherChoices: or(integer, 0),
+  legs: list(part<Contract['WantedLeg']>()({ evse: text, location: maybe(text), window })),
+});
+
 const conduct = part<Contract['Conduct']>()({
   accepted: integer, refused: integer, silent: integer, served: integer, broken: integer,
   used: integer, unused: integer,
@@ -153,9 +159,20 @@ export const readPinnedPrices = rowOf(part<Contract['LedgerTariff']>()({
 
 export const readCdrRow = rowOf(part<Contract['LedgerCdr']>()({ idlePermille: maybe(integer) }));
 
-export const readBrokenLeg = rowOf(part<Contract['LedgerBrokenLeg']>()({
-  owner: text, home: text, reason: text, penalty: money, settledIn: maybe(integer),
-}));
+/** The row of any table, unread. */
+export const readAnyRow = rowOf(any);
+
+/** A row of the state (spec/encoding.md), which the contract does not name. */
+export const readDispute = record({
+  debtor: text, creditor: text, reason: text, evidence: text, total: money, admitted: money,
+  state: text, at: text, answer: maybe(text), endedAt: maybe(text), settledIn: maybe(integer),
+  votes: list(record({ company: text, upholds: truth })),
+});
+
+export const readProposal = part<Contract['Proposal']>()({
+  id: text, change: any, proposedBy: text, proposedAt: text, approved: truth, votesNeeded: integer,
+  votes: list(text), readyNeeded: integer, ready: list(text), awaited: list(text),
+});
 
 const payment = part<Contract['Payment']>()({
   from: text, to: text, amount: money, state: or(text, ''), reference: maybe(text),
@@ -163,10 +180,12 @@ const payment = part<Contract['Payment']>()({
 
 const position = part<Contract['LedgerPosition']>()({ company: text, net: money });
 
+const debt = part<Contract['Debt']>()({ from: text, to: text, amount: money });
+
 export const readSettlement = part<Contract['Settlement']>()({
   period: text, state: or(text, ''), currencies: or(list(text), []), from: maybe(text),
   until: maybe(text), positions: or(list(position), []), payments: or(list(payment), []),
-  transaction: maybe(text),
+  transaction: maybe(text), debts: maybe(list(debt)),
 });
 
 const cause = part<Contract['Cause']>()({ cause: text, count: integer });
@@ -225,6 +244,7 @@ export type BlockSummary = Value<typeof readBlockSummary>;
 export type Transaction = Value<typeof readTransaction>;
 export type Leg = Value<typeof leg>;
 export type Trip = Value<typeof readTrip>;
+export type Waiting = Value<typeof readWaiting>;
 export type Company = Value<typeof readCompany>;
 export type Conduct = Value<typeof conduct>;
 export type Evse = Value<typeof evse>;
@@ -236,6 +256,8 @@ export type Location = Value<typeof readLocation>;
 export type Position = Value<typeof position>;
 export type Settlement = Value<typeof readSettlement>;
 export type Evidence = Value<typeof readEvidence>;
+export type Dispute = Value<typeof readDispute>;
+export type Proposal = Value<typeof readProposal>;
 export type Consensus = Value<typeof readConsensus>;
 export type Statistics = Value<typeof readStatistics>;
 

@@ -11,6 +11,8 @@ export type Route =
   | { view: 'stations'; wish: Wish }
   | { view: 'site'; id: string }
   | { view: 'consensus' }
+  | { view: 'governance' }
+  | { view: 'waiting' }
   | { view: 'bill'; id: string }
   | { view: 'search'; text: string }
   | { view: 'trips' }
@@ -79,6 +81,8 @@ export function parseRoute(hash: string): Route {
       return one === undefined ? { view } : { view: 'settlement', period: one };
     case 'numbers':
     case 'consensus':
+    case 'governance':
+    case 'waiting':
       return one === undefined ? { view } : { view: 'unknown', hash };
     case 'stations':
       return one === undefined ? { view, wish: wishOf(query) } : { view: 'unknown', hash };

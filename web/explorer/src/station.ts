@@ -63,3 +63,7 @@ export function weekOf(
     hours: all.map(({ from, until }) => `${clockAt(from)}–${clockAt(until)}`),
   }));
 }
+
+/** A name or an address, and its city unless it names that already. */
+export const withCity = (place: string, city: string | null): string =>
+  [place, place.includes(city ?? '') ? '' : city].filter((part) => part).join(', ');

@@ -1,8 +1,9 @@
 // What this browser checks by itself. It comes after the page: nothing that is shown waits for it.
 import { get, writable } from 'svelte/store';
 import type { Checker, Difference, Shown, SplitView, Verdict } from '../../shared/proof/checker';
+import { weigh, type Claim, type Finding } from './claims';
 import { Limits } from './limits';
-import { nodes } from './world';
+import { api, nodes } from './world';
 
 export type { Difference, Shown, SplitView, Verdict };
 
@@ -69,6 +70,27 @@ export const differs = () =>
 
 /** Whether a transaction is shown as the companies signed it. */
 export const check = (shown: Shown) => judge((checker) => checker.check(shown));
+
+/** Whether a thing that changes is shown as the state has it; `read` asks the node for it again. */
+export async function prove<T>(claim: Claim<T>, shown: T, read: () => Promise<T>): Promise<Finding> {
+  const height = async () => (await api.network()).height;
+  let finding: Finding | undefined;
+  const { state } = await judge((checker) => checker.judge<Verdict>(async () => {
+    finding = await weigh(claim, shown, { height, read, rowsAt: (at) => checker.rowsAt(at) });
+    return finding.state === 'lie' ? { state: 'lie', difference: 'record' } : { state: 'checked' };
+  }));
+  return finding ?? { state: state === 'lie' || state === 'unknown' ? state : 'away' };
+}
+
+/** An entry under a cosigned head, in hexadecimal; null where it was not to be had. */
+export async function entryAt(index: number): Promise<string | null> {
+  let digits: string | null = null;
+  await judge((checker) => checker.judge<Verdict>(async () => {
+    digits = await checker.digitsAt(index);
+    return { state: digits === null ? 'waiting' : 'checked' };
+  }));
+  return digits;
+}
 
 /** The reader says that other members sign by right. */
 export async function trustNewKeys(): Promise<void> {

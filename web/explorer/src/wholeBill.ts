@@ -1,11 +1,19 @@
 // A bill with all that its amount follows from.
-import { ApiError, type Api, type Cdr, type Leg, type Transaction } from './api';
+import {
+  ApiError, readDispute, type Api, type Cdr, type Dispute, type Leg, type Transaction,
+} from './api';
 import type { Price } from './bill';
 import { checkBill, type BillCheck } from './billCheck';
+import { maybe, text } from './reading';
 
 export interface WholeBill {
   cdr: Cdr;
   check: BillCheck | null;
+  /** What the check went by. */
+  prices: Price[] | null;
+  leg: Leg | null;
+  /** Undefined: the node did not say it. */
+  idlePermille: number | null | undefined;
   /** The transaction that the bill followed from, where this node still has it. */
   issued: Transaction | null;
 }
@@ -50,7 +58,27 @@ export async function readBill(
   const leg: Leg | null = whole?.legs.find((each) => String(each.number) === number) ?? null;
   return {
     cdr,
-    check: checkBill(cdr, prices, leg, row ? row.idlePermille : undefined),
+    prices,
+    leg,
+    idlePermille: row?.idlePermille,
+    check: checkBill(cdr, prices, leg, row?.idlePermille),
     issued: issued ?? null,
   };
+}
+
+export interface WholeDispute {
+  dispute: Dispute | null;
+  /** When the rules end it, if nobody does before. */
+  until: string | null;
+}
+
+/** Of a session's bill, or of the penalty for a leg. */
+export async function readWholeDispute(
+  api: Pick<Api, 'row'>, id: string, signal?: AbortSignal,
+): Promise<WholeDispute> {
+  const dispute = maybe(readDispute)(await api.row('dispute', id, signal), 'row');
+  const until = dispute?.endedAt === null
+    ? await api.row('deadline', JSON.stringify({ kind: 'DISPUTE', id }), signal)
+    : null;
+  return { dispute, until: maybe(text)(until, 'row') };
 }

@@ -1,15 +1,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import {
-  dictionaries,
-  stateName,
-  tolerance,
-  translate,
-  type Key,
-} from '../src/i18n/translate';
+import { governance as governanceEn } from '../src/i18n/governance.en';
+import { governance as governancePt } from '../src/i18n/governance.pt';
+import { dictionaries as first, stateName, tolerance, translate } from '../src/i18n/translate';
+import { waiting as waitingEn } from '../src/i18n/waiting.en';
+import { waiting as waitingPt } from '../src/i18n/waiting.pt';
 
-const keys = Object.keys(dictionaries.en) as Key[];
+/** With the words that come with the script of their view. */
+const dictionaries = {
+  en: { ...first.en, ...governanceEn, ...waitingEn },
+  'pt-BR': { ...first['pt-BR'], ...governancePt, ...waitingPt },
+};
+const keys = Object.keys(dictionaries.en) as (keyof typeof dictionaries.en)[];
 const places = (text: string) => [...text.matchAll(/\{\w+\}/g)].map(([place]) => place).sort();
 
 describe('dictionary', () => {

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { debtsIn, energyOf, filled, nettings, saved, totals } from '../src/numbers';
+import {
+  debtsIn, energyOf, filled, nettings, revenueIn, saved, totals, unusedOf, useOf, waitingOf,
+} from '../src/numbers';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
 
@@ -47,6 +49,17 @@ test('a chart shows the quiet days too', () => {
   expect(filled(days, debtsIn('EUR')).at(-1)).toMatchObject({ whole: 0, part: 0 });
   expect(filled([], energyOf)).toEqual([]);
   expect(totals({ days: [], uptime: [], countedFrom: null }).utilisation).toBeNull();
+});
+
+test('each number of a day has its bar', () => {
+  const [first, last] = [{ ...days[0]!, tripsServed: 3 }, days[1]!];
+  // One hour of two charging points' 48.
+  expect(useOf(2)(first)).toEqual({ whole: 208, part: 0 });
+  expect(useOf(0)(first)).toEqual({ whole: 0, part: 0 });
+  expect(revenueIn('BRL')(last)).toEqual({ whole: 6_001, part: 4_000 });
+  expect(revenueIn('EUR')(last)).toEqual({ whole: 0, part: 0 });
+  expect(unusedOf(last)).toEqual({ whole: 0, part: 2 });
+  expect(waitingOf(first)).toEqual({ whole: 1, part: 3 });
 });
 
 test('what netting saved is told for each currency by itself', () => {

@@ -17,6 +17,8 @@ test('Every view has an address that leads back to it', () => {
     view: 'search',
     text: 'São Paulo',
   });
+  expect(parseRoute(link(['governance']))).toEqual({ view: 'governance' });
+  expect(parseRoute(link(['waiting']))).toEqual({ view: 'waiting' });
   expect(parseRoute(link(['evidence']))).toEqual({ view: 'evidences' });
   expect(parseRoute(link(['evidence', 'br-abc.2.10.0']))).toEqual({
     view: 'evidence',

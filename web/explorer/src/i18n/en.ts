@@ -1,12 +1,14 @@
 import { consensus } from './consensus.en';
 import { nodes } from './nodes.en';
 import { numbers } from './numbers.en';
+import { proven } from './proven.en';
 import { stations } from './stations.en';
 
 export const en = {
   ...consensus,
   ...nodes,
   ...numbers,
+  ...proven,
   ...stations,
   'nav.overview': 'Overview',
   'nav.blocks': 'Blocks',
@@ -14,6 +16,8 @@ export const en = {
   'nav.trips': 'Trips',
   'nav.companies': 'Companies',
   'nav.settlements': 'Settlements',
+  'nav.governance': 'Governance',
+  'nav.waiting': 'Waiting list',
   'nav.evidence': 'Evidence',
   'nav.label': 'Sections',
   'nav.skip': 'Skip to content',
@@ -104,6 +108,8 @@ export const en = {
   'transaction.noEffects': 'It changed nothing.',
   'transaction.refusedNote':
     'The rules refused it. It is on the ledger with its reason and changed nothing else.',
+  'transaction.terms': 'What the words mean',
+  'transaction.bill': 'See the bill',
   'transaction.trip': 'See the trip',
 
   'outcome.accepted': 'accepted',
@@ -176,6 +182,8 @@ export const en = {
   'bill.cap': 'The stop may cost at most',
   'bill.prices': 'Price list agreed on',
   'bill.same': '✓ This browser computed it anew from the price list agreed on: it is the same.',
+  'bill.sameAsShown': 'By the price list that this node shows, the amount is right.',
+  'bill.issued': 'Its amount, as it was issued:',
   'bill.wrong': '✕ This bill is wrong. By the price list agreed on it is {owed}, and not {total}.',
   'bill.part':
     'What is here fits. This node does not have all that the amount follows from, so this page ' +
@@ -269,11 +277,12 @@ export const en = {
   'matrix.after': 'Who pays whom after',
   'matrix.debtor': 'Owes',
   'matrix.to': 'to {company}',
-  'matrix.beforeSame': '✓ This browser added up these {n} debts: they make exactly the positions.',
-  'matrix.afterSame': '✓ This browser checked the payments: {n} of them settle every position.',
+  'matrix.beforeSame': 'These debts make exactly the positions. Each by itself is the word of this node.',
+  'matrix.beforeWrong': '✕ These debts do not make the positions.',
+  'matrix.afterSame': '✓ This browser checked the payments: they settle every position.',
+  'matrix.afterAsShown': 'These payments settle the positions that this node shows.',
   'matrix.afterWrong': '✕ These payments do not settle the positions.',
-  'matrix.missing':
-    'This page did not find all debts of this period: there are too many, or some are too old.',
+  'matrix.missing': 'This node cannot tell all debts of this period. Another company’s may.',
 
   'evidence.title': 'Evidence',
   'evidence.intro':
@@ -336,7 +345,7 @@ export const en = {
   'proof.entriesTile': 'Newest tile of entries',
   'proof.noHead': 'No head has a quorum of cosignatures yet, or the node is still reading its log.',
   'proof.checkNote':
-    'This page counts signatures and checks none. Check the downloaded files without any ' +
+    'The signatures in this box are only counted. Check the downloaded files without any ' +
       'node; with a policy that you got elsewhere you need not trust this one:',
   'proof.mirrorNote': 'To copy the whole log, with all its tiles, and check it:',
 
@@ -351,6 +360,8 @@ export const en = {
   'list.empty.payments': 'No payment is needed.',
   'list.empty.positions': 'What each company owes or is owed stands here when the period has ended.',
   'list.more': 'Older',
+  'list.onward': 'More',
+  'list.first': 'Back to the first',
   'list.end': 'That is all.',
   'list.full': 'This list shows at most {n} rows.',
   'list.newer': 'Show newer',

@@ -2,12 +2,14 @@ import type { Key } from './en';
 import { consensus } from './consensus.pt';
 import { nodes } from './nodes.pt';
 import { numbers } from './numbers.pt';
+import { proven } from './proven.pt';
 import { stations } from './stations.pt';
 
 export const pt: Record<Key, string> = {
   ...consensus,
   ...nodes,
   ...numbers,
+  ...proven,
   ...stations,
   'nav.overview': 'Visão geral',
   'nav.blocks': 'Blocos',
@@ -15,6 +17,8 @@ export const pt: Record<Key, string> = {
   'nav.trips': 'Viagens',
   'nav.companies': 'Empresas',
   'nav.settlements': 'Liquidações',
+  'nav.governance': 'Governança',
+  'nav.waiting': 'Lista de espera',
   'nav.evidence': 'Evidências',
   'nav.label': 'Seções',
   'nav.skip': 'Ir para o conteúdo',
@@ -105,6 +109,8 @@ export const pt: Record<Key, string> = {
   'transaction.noEffects': 'Não alterou nada.',
   'transaction.refusedNote':
     'As regras a recusaram. Ela está no livro-razão com o motivo e não alterou mais nada.',
+  'transaction.terms': 'O que as palavras significam',
+  'transaction.bill': 'Ver a conta',
   'transaction.trip': 'Ver a viagem',
 
   'outcome.accepted': 'aceita',
@@ -177,6 +183,8 @@ export const pt: Record<Key, string> = {
   'bill.cap': 'A parada pode custar no máximo',
   'bill.prices': 'Tabela de preços combinada',
   'bill.same': '✓ Este navegador a calculou de novo pela tabela de preços combinada: é a mesma.',
+  'bill.sameAsShown': 'Pela tabela de preços que este nó mostra, o valor está certo.',
+  'bill.issued': 'Seu valor, como foi emitido:',
   'bill.wrong': '✕ Esta conta está errada. Pela tabela combinada são {owed}, e não {total}.',
   'bill.part':
     'O que está aqui confere. Este nó não tem tudo de que o valor resulta, e assim esta página ' +
@@ -271,11 +279,12 @@ export const pt: Record<Key, string> = {
   'matrix.after': 'Quem paga a quem depois',
   'matrix.debtor': 'Deve',
   'matrix.to': 'a {company}',
-  'matrix.beforeSame': '✓ Este navegador somou estas {n} dívidas: dão exatamente as posições.',
-  'matrix.afterSame': '✓ Este navegador verificou os pagamentos: {n} liquidam todas as posições.',
+  'matrix.beforeSame': 'Estas dívidas dão exatamente as posições. Cada uma por si é a palavra deste nó.',
+  'matrix.beforeWrong': '✕ Estas dívidas não dão as posições.',
+  'matrix.afterSame': '✓ Este navegador verificou os pagamentos: eles liquidam todas as posições.',
+  'matrix.afterAsShown': 'Estes pagamentos liquidam as posições que este nó mostra.',
   'matrix.afterWrong': '✕ Estes pagamentos não liquidam as posições.',
-  'matrix.missing':
-    'Esta página não achou todas as dívidas deste período: são muitas, ou algumas são antigas.',
+  'matrix.missing': 'Este nó não sabe dizer todas as dívidas deste período. O de outra empresa talvez saiba.',
 
   'evidence.title': 'Evidência',
   'evidence.intro':
@@ -340,7 +349,7 @@ export const pt: Record<Key, string> = {
   'proof.noHead':
     'Nenhuma cabeça tem ainda um quórum de coassinaturas, ou o nó ainda lê o seu log.',
   'proof.checkNote':
-    'Esta página conta assinaturas e não verifica nenhuma. Verifique os arquivos baixados ' +
+    'As assinaturas deste quadro são apenas contadas. Verifique os arquivos baixados ' +
       'sem nenhum nó; com uma política obtida em outro lugar, não é preciso confiar neste:',
   'proof.mirrorNote': 'Para copiar o log inteiro, com todos os seus ladrilhos, e verificá-lo:',
 
@@ -355,6 +364,8 @@ export const pt: Record<Key, string> = {
   'list.empty.payments': 'Nenhum pagamento é necessário.',
   'list.empty.positions': 'O que cada empresa deve ou recebe aparece aqui quando o período acaba.',
   'list.more': 'Mais antigas',
+  'list.onward': 'Mais',
+  'list.first': 'Voltar às primeiras',
   'list.end': 'Isso é tudo.',
   'list.full': 'Esta lista mostra no máximo {n} linhas.',
   'list.newer': 'Mostrar mais novas',

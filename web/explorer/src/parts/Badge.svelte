@@ -43,6 +43,8 @@
     'ACTIVE',
     'CHARGING',
     'WAITING',
+    'AWAITS_OWNER',
+    'AWAITS_VOTES',
   ];
   const tone = $derived(
     good.includes(state)

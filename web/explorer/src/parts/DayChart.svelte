@@ -7,11 +7,13 @@
   interface Props {
     bars: Bar[];
     /** What a bar's part is called, and the rest of it. */
-    part: string;
+    part?: string | undefined;
     rest: string;
+    /** Whether the part is a number of its own, and stands beside the other. */
+    beside?: boolean;
     show: (value: number) => string;
   }
-  const { bars, part, rest, show }: Props = $props();
+  const { bars, part, rest, beside = false, show }: Props = $props();
 
   let host: HTMLDivElement;
   let dark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
@@ -34,13 +36,15 @@
     const colour = (name: string) => style.getPropertyValue(name).trim();
     const font = `12px ${style.fontFamily}`;
     const axis = { stroke: colour('--soft'), font, grid: { stroke: colour('--faint') } };
-    const bar = Plot.paths.bars?.({ size: [0.7, 48] });
-    const series = (fill: string): uPlot.Series => ({
-      fill,
-      stroke: fill,
-      points: { show: false },
-      ...(bar === undefined ? {} : { paths: bar }),
-    });
+    const series = (fill: string, align: 1 | -1): uPlot.Series => {
+      const bar = Plot.paths.bars?.(
+        beside && part !== undefined ? { size: [0.36, 24], align } : { size: [0.7, 48] });
+      return { fill, width: 0, points: { show: false }, ...(bar === undefined ? {} : { paths: bar }) };
+    };
+    // All numbers are whole, so no line of the grid stands between two of them.
+    const steps = Array.from({ length: 15 }, (_, i) => [1, 2, 5].map((n) => n * 10 ** i)).flat();
+    const widthOf = (labels: string[] | null) =>
+      20 + 7 * Math.max(1, ...(labels ?? []).map((each) => each.length));
     return {
       width,
       height: 180,
@@ -48,14 +52,14 @@
       legend: { show: false },
       axes: [
         { ...axis, values: (_, all) => all.map(dayAt), incrs: [1, 2, 5, 7, 14, 30, 60, 90] },
-        { ...axis, size: 90, values: (_, all) => all.map(show) },
+        { ...axis, size: (_, all) => widthOf(all), values: (_, all) => all.map(show), incrs: steps },
       ],
       scales: {
         x: { time: false, range: [-0.5, bars.length - 0.5] },
-        y: { range: (_, __, most) => [0, Math.max(most, 1)] },
+        y: { range: (_, __, most) => [0, Math.max(most, 1) * 1.05] },
       },
-      // The second is drawn over the first, and is a part of it.
-      series: [{}, series(colour('--accent')), series(colour('--wait'))],
+      // A part is drawn over the whole.
+      series: [{}, series(colour('--accent'), -1), series(colour('--second'), 1)],
     };
   }
 
@@ -91,11 +95,17 @@
 
 <p class="row small soft">
   <span><i class="rest"></i>{rest}</span>
-  <span><i class="part"></i>{part}</span>
+  {#if part}<span><i class="part"></i>{part}</span>{/if}
 </p>
 <div bind:this={host} aria-hidden="true"></div>
 
 <style>
+  /* Told from the first by its lightness too, on both themes. */
+  p,
+  div {
+    --second: #c98a1e;
+  }
+
   div {
     min-height: 180px;
     overflow: hidden;
@@ -114,6 +124,6 @@
   }
 
   .part {
-    background: var(--wait);
+    background: var(--second);
   }
 </style>

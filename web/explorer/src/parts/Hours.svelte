@@ -2,8 +2,10 @@
   import { visible } from '../../../shared/format';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
+  import { hoursClaim } from '../stateClaims';
   import { weekOf } from '../station';
   import { api, during, language, t } from '../world';
+  import Proven from './Proven.svelte';
 
   interface Props {
     site: string;
@@ -42,6 +44,15 @@
       <p>{name}: {windows.map(({ from, until }) => $during(from, until)).join('; ')}</p>
     {/if}
   {/each}
+  <div class="proven">
+    <Proven
+      what={$t('proven.hours')}
+      claim={hoursClaim(site)}
+      shown={loaded.data}
+      read={() => api.siteRow(site)}
+      again={loaded.again}
+    />
+  </div>
 {/if}
 
 <style>
@@ -59,7 +70,8 @@
     margin: 0;
   }
 
-  p {
+  p,
+  .proven {
     margin-top: 0.4rem;
   }
 </style>

@@ -5,8 +5,10 @@
 
   interface Props {
     list: LoadedList<unknown>;
+    /** Of a list that is not by age. */
+    onward?: boolean;
   }
-  const { list }: Props = $props();
+  const { list, onward = false }: Props = $props();
 </script>
 
 <!-- A page of a narrowed list may be empty and still have a next one. -->
@@ -17,7 +19,7 @@
         type="button"
         class="button"
         disabled={list.loading && !list.atTop}
-        onclick={list.more}>{$t('list.more')}</button
+        onclick={list.more}>{$t(onward ? 'list.onward' : 'list.more')}</button
       >
     {:else}
       <span class="soft small"
@@ -25,7 +27,7 @@
       >
     {/if}
     {#if !list.atTop}
-      <button type="button" class="button" onclick={list.top}>{$t('list.newer')}</button>
+      <button type="button" class="button" onclick={list.top}>{$t(onward ? 'list.first' : 'list.newer')}</button>
     {/if}
   </div>
 {/if}

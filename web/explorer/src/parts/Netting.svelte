@@ -1,41 +1,37 @@
 <script lang="ts">
   // A period as two matrices, each of which must leave every company with its position.
   import type { Settlement } from '../api';
-  import { keys } from '../lists';
-  import { load } from '../load.svelte';
-  import { debtsOf, makes } from '../netting';
-  import { api, t } from '../world';
+  import type { Finding } from '../claims';
+  import { makes, standing } from '../netting';
+  import { t } from '../world';
   import DebtMatrix from './DebtMatrix.svelte';
 
   interface Props {
     settlement: Settlement;
+    /** Of its positions and payments: false ones may add up as well as true ones. */
+    finding: Finding | null;
   }
-  const { settlement }: Props = $props();
+  const { settlement, finding }: Props = $props();
 
-  const found = load(
-    () => keys.debts(settlement.period),
-    () => debtsOf(api, settlement.period),
-  );
-  const whole = $derived(
-    found.data !== null && found.data.length > 0 && makes(found.data, settlement.positions),
-  );
-  const settled = $derived(makes(settlement.payments, settlement.positions));
+  const { debts, positions } = $derived(settlement);
+  const payments = $derived(standing(settlement.payments));
 </script>
 
 <section class="card" aria-labelledby="before">
   <h2 id="before">{$t('matrix.before')}</h2>
-  {#if whole}
-    <DebtMatrix debts={found.data ?? []} caption={$t('matrix.before')} />
-    <p class="good">{$t('matrix.beforeSame', { n: found.data?.length ?? 0 })}</p>
+  {#if debts === null}<p class="soft">{$t('matrix.missing')}</p>
   {:else}
-    <p class="soft">{$t(found.loading ? 'loading' : 'matrix.missing')}</p>
+    <DebtMatrix {debts} caption={$t('matrix.before')} />
+    {#if !makes(debts, positions)}<p class="wrong" role="alert">{$t('matrix.beforeWrong')}</p>
+    {:else if finding?.state !== 'lie'}<p class="soft">{$t('matrix.beforeSame')}</p>{/if}
   {/if}
 </section>
 <section class="card" aria-labelledby="after">
   <h2 id="after">{$t('matrix.after')}</h2>
-  <DebtMatrix debts={settlement.payments} caption={$t('matrix.after')} />
-  {#if settled}<p class="good">{$t('matrix.afterSame', { n: settlement.payments.length })}</p>
-  {:else}<p class="wrong" role="alert">{$t('matrix.afterWrong')}</p>{/if}
+  <DebtMatrix debts={payments} caption={$t('matrix.after')} />
+  {#if !makes(payments, positions)}<p class="wrong" role="alert">{$t('matrix.afterWrong')}</p>
+  {:else if finding?.state === 'checked'}<p class="good">{$t('matrix.afterSame')}</p>
+  {:else if finding?.state !== 'lie'}<p class="soft">{$t('matrix.afterAsShown')}</p>{/if}
 </section>
 
 <style>

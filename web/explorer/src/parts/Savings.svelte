@@ -36,7 +36,7 @@
       show={(amount) => money({ amount: Math.round(amount), currency }, $language)}
     />
     <details>
-      <summary>{$t('numbers.day')}</summary>
+      <summary>{$t('numbers.table')}</summary>
       <table class="folds">
         <thead>
           <tr>

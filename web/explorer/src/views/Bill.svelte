@@ -1,5 +1,6 @@
 <script lang="ts">
   import { costMicros, type Line } from '../bill';
+  import type { Finding } from '../claims';
   import { exactEnergy, money, unitPrice, visible } from '../../../shared/format';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
@@ -7,10 +8,13 @@
   import Badge from '../parts/Badge.svelte';
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
+  import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
   import JsonTree from '../parts/JsonTree.svelte';
+  import Proven from '../parts/Proven.svelte';
   import Shell from '../parts/Shell.svelte';
   import { link } from '../route';
+  import { billClaim } from '../stateClaims';
   import { isIssued, readBill } from '../wholeBill';
   import { api, during, language, nameOf, t } from '../world';
 
@@ -39,18 +43,35 @@
         return $t('price.FLAT', { amount });
     }
   });
-  const verdicts = { same: 'bill.same', wrong: 'bill.wrong', part: 'bill.part' } as const;
+  let finding = $state.raw<Finding | null>(null);
+  /** A sum is only as good as the prices that it was made of. */
+  const verdicts = $derived({
+    same: finding?.state === 'checked' ? 'bill.same' : 'bill.sameAsShown',
+    wrong: 'bill.wrong',
+    part: 'bill.part',
+  } as const);
 </script>
 
 <div class="stack">
   <h1 tabindex="-1">{$t('bill.title')}</h1>
   <Shell from={loaded}>
-    {#snippet children({ cdr, check, issued })}
+    {#snippet children(bill)}
+      {@const { cdr, check, issued } = bill}
       {@const currency = cdr.total.currency}
       <p class="total">{money(cdr.total, $language)}</p>
-      {#if issued}<p>
+      <Proven
+        what={$t('proven.bill')}
+        claim={billClaim}
+        shown={bill}
+        read={() => readBill(api, id)}
+        again={loaded.again}
+        found={(now: Finding | null) => (finding = now)}
+      />
+      {#if issued && finding !== null && finding.state !== 'checked' && finding.state !== 'lie'}<p>
+          <span class="soft small">{$t('bill.issued')}</span>
           <Checked transaction={issued} agrees={isIssued(cdr, issued)} />
         </p>{/if}
+      <Dispute {id} title={$t('dispute.title')} moved={loaded.again} />
       <section class="card">
         <dl class="facts">
           <dt>{$t('bill.payer')}</dt>
@@ -91,12 +112,17 @@
               <dd class="soft"><Amount value={{ amount: check.cap, currency }} /></dd>
             {/if}
           </dl>
-          <p class="verdict {check.verdict}" role={check.verdict === 'wrong' ? 'alert' : 'status'}>
-            {$t(verdicts[check.verdict], {
-              owed: money({ amount: check.owed ?? check.sum, currency }, $language),
-              total: money(cdr.total, $language),
-            })}
-          </p>
+          {#if finding?.state !== 'lie' || check.verdict === 'wrong'}
+            <p
+              class="verdict {check.verdict}"
+              role={check.verdict === 'wrong' ? 'alert' : 'status'}
+            >
+              {$t(verdicts[check.verdict], {
+                owed: money({ amount: check.owed ?? check.sum, currency }, $language),
+                total: money(cdr.total, $language),
+              })}
+            </p>
+          {/if}
         {:else}
           <p>{$t('bill.notSimple')}</p>
           {#if cdr.price !== null}<JsonTree value={cdr.price} />{/if}

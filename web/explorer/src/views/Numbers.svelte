@@ -1,20 +1,23 @@
 <script lang="ts">
   import type { Money, Statistics } from '../api';
   import { paths } from '../api';
-  import { energy, integer, money, share, time } from '../../../shared/format';
+  import { energy, integer, money, share } from '../../../shared/format';
   import { stateName } from '../i18n/translate';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import { energyOf, filled, of, totals } from '../numbers';
+  import { energyOf, filled, revenueIn, totals, unusedOf, useOf, waitingOf } from '../numbers';
   import Amount from '../parts/Amount.svelte';
   import Company from '../parts/Company.svelte';
-  import DayChart from '../parts/DayChart.svelte';
+  import DayFigure from '../parts/DayFigure.svelte';
   import Download from '../parts/Download.svelte';
+  import Meter from '../parts/Meter.svelte';
   import Savings from '../parts/Savings.svelte';
   import Shell from '../parts/Shell.svelte';
   import { api, language, t } from '../world';
 
   const year = 365;
+  /** The uptime that 23 CFR 680.116 asks for. */
+  const uptimeAim = 0.97;
   let days = $state(30);
 
   const loaded = load(
@@ -26,14 +29,16 @@
     sums.map((each) => money(each, $language)).join(' + ') || '—';
 
   const up = (each: Statistics['uptime'][number]) =>
-    new Intl.NumberFormat($language, { style: 'percent', maximumFractionDigits: 2 }).format(
-      (each.offeredMs - each.outageMs) / each.offeredMs,
-    );
+    each.offeredMs === 0 ? 1 : (each.offeredMs - each.outageMs) / each.offeredMs;
+
+  const percent = (part: number) =>
+    new Intl.NumberFormat($language, { style: 'percent', maximumFractionDigits: 2 }).format(part);
+  const count = (n: number) => integer(n, $language);
 </script>
 
 <div class="stack">
   <div class="row spread">
-    <h1 tabindex="-1">{$t('nav.numbers')}</h1>
+    <p class="soft">{$t('proven.none')}</p>
     <div class="row">
       <label
         ><span class="hidden">{$t('numbers.span')}</span>
@@ -80,7 +85,7 @@
             <dt>{$t('numbers.trips')}</dt>
             <dd>{integer(sum.confirmed, $language)}</dd>
             <dd class="note">
-              {$t('numbers.tripsNote', { asked: sum.asked, waited: sum.waited })}
+              {$t('numbers.tripsNote', { asked: count(sum.asked), waited: count(sum.waited) })}
             </dd>
           </div>
           <div>
@@ -90,68 +95,73 @@
           </div>
         </dl>
       </section>
-      <section class="card" aria-labelledby="by-day">
-        <h2 id="by-day">{$t('numbers.byDay')}</h2>
-        {#if sum.sessions > 0}
-          <DayChart
-            bars={filled(statistics.days, energyOf)}
+      <div class="charts">
+        <DayFigure
+          title={$t('numbers.byDay')}
+          bars={filled(statistics.days, energyOf)}
+          whole={$t('numbers.energy')}
+          part={$t('numbers.others')}
+          rest={$t('numbers.own')}
+          show={(wh: number) => energy(wh, $language)}
+        />
+        {#each sum.revenue as { currency } (currency)}
+          <DayFigure
+            title={$t('numbers.revenueByDay', { currency })}
+            bars={filled(statistics.days, revenueIn(currency))}
+            whole={$t('numbers.revenue')}
             part={$t('numbers.others')}
             rest={$t('numbers.own')}
-            show={(wh) => `${integer(wh / 1000, $language)} kWh`}
+            show={(amount: number) => money({ amount, currency }, $language)}
           />
-          <details>
-            <summary>{$t('numbers.day')}</summary>
-            <table class="folds">
+        {/each}
+        <DayFigure
+          title={$t('numbers.useByDay')}
+          bars={filled(statistics.days, useOf(sum.evses))}
+          whole={$t('numbers.use')}
+          show={(part: number) => percent(part / 10_000)}
+        />
+        <DayFigure
+          title={$t('numbers.unusedByDay')}
+          bars={filled(statistics.days, unusedOf)}
+          whole={$t('numbers.unused')}
+          part={$t('numbers.broken')}
+          show={count}
+        />
+        <DayFigure
+          title={$t('numbers.waitingByDay')}
+          bars={filled(statistics.days, waitingOf)}
+          whole={$t('numbers.waited')}
+          part={$t('numbers.served')}
+          show={count}
+        />
+        <section class="card" aria-labelledby="refusals">
+          <h2 id="refusals">{$t('numbers.refusals')}</h2>
+          {#if sum.refusals.length > 0}
+            <table>
               <thead>
                 <tr>
-                  <th scope="col">{$t('numbers.day')}</th>
-                  <th scope="col" class="number">{$t('numbers.energy')}</th>
-                  <th scope="col" class="number">{$t('numbers.others')}</th>
-                  <th scope="col" class="number">{$t('numbers.trips')}</th>
+                  <th scope="col">{$t('numbers.cause')}</th>
+                  <th scope="col" class="number">{$t('numbers.count')}</th>
                 </tr>
               </thead>
               <tbody>
-                {#each [...statistics.days].reverse() as day (day.day)}
+                {#each sum.refusals as refusal (refusal.cause)}
                   <tr>
-                    <td data-name={$t('numbers.day')}>{time(day.day, 'day', $language, 'UTC')}</td>
-                    <td data-name={$t('numbers.energy')} class="number"
-                      >{energy(of([day], (own) => own.energyWh), $language)}</td
-                    >
-                    <td data-name={$t('numbers.others')} class="number"
-                      >{energy(of([day], (own) => own.roamingEnergyWh), $language)}</td
-                    >
-                    <td data-name={$t('numbers.trips')} class="number">{day.tripsConfirmed}</td>
+                    <td class="wide">
+                      {stateName($language, refusal.cause)}
+                      <Meter share={refusal.count / (sum.refusals[0]?.count ?? 1)} />
+                    </td>
+                    <td class="number">{count(refusal.count)}</td>
                   </tr>
                 {/each}
               </tbody>
             </table>
-          </details>
-        {:else}
-          <p class="soft">{$t('numbers.none')}</p>
-        {/if}
-      </section>
-      <Savings days={statistics.days} />
-      {#if sum.refusals.length > 0}
-        <section class="card" aria-labelledby="refusals">
-          <h2 id="refusals">{$t('numbers.refusals')}</h2>
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">{$t('numbers.cause')}</th>
-                <th scope="col" class="number">{$t('numbers.count')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {#each sum.refusals as refusal (refusal.cause)}
-                <tr>
-                  <td>{stateName($language, refusal.cause)}</td>
-                  <td class="number">{integer(refusal.count, $language)}</td>
-                </tr>
-              {/each}
-            </tbody>
-          </table>
+          {:else}
+            <p class="soft">{$t('numbers.none')}</p>
+          {/if}
         </section>
-      {/if}
+      </div>
+      <Savings days={statistics.days} />
       {#if statistics.uptime.length > 0}
         <section class="card" aria-labelledby="uptime">
           <h2 id="uptime">{$t('numbers.uptime')}</h2>
@@ -160,7 +170,7 @@
               <tr>
                 <th scope="col">{$t('nav.companies')}</th>
                 <th scope="col" class="number">{$t('numbers.points')}</th>
-                <th scope="col" class="number">{$t('numbers.up')}</th>
+                <th scope="col" class="third">{$t('numbers.up')}</th>
                 <th scope="col" class="number">{$t('numbers.below')}</th>
                 <th scope="col" class="number">{$t('numbers.revenue')}</th>
               </tr>
@@ -170,7 +180,9 @@
                 <tr>
                   <td data-name={$t('nav.companies')}><Company id={each.company} /></td>
                   <td data-name={$t('numbers.points')} class="number">{each.evses}</td>
-                  <td data-name={$t('numbers.up')} class="number">{up(each)}</td>
+                  <td data-name={$t('numbers.up')}>
+                    {percent(up(each))}<Meter share={up(each)} aim={uptimeAim} />
+                  </td>
                   <td data-name={$t('numbers.below')} class="number">{each.belowTarget}</td>
                   <td data-name={$t('numbers.revenue')} class="number">
                     {#each sum.revenueOf(each.company) as earned (earned.currency)}
@@ -199,8 +211,8 @@
 <style>
   .figures {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
-    gap: 1rem 1.6rem;
+    grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr));
+    gap: 1rem 1.4rem;
     margin: 0;
   }
 
@@ -215,21 +227,33 @@
   }
 
   dd:first-of-type {
-    font-size: 1.55rem;
+    font-size: 1.4rem;
     line-height: 1.2;
     letter-spacing: -0.02em;
   }
 
-  summary {
-    margin-top: 0.5rem;
-    color: var(--accent);
-    cursor: pointer;
+  .charts {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr));
+    gap: 1rem;
+  }
+
+  .wide {
+    width: 100%;
+  }
+
+  .third {
+    width: 33%;
   }
 
   @media (max-width: 560px) {
     .figures {
       grid-template-columns: 1fr 1fr;
       gap: 0.8rem 1rem;
+    }
+
+    dd:first-of-type {
+      font-size: 1.15rem;
     }
   }
 </style>

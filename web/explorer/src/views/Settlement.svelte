@@ -1,5 +1,6 @@
 <script lang="ts">
   import { visible } from '../../../shared/format';
+  import type { Finding } from '../claims';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
@@ -8,9 +9,11 @@
   import Hash from '../parts/Hash.svelte';
   import Netting from '../parts/Netting.svelte';
   import Positions from '../parts/Positions.svelte';
+  import Proven from '../parts/Proven.svelte';
   import Shell from '../parts/Shell.svelte';
   import Time from '../parts/Time.svelte';
   import { link } from '../route';
+  import { settlementClaim } from '../stateClaims';
   import { api, t } from '../world';
 
   interface Props {
@@ -23,12 +26,21 @@
     (signal) => api.settlement(period, signal),
     { follow: true },
   );
+  let finding = $state.raw<Finding | null>(null);
 </script>
 
 <div class="stack">
   <h1 tabindex="-1">{$t('settlement.title', { period: visible(period) })}</h1>
   <Shell from={loaded}>
     {#snippet children(settlement)}
+      <Proven
+        what={$t('proven.settlement')}
+        claim={settlementClaim(period)}
+        shown={settlement}
+        read={() => api.settlement(period)}
+        again={loaded.again}
+        found={(now: Finding | null) => (finding = now)}
+      />
       <section class="card">
         <dl class="facts">
           <dt>{$t('settlement.state')}</dt>
@@ -61,7 +73,7 @@
           <p class="soft">{$t('list.empty.positions')}</p>
         {/if}
       </section>
-      {#if settlement.positions.length > 0}<Netting {settlement} />{/if}
+      {#if settlement.positions.length > 0}<Netting {settlement} {finding} />{/if}
       <section class="card" aria-labelledby="payments">
         <h2 id="payments">{$t('settlement.payments')}</h2>
         {#if settlement.payments.length > 0}

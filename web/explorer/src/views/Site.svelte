@@ -7,8 +7,10 @@
   import Company from '../parts/Company.svelte';
   import Hours from '../parts/Hours.svelte';
   import PriceList from '../parts/PriceList.svelte';
+  import Proven from '../parts/Proven.svelte';
   import Shell from '../parts/Shell.svelte';
-  import { shownBy } from '../station';
+  import { pricesClaim, pricesOf } from '../stateClaims';
+  import { shownBy, withCity } from '../station';
   import { api, language, ledgerMs, t, when } from '../world';
 
   interface Props {
@@ -38,6 +40,11 @@
       return { tariff, plugs: [...new Set(plugs)].map((plug) => visible(plugName(plug))) };
     });
   });
+
+  async function readPrices() {
+    const [sites, lists] = await Promise.all([api.locations(), api.tariffs()]);
+    return pricesOf(sites.items.find((each) => each.id === id), lists.items);
+  }
 </script>
 
 <div class="stack">
@@ -48,7 +55,7 @@
       <section class="card">
         <dl class="facts">
           <dt>{$t('site.address')}</dt>
-          <dd>{visible([site.address, site.city].filter((part) => part).join(', '))}</dd>
+          <dd>{visible(withCity(site.address ?? '', site.city))}</dd>
           <dt>{$t('site.company')}</dt>
           <dd><Company id={site.company} named /></dd>
         </dl>
@@ -90,6 +97,17 @@
           {#if tariff}<PriceList {tariff} />
           {:else}<p class="soft">{$t(tariffs.loading ? 'loading' : 'site.noPrices')}</p>{/if}
         {/each}
+        {#if tariffs.data && prices.length > 0}
+          <div class="proven">
+            <Proven
+              what={$t('proven.prices')}
+              claim={pricesClaim(id)}
+              shown={pricesOf(site, tariffs.data.items)}
+              read={readPrices}
+              again={tariffs.again}
+            />
+          </div>
+        {/if}
       </section>
 
       <section class="card" aria-labelledby="hours">
@@ -105,6 +123,10 @@
 <style>
   .lead {
     font-size: 1.1rem;
+  }
+
+  .proven {
+    margin-top: 0.7rem;
   }
 
   h3 {

@@ -5,6 +5,7 @@
   import { load } from '../load.svelte';
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
+  import EntryBytes from '../parts/EntryBytes.svelte';
   import Hash from '../parts/Hash.svelte';
   import JsonTree from '../parts/JsonTree.svelte';
   import OutcomeBadge from '../parts/OutcomeBadge.svelte';
@@ -24,6 +25,14 @@
     () => keys.transaction(id),
     (signal) => api.transaction(id, signal),
   );
+
+  const terms = import('../parts/Terms.svelte').then((script) => script.default, () => null);
+
+  /** The bill that a body speaks of; a dispute may be about a penalty instead, which has none. */
+  function billOf(body: unknown): string | null {
+    const session = (body as { session?: unknown } | null)?.session;
+    return typeof session === 'string' && session.split('/').length === 3 ? session : null;
+  }
 
   /** The trip that a body speaks of: a trip's id is that of its ProposeTrip. */
   function tripOf(kind: string, own: string, body: unknown): string | null {
@@ -48,6 +57,7 @@
     {#snippet children(transaction)}
       {@const refused = isRefused(transaction)}
       {@const trip = tripOf(transaction.kind, transaction.id, transaction.body)}
+      {@const bill = refused ? null : billOf(transaction.body)}
       <section class="card" class:refused>
         <dl class="facts">
           <dt>{$t('transaction.outcome')}</dt>
@@ -72,8 +82,14 @@
           </dd>
           {#if trip}<dt>{$t('trip.title')}</dt>
             <dd><a href={link(['trips', trip])}>{$t('transaction.trip')}</a></dd>{/if}
+          {#if bill}<dt>{$t('bill.title')}</dt>
+            <dd><a href={link(['bills', bill])}>{$t('transaction.bill')}</a></dd>{/if}
         </dl>
       </section>
+      <!-- Without its script the page is whole all the same. -->
+      {#await terms then Terms}
+        {#if Terms}<Terms {transaction} />{/if}
+      {/await}
       <ReceiptCard id={transaction.id} />
       <section class="card" aria-labelledby="written">
         <h2 id="written">{$t('transaction.written')}</h2>
@@ -93,6 +109,7 @@
             <dd>{transaction.lane} · {integer(transaction.number, $language)}</dd>
           {/if}
         </dl>
+        <EntryBytes index={transaction.index} />
       </section>
       <section class="card" aria-labelledby="body">
         <h2 id="body">{$t('transaction.body')}</h2>

@@ -7,13 +7,17 @@
   import Badge from '../parts/Badge.svelte';
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
+  import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
   import LegTimeline from '../parts/LegTimeline.svelte';
+  import Proven from '../parts/Proven.svelte';
   import Shell from '../parts/Shell.svelte';
   import Time from '../parts/Time.svelte';
   import { link } from '../route';
   import { sentenceOf } from '../sentences/sentence';
   import { Telling } from '../sentences/telling';
+  import { fitsRefusal, tripClaim } from '../stateClaims';
+  import { withCity } from '../station';
   import { api, during, language, reader, t } from '../world';
 
   interface Props {
@@ -33,9 +37,7 @@
 
   const placeOf = (leg: Leg) => {
     const found = locations.data?.items.find((each) => each.id === leg.location);
-    return found
-      ? [found.name, found.city].filter((part) => part !== null && part !== '').join(', ')
-      : leg.location;
+    return found ? withCity(found.name, found.city) : leg.location;
   };
 
   // The trip's id is that of the transaction that asked for it, which has the exact reason in both
@@ -49,6 +51,8 @@
     const exact = outcome && isRefused({ outcome }) ? reasonOf(outcome, $language) : null;
     return visible(exact ?? new Telling($reader).why(reason));
   });
+
+  const owesPenalty = ({ state }: Leg) => state === 'BROKEN' || state === 'UNUSED';
 
   /** The sum of the CDRs, where all there are have one currency. */
   function charged(trip: Trip): string | null {
@@ -71,8 +75,18 @@
       {@const total = charged(trip)}
       {#if proposal.data}<p class="lead">
           {sentenceOf(proposal.data, $reader)}
-          <Checked transaction={proposal.data} />
+          <Checked transaction={proposal.data} agrees={fitsRefusal(trip, proposal.data)} />
         </p>{/if}
+      <!-- A trip that the rules refused has never been in the state: its transaction is all. -->
+      {#if !proposal.data || !isRefused(proposal.data)}
+        <Proven
+          what={$t('proven.trip')}
+          claim={tripClaim(id)}
+          shown={trip}
+          read={() => api.trip(id)}
+          again={loaded.again}
+        />
+      {/if}
       <section class="card">
         <dl class="facts">
           <dt>{$t('trip.state')}</dt>
@@ -179,6 +193,9 @@
           </li>
         {/each}
       </ol>
+      {#each trip.legs.filter(owesPenalty) as { number } (number)}
+        <Dispute id="{id}/{number}" title={$t('dispute.ofLeg', { number })} />
+      {/each}
     {/snippet}
   </Shell>
 </div>

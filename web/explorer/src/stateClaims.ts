@@ -1,0 +1,171 @@
+// What the pages of a trip, a bill, a dispute, a settlement and a site say that the state proves.
+import { equal } from '../../shared/proof/equal';
+import type { Rows } from '../../shared/proof/state';
+import {
+  isRefused, readDispute, readSiteRow, readTariff, type Location, type OpenHours, type Settlement,
+  type Tariff, type Transaction, type Trip,
+} from './api';
+import type { components } from './api-types';
+import type { Claim } from './claims';
+import type { WholeBill, WholeDispute } from './wholeBill';
+
+type Contract = components['schemas'];
+type CdrRow = Contract['LedgerCdr'];
+
+interface TripRow {
+  id: string; home: string; state: string; proposedAt: string; decideBy: string;
+  legs: { number: number; state: string; attempt: number; request: Contract['LedgerLegRequest'] }[];
+}
+
+interface SessionRow {
+  state: string; start: { at: string; meterWh: number }; lastAt: string; lastMeterWh: number;
+}
+
+const ownerOf = (id: string) => id.split('/')[0];
+
+async function chargeOf(rows: Rows, id: string): Promise<object> {
+  const [session, cdr] = await Promise.all([rows('session', id), rows('cdr', id)]) as
+    [SessionRow | null, CdrRow | null];
+  return {
+    session: session && {
+      id, state: session.state, startedAt: session.start.at,
+      endedAt: session.state === 'COMPLETED' ? session.lastAt : null,
+      energyWh: session.lastMeterWh - session.start.meterWh,
+    },
+    cdr: cdr && { id, total: cdr.total, energyWh: cdr.energyWh, state: cdr.state },
+  };
+}
+
+/** Of the trip that was asked for, whichever the node answered with. */
+export const tripClaim = (id: string): Claim<Trip> => ({
+  said: ({ reason, transaction, legs, ...trip }) => ({
+    ...trip,
+    legs: legs.map(({ location, estimatedPrice, transactions, session, cdr, ...leg }) => ({
+      ...leg,
+      session: session && { ...session, transaction: null },
+      cdr: cdr && { ...cdr, transaction: null },
+    })),
+  }),
+  async truth(rows) {
+    const trip = await rows('trip', id) as TripRow | null;
+    return trip && {
+      id, home: trip.home, state: trip.state, proposedAt: trip.proposedAt, decideBy: trip.decideBy,
+      legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, request }) => ({
+        number, state, evse: request.evse, owner: ownerOf(request.evse), window: request.window,
+        energyWh: request.energyWh, priceCap: request.priceCap,
+        ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`)),
+      }))),
+    };
+  },
+});
+
+/** Of a trip that the rules refused there is nothing but what was asked for. */
+export function fitsRefusal(trip: Trip, proposal: Transaction): boolean {
+  // While the reader goes from one trip to another, the two may be of different ones.
+  if (!isRefused(proposal) || trip.id !== proposal.id) {
+    return true;
+  }
+  const { legs = [] } = proposal.body as { legs?: Contract['LedgerLegRequest'][] };
+  return trip.state === 'REFUSED' && trip.home === proposal.company && equal(
+    trip.legs.map(({ state, evse, window, energyWh, priceCap, session, cdr }) =>
+      ({ state, evse, window, energyWh, priceCap, session, cdr })),
+    legs.map(({ evse, window, energyWh, priceCap }) =>
+      ({ state: 'RELEASED', evse, window, energyWh, priceCap })),
+  );
+}
+
+/** The bill, and all that it is computed from. */
+export const billClaim: Claim<WholeBill> = {
+  said: ({ cdr: { location, price, transaction, ...cdr }, prices, leg, idlePermille }) => ({
+    ...cdr, prices, window: leg?.window, priceCap: leg?.priceCap, idlePermille,
+  }),
+  async truth(rows, { cdr: { id }, prices, leg, idlePermille }) {
+    const [trip = '', number] = id.split('/');
+    const [cdr, whole] = await Promise.all([rows('cdr', id), rows('trip', trip)]) as
+      [CdrRow | null, TripRow | null];
+    if (cdr === null || leg === null) {
+      return null;
+    }
+    // Without the list the page says that it computed only a part.
+    const list = prices && await rows('tariff-content', cdr.tariff) as Contract['LedgerTariff'] | null;
+    const request = whole?.legs.find((each) => String(each.number) === number)?.request;
+    return {
+      id, home: cdr.home, owner: ownerOf(cdr.evse), evse: cdr.evse, tariff: cdr.tariff,
+      period: cdr.period, issuedAt: cdr.issuedAt, settledIn: cdr.settledIn?.toString(),
+      total: cdr.total, energyWh: cdr.energyWh, state: cdr.state,
+      idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
+      lines: cdr.lines.map(({ costMicros, ...line }) => line),
+      prices: list?.elements.flatMap((each) => each.components),
+      window: request?.window, priceCap: request?.priceCap,
+    };
+  },
+};
+
+/** That there is no dispute is claimed too. */
+export const disputeClaim = (id: string): Claim<WholeDispute> => ({
+  said: (shown) => shown,
+  async truth(rows) {
+    const row = await rows('dispute', id);
+    return row === null ? {} : {
+      dispute: readDispute(row, 'row'), until: await rows('deadline', { kind: 'DISPUTE', id }),
+    };
+  },
+});
+
+export const settlementClaim = (period: string): Claim<Settlement> => ({
+  said: ({ transaction, debts, ...settlement }) => settlement,
+  async truth(rows) {
+    const row = await rows('period', Number(period)) as Contract['LedgerPeriod'] | null;
+    return row && {
+      period: String(row.number), state: row.state, from: row.from, until: row.until,
+      currencies: [...new Set(row.positions.map(({ net }) => net.currency))],
+      positions: row.positions,
+      payments: row.payments.map(({ from, to, amount, state, referenceHash }) =>
+        ({ from, to, amount, state, reference: referenceHash })),
+    };
+  },
+});
+
+export const hoursClaim = (site: string): Claim<{ hours: OpenHours | null } | null> => ({
+  said: (shown) => shown,
+  truth: async (rows) => readSiteRow({ row: await rows('location', site) }, ''),
+});
+
+/** Which price list each plug of a site has, and those lists. */
+export interface SitePrices { plugs: { evse: string; tariffs: string[] }[]; lists: Tariff[] }
+
+export function pricesOf(site: Location | undefined, all: readonly Tariff[]): SitePrices {
+  const plugs = (site?.evses ?? []).map(({ id, connectors }) =>
+    ({ evse: id, tariffs: connectors.map(({ tariff }) => tariff) }));
+  return { plugs, lists: all.filter(({ id }) => plugs.some(({ tariffs }) => tariffs.includes(id))) };
+}
+
+async function tariffOf(rows: Rows, id: string): Promise<Tariff | null> {
+  const hash = await rows('tariff', id) as string | null;
+  if (hash === null) {
+    return null;
+  }
+  const simple = await rows('tariff-content', hash) as Contract['LedgerTariff'] | null;
+  const ocpi = simple ? null : await rows('ocpi-tariff-content', hash) as { currency: string } | null;
+  return readTariff({
+    id, hash, currency: (simple ?? ocpi)?.currency, ocpi,
+    elements: simple?.elements.map(({ components }) => ({ priceComponents: components })),
+  }, 'row');
+}
+
+export const pricesClaim = (site: string): Claim<SitePrices> => ({
+  said: (shown) => shown,
+  async truth(rows, shown) {
+    const [plugs, lists] = await Promise.all([
+      Promise.all(shown.plugs.map(async ({ evse }) => {
+        const row = await rows('evse', evse) as { published: Contract['LedgerPutEvse'] } | null;
+        const put = row?.published;
+        return put?.location === site
+          ? { evse, tariffs: put.connectors.map(({ tariff }) => tariff ?? put.tariff) }
+          : null;
+      })),
+      Promise.all(shown.lists.map(({ id }) => tariffOf(rows, id))),
+    ]);
+    return { plugs, lists };
+  },
+});

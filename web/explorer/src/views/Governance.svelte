@@ -1,0 +1,161 @@
+<script lang="ts">
+  import { visible } from '../../../shared/format';
+  import { wordsOf } from '../../../shared/reader';
+  import { changesOf, ruleName, ruleValue } from '../../../shared/rules';
+  import type { Proposal } from '../api';
+  import { askedFor, governanceClaim, readGovernance } from '../governance';
+  import { governance as en } from '../i18n/governance.en';
+  import { governance as pt } from '../i18n/governance.pt';
+  import { Limits } from '../limits';
+  import { keys } from '../lists';
+  import { load } from '../load.svelte';
+  import Badge from '../parts/Badge.svelte';
+  import Company from '../parts/Company.svelte';
+  import Proven from '../parts/Proven.svelte';
+  import Shell from '../parts/Shell.svelte';
+  import Time from '../parts/Time.svelte';
+  import { link } from '../route';
+  import { sentenceOf } from '../sentences/sentence';
+  import { api, language, reader } from '../world';
+
+  const t = wordsOf({ en, 'pt-BR': pt });
+
+  const loaded = load(
+    () => keys.governance,
+    (signal) => readGovernance(api, signal),
+    { follow: true, restMs: Limits.beatMs },
+  );
+
+  /** As the transaction that proposes it is told. */
+  const told = $derived(({ proposedBy, change }: Proposal) => sentenceOf({
+    company: proposedBy, kind: 'ProposeMember', body: { change }, effects: [],
+    outcome: { code: 'APPLIED', reason: null, reasons: null },
+  }, $reader));
+
+  function reasonOf({ change }: Proposal): string | null {
+    const reason = (change as { body?: { reason?: unknown } } | null)?.body?.reason;
+    return typeof reason === 'string' ? visible(reason) : null;
+  }
+
+  const past = [
+    ['ProposeMember', 'governance.pastMembers'],
+    ['VoteMember', 'governance.pastVotes'],
+    ['SetRules', 'governance.pastRules'],
+  ] as const;
+</script>
+
+{#snippet counted(companies: readonly string[], needed: number)}
+  <dd class="row">
+    <strong>{$t('governance.votesOf', { n: companies.length, needed })}</strong>
+    {#each companies as id (id)}<Company {id} named />{/each}
+  </dd>
+{/snippet}
+
+<Shell from={loaded}>
+  {#snippet children(shown)}
+    {@const asked = askedFor(shown)}
+    <p class="lead">{$t('governance.lead', { needed: shown.needed, n: shown.members.length })}</p>
+    <Proven
+      what={$t('governance.proven')}
+      claim={governanceClaim}
+      {shown}
+      read={() => readGovernance(api)}
+      again={loaded.again}
+    />
+    <section class="card" aria-labelledby="members">
+      <h2 id="members">{$t('governance.members')}</h2>
+      {#if shown.proposals.length === 0}<p class="soft">{$t('governance.none')}</p>
+      {:else}
+        <ul class="rows">
+          {#each shown.proposals as proposal (proposal.id)}
+            {@const reason = reasonOf(proposal)}
+            <li>
+              <div class="row spread">
+                <h3>{told(proposal)}</h3>
+                <Badge
+                  state={proposal.approved ? 'ACCEPTED' : 'WAITING'}
+                  text={$t(proposal.approved ? 'governance.approved' : 'governance.voting')}
+                />
+              </div>
+              <dl class="facts">
+                {#if reason !== null}<dt>{$t('governance.reason')}</dt>
+                  <dd>{reason}</dd>{/if}
+                <dt>{$t('governance.at')}</dt>
+                <dd><Time value={proposal.proposedAt} /></dd>
+                <dt>{$t('governance.votes')}</dt>
+                {#if proposal.votesNeeded === 0}<dd>{$t('governance.ownWill')}</dd>
+                {:else}{@render counted(proposal.votes, proposal.votesNeeded)}{/if}
+                {#if proposal.approved}
+                  <dt>{$t('governance.ready')}</dt>
+                  {@render counted(proposal.ready, proposal.readyNeeded)}
+                  {#if proposal.awaited.length > 0}
+                    <dt>{$t('governance.awaited')}</dt>
+                    <dd class="row">
+                      {#each proposal.awaited as id (id)}<Company {id} named />{/each}
+                    </dd>
+                  {/if}
+                {/if}
+              </dl>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+    </section>
+    <section class="card" aria-labelledby="asked">
+      <h2 id="asked">{$t('governance.asked')}</h2>
+      {#if asked.length === 0}<p class="soft">{$t('governance.noneAsked')}</p>
+      {:else}
+        <ul class="rows">
+          {#each asked as { rules, votes } (votes[0])}
+            <li>
+              <dl class="facts">
+                {#each changesOf(shown.rules, rules, $language) as change (change.name)}
+                  <dt>{visible(change.label)}</dt>
+                  <dd>
+                    {change.from ?? $t('governance.absent')} →
+                    <strong>{change.to ?? $t('governance.absent')}</strong>
+                  </dd>
+                {/each}
+                <dt>{$t('governance.votes')}</dt>
+                {@render counted(votes, shown.needed)}
+              </dl>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+    </section>
+    <section class="card" aria-labelledby="rules">
+      <h2 id="rules">{$t('governance.rules', { version: shown.rules.version ?? '—' })}</h2>
+      <dl class="facts">
+        {#each Object.entries(shown.rules) as [name, value] (name)}
+          {#if name !== 'version' && value !== undefined}
+            <dt>{visible(ruleName(name, $language))}</dt>
+            <dd>{ruleValue(name, value, $language)}</dd>
+          {/if}
+        {/each}
+      </dl>
+    </section>
+  {/snippet}
+</Shell>
+<section class="card" aria-labelledby="past">
+  <h2 id="past">{$t('governance.past')}</h2>
+  <p class="row">
+    {#each past as [kind, name] (kind)}
+      <a href={link(['transactions'], { kind })}>{$t(name)}</a>
+    {/each}
+  </p>
+</section>
+
+<style>
+  .lead {
+    max-width: 48rem;
+  }
+
+  h3 {
+    font-size: 1rem;
+  }
+
+  .spread {
+    margin-bottom: 0.5rem;
+  }
+</style>

@@ -1,0 +1,169 @@
+<script lang="ts">
+  import { share, visible } from '../../../shared/format';
+  import { wordsOf } from '../../../shared/reader';
+  import type { Waiting } from '../api';
+  import { waiting as en } from '../i18n/waiting.en';
+  import { waiting as pt } from '../i18n/waiting.pt';
+  import { Limits } from '../limits';
+  import { keys, waitingList } from '../lists';
+  import { load, loadList } from '../load.svelte';
+  import Badge from '../parts/Badge.svelte';
+  import Company from '../parts/Company.svelte';
+  import Meter from '../parts/Meter.svelte';
+  import More from '../parts/More.svelte';
+  import Proven from '../parts/Proven.svelte';
+  import Shell from '../parts/Shell.svelte';
+  import { link } from '../route';
+  import { readFairness, waitingClaim, type Fairness } from '../waiting';
+  import { api, during, language, nameOf, when } from '../world';
+
+  const t = wordsOf({ en, 'pt-BR': pt });
+
+  const list = loadList(() => waitingList);
+  const fairness = load(
+    () => keys.fairness,
+    (signal) => readFairness(api, signal),
+  );
+
+  const first = (all: readonly Waiting[]) => all.slice(0, Limits.waitingProven);
+  const waitedIn = (all: Fairness[]) => all.reduce((sum, each) => sum + each.waited, 0);
+</script>
+
+<p class="lead">{$t('waiting.lead')}</p>
+<section class="card" aria-labelledby="list">
+  <h2 id="list">{$t('waiting.list')}</h2>
+  <Shell from={list}>
+    {#snippet children(all)}
+      {#if all.length === 0}<p class="soft">{$t('waiting.none')}</p>
+      {:else}
+        <ul class="rows">
+          {#each all as each (each.trip)}
+            <li>
+              <strong class="place" aria-hidden="true">{each.place}</strong>
+              <div>
+                <p class="row">
+                  <span class="hidden">{$t('waiting.place', { place: each.place })}</span>
+                  <a href={link(['trips', each.trip])}
+                    >{$t('waiting.trip', { trip: visible(each.trip.slice(0, 6)) })}</a
+                  >
+                  <Company id={each.home} named />
+                  {#if each.class === 'EMERGENCY'}
+                    <Badge state="WAITING" text={$t('waiting.EMERGENCY')} />
+                  {:else if each.class === 'FLEXIBLE'}
+                    <Badge state={each.class} text={$t('waiting.FLEXIBLE')} />
+                  {/if}
+                </p>
+                {#each each.legs as leg, i (i)}
+                  <p class="row stop">
+                    <span>{$t('waiting.at', { place: $nameOf(leg.evse) })}</span>
+                    <span class="soft">{$during(leg.window.from, leg.window.until)}</span>
+                  </p>
+                {/each}
+                <p class="soft small">
+                  {$t('waiting.times', {
+                    since: $when(each.since, 'minute'), until: $when(each.until, 'minute'),
+                  })}
+                  {#if each.snoozedUntil}
+                    {$t('waiting.snoozed', { time: $when(each.snoozedUntil, 'minute') })}
+                  {/if}
+                  {#if each.otherChoices > 0}{$t('waiting.others', { n: each.otherChoices })}{/if}
+                </p>
+              </div>
+            </li>
+          {/each}
+        </ul>
+        <Proven
+          what={$t(all.length > Limits.waitingProven ? 'waiting.provenFirst' : 'waiting.proven', {
+            n: Limits.waitingProven,
+          })}
+          claim={waitingClaim}
+          shown={first(all)}
+          read={async () => first((await waitingList.request(null)).items)}
+          again={list.top}
+        />
+        {#if list.hasMore || !list.atTop}<More {list} onward />{/if}
+      {/if}
+    {/snippet}
+  </Shell>
+</section>
+<section class="card" aria-labelledby="fairness">
+  <h2 id="fairness">{$t('waiting.fairness')}</h2>
+  <Shell from={fairness}>
+    {#snippet children(companies)}
+      {#if companies.length === 0}<p class="soft">{$t('waiting.noSample')}</p>
+      {:else}
+        <table class="folds">
+          <thead>
+            <tr>
+              <th scope="col">{$t('waiting.company')}</th>
+              <th scope="col" class="number">{$t('waiting.waited')}</th>
+              <th scope="col" class="number">{$t('waiting.served')}</th>
+              <th scope="col" class="number">{$t('waiting.left')}</th>
+              <th scope="col" class="number">{$t('waiting.still')}</th>
+              <th scope="col">{$t('waiting.share')}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {#each companies as { company, waited, served, waiting } (company)}
+              {@const ended = waited - waiting}
+              <tr>
+                <td data-name={$t('waiting.company')} class="company"
+                  ><Company id={company} named /></td
+                >
+                <td data-name={$t('waiting.waited')} class="number">{waited}</td>
+                <td data-name={$t('waiting.served')} class="number">{served}</td>
+                <td data-name={$t('waiting.left')} class="number">{ended - served}</td>
+                <td data-name={$t('waiting.still')} class="number">{waiting}</td>
+                <td data-name={$t('waiting.share')}>
+                  {#if ended === 0}—{:else}
+                    <span class="share"
+                      >{share(served, ended, $language)}<Meter share={served / ended} /></span
+                    >
+                  {/if}
+                </td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+        <p class="soft small note">{$t('waiting.sample', { n: waitedIn(companies) })}</p>
+      {/if}
+    {/snippet}
+  </Shell>
+  <p class="note"><a href={link(['numbers'])}>{$t('waiting.numbers')}</a></p>
+</section>
+
+<style>
+  .lead {
+    max-width: 48rem;
+  }
+
+  .stop {
+    row-gap: 0;
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: minmax(1.6rem, max-content) minmax(0, 1fr);
+    align-items: baseline;
+    gap: 0.6rem;
+  }
+
+  .place {
+    font-size: 1.3rem;
+    line-height: 1.1;
+  }
+
+  .company {
+    grid-column: 1 / -1;
+  }
+
+  .share {
+    display: grid;
+    grid-template-columns: 2.8rem minmax(0, 1fr);
+    align-items: center;
+  }
+
+  .note {
+    margin-top: 0.5rem;
+  }
+</style>
