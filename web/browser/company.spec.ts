@@ -1,8 +1,9 @@
 // A day of a company's staff, on their own node.
+import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { ask } from './control';
+import { ask, tomada } from './control';
 import type { Company } from './network';
-import { expect, hasNoViolation, looksWell, test } from './test';
+import { expect, glance, hasNoViolation, looksWell, test } from './test';
 
 const view = (page: Page, name: string) =>
   page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
@@ -72,6 +73,97 @@ test('staff publishes a price that it has seen', async ({ page, companies }) => 
   await page.reload();
   await view(page, 'Prices');
   await expect(price).toHaveValue('2.22');
+});
+
+test('staff signs in by its command, publishes hours and sets a limit', async ({
+  page, companies: [, , company],
+}) => {
+  // A site of its own, without a plug: others' cars want the real ones open.
+  const { company: id } = await ask(company, '/sign-in') as { company: string };
+  const [location, name] = [`${id}/zz-posto`, '<b>Posto</b>'];
+  await ask(company, '/transactions', {
+    kind: 'PutLocation',
+    body: {
+      location, name, address: 'BR-101', city: 'Goiana', timeZone: 'America/Recife',
+      latitudeE6: -7_560_000, longitudeE6: -35_000_000,
+    },
+  });
+  const link = await tomada(
+    'company', 'open', '--data', company.data, '--role', 'operate', '--role', 'money');
+  await page.goto(link.trim());
+  await view(page, 'Stations');
+  await page.getByRole('table').getByRole('link', { name }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
+  await page.getByLabel('Monday').fill('08:00-12:00, 14:00-20:00');
+  await page.getByRole('button', { name: 'Publish hours' }).click();
+  await page.getByRole('form').getByRole('button', { name: 'Publish hours' }).click();
+  await expect(page.getByRole('button', { name: 'Undo changes' })).toHaveCount(0);
+
+  await view(page, 'Money');
+  await page.getByRole('button', { name: 'Set a limit' }).click();
+  // So high that it stops nobody's car.
+  await page.getByLabel('Amount').fill('900000');
+  await page.getByRole('form').getByRole('button', { name: 'Set a limit' }).click();
+  await expect(page.getByRole('listitem').filter({ hasText: 'may owe you' }))
+    .toContainText('of R$900,000.00');
+
+  await page.goto(`${company.address}/#/sites/${encodeURIComponent(location)}`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
+  const hours = page.getByRole('region', { name: 'Opening hours' });
+  await expect(hours).toContainText(/08:00.12:00, 14:00.20:00/);
+  await expect(hours).toContainText('Your browser checked these hours');
+  await expect(page.locator('main b')).toHaveCount(0);
+});
+
+test('staff reports a payment and downloads the statement', async ({ page, companies }) => {
+  interface Accounts {
+    period: number;
+    positions: { net: { amount: number } }[];
+    open: { referenceHash: string; payment: { from: string; to: string; number: number } }[];
+  }
+  const ids = await idsOf(companies);
+  const of = (id: string | undefined) => companies[ids.indexOf(id ?? '')] ?? companies[0];
+  const accounts = async () => await ask(companies[0], '/money') as Accounts;
+  let period = 0;
+  // Another test may dispute the only debt just before its period ends.
+  await expect.poll(async () => {
+    const now = await accounts();
+    if (now.open.length === 0 && now.positions.some(({ net }) => net.amount !== 0)) {
+      period = now.period;
+      await ask(companies[0], '/transactions', { kind: 'ClosePeriod', body: { period } });
+    }
+    return now.open.length;
+  }, 'a period with a payment').toBeGreaterThan(0);
+  const { open } = await accounts();
+
+  // The rules would refuse a confirmation before the report.
+  await signIn(page, of(open[0]?.payment.to), 'money');
+  await view(page, 'Money');
+  await expect(page.getByText('You can confirm it as soon as').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'It has come' })).toHaveCount(0);
+
+  await signIn(page, of(open[0]?.payment.from), 'money');
+  await view(page, 'Money');
+  const payment = page.getByRole('listitem').filter({ hasText: 'You pay' }).first();
+  await payment.getByRole('button', { name: 'It is paid' }).click();
+  await payment.getByRole('form').getByRole('button', { name: 'It is paid' }).click();
+  await expect(payment).toContainText('said to be paid');
+  // Who is late gets no reservations, and others' cars need them.
+  for (const { referenceHash, payment: { from, to, number } } of open) {
+    const body = { period, number, referenceHash };
+    if (number !== open[0]?.payment.number) {
+      await ask(of(from), '/transactions', { kind: 'ReportPayment', body });
+    }
+    await ask(of(to), '/transactions', { kind: 'ConfirmPayment', body });
+  }
+  const coming = page.waitForEvent('download');
+  await page.getByRole('link', { name: `Statement of period ${period} as CSV` }).click();
+  expect(await readFile(await (await coming).path(), 'utf8')).toMatch(/\n.*BRL/);
+
+  await page.goto(`${companies[0].address}/#/settlements/${period}`);
+  await expect(page.getByText('This browser checked the payments')).toBeVisible();
+  await expect(page.getByText('These debts make exactly the positions.')).toBeVisible();
+  await glance(page, 'a settlement');
 });
 
 test('staff admits a device and sees its token once', async ({ page, companies }) => {
@@ -150,6 +242,16 @@ test.describe('disputes', () => {
       },
     });
 
+    const shown = page.getByRole('region', { name: 'Dispute' });
+    const openBill = async () => {
+      await page.goto(`${owner.address}/#/bills/${encodeURIComponent(session)}`);
+      await expect(shown).toContainText('Your browser checked the dispute');
+    };
+    await openBill();
+    await expect(shown).toContainText('the car was there for less time');
+    await expect(shown).toContainText(/It admits\s*R\$0\.01.*Deadline\s*\d/s);
+    await glance(page, 'a disputed bill');
+
     await signIn(page, owner, 'money');
     await page.getByRole('link', { name: /disputes a bill of yours/ }).first().click();
     const dispute = page.getByRole('article').filter({ hasText: 'You answer.' }).first();
@@ -159,6 +261,8 @@ test.describe('disputes', () => {
     await dispute.getByRole('form').getByRole('button', { name: 'Credit it' }).click();
     await expect(page.getByText('You answer.')).toHaveCount(0);
     expect(await ask(owner, '/money')).toMatchObject({ disputes: [] });
+    await openBill();
+    await expect(shown).toContainText(/is taken back: .* R\$0\.01 instead of/);
   });
 
   test('staff disputes a penalty', async ({ page, companies }) => {

@@ -1,9 +1,31 @@
-// The addresses that 'tomada demo' prints when its network is up, while it goes on.
+// The addresses that 'tomada demo' prints when its network is up, while it goes on; in a long check
+// also those after its table, when it stays up.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import type { Page } from '@playwright/test';
 import { environment, program, startLimitMs } from './network';
-import { expect, test } from './test';
+import { expect, isLong, test } from './test';
+
+/** Reads on until the three pages are named, and opens each. */
+async function opens(page: Page, read: () => Promise<string>): Promise<void> {
+  const addresses = new Map<string, string>();
+  while (addresses.size < 3) {
+    const line = await read();
+    const [, whose, address] = /^\s+(everyone|driver|staff)\s+(http:\S+)$/.exec(line) ?? [];
+    if (whose !== undefined && address !== undefined) {
+      addresses.set(whose, address);
+    }
+    // The first stop of the trip is planned much later.
+    expect(line).not.toContain('stations-online');
+  }
+  await page.goto(addresses.get('everyone') ?? '');
+  await expect(page.getByRole('link', { name: 'Blocks', exact: true })).toBeVisible();
+  await page.goto(addresses.get('driver') ?? '');
+  await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
+  await page.goto(addresses.get('staff') ?? '');
+  await expect(page.getByRole('heading', { name: 'What needs you now' })).toBeVisible();
+}
 
 test('the demo begins with its three pages, and each opens', async ({ page, complaints }) => {
   test.setTimeout(startLimitMs);
@@ -11,25 +33,23 @@ test('the demo begins with its three pages, and each opens', async ({ page, comp
     env: environment, stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
-    const addresses = new Map<string, string>();
-    for await (const line of createInterface({ input: demo.stdout })) {
-      const [, whose, address] = /^\s+(everyone|driver|staff)\s+(http:\S+)$/.exec(line) ?? [];
-      if (whose !== undefined && address !== undefined) {
-        addresses.set(whose, address);
+    const lines = createInterface({ input: demo.stdout })[Symbol.asyncIterator]();
+    const read = async (): Promise<string> => {
+      const line = await lines.next();
+      if (line.done) {
+        throw new Error('the demo has ended');
       }
-      // The first stop of the trip is planned much later.
-      expect(line).not.toContain('stations-online');
-      if (addresses.size === 3) {
-        break;
+      return line.value;
+    };
+    await opens(page, read);
+    if (isLong) {
+      // All of its story, and the table.
+      while (!(await read()).includes('The network stays up')) {
+        continue;
       }
+      await opens(page, read);
+      expect(demo.exitCode).toBeNull();
     }
-    demo.stdout.resume();
-    await page.goto(addresses.get('everyone') ?? '');
-    await expect(page.getByRole('link', { name: 'Blocks', exact: true })).toBeVisible();
-    await page.goto(addresses.get('driver') ?? '');
-    await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
-    await page.goto(addresses.get('staff') ?? '');
-    await expect(page.getByRole('heading', { name: 'What needs you now' })).toBeVisible();
   } finally {
     const gone = once(demo, 'exit');
     demo.kill('SIGTERM');

@@ -1,15 +1,11 @@
 // The driver's page on a phone: from the link that signs him in to the bill.
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
-import { environment, program, type Company } from './network';
-import { expect, hasNoViolation, test } from './test';
+import { tomada } from './control';
+import { firstContent, scriptBytes } from './measure';
+import type { Company } from './network';
+import { expect, glance, looksWellNow, test } from './test';
 
 test.use({ viewport: { width: 390, height: 844 } });
-
-const run = promisify(execFile);
-const tomada = async (...words: string[]) =>
-  (await run('dotnet', [program, ...words], { env: environment })).stdout;
 
 /** Each test has a car of its own, for all share the network. */
 async function signIn(page: Page, { address, data }: Company, car: string): Promise<void> {
@@ -53,15 +49,6 @@ async function plugIn(company: Company, evse: string, typed: string): Promise<st
 const reserve = (page: Page) => page.getByRole('button', { name: /^Reserve all stops/ }).click();
 const code = (page: Page) => page.locator('.next .code .mono');
 
-/** What is shown now, without opening the page anew. */
-async function looksWellNow(page: Page, what: string): Promise<void> {
-  for (const [language, colorScheme] of [['PT', 'dark'], ['EN', 'light']] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await page.getByRole('button', { name: language, exact: true }).click();
-    await hasNoViolation(page, `${what} in ${language} on ${colorScheme}`);
-  }
-}
-
 async function another(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
   return context.newPage();
@@ -70,26 +57,102 @@ async function another(browser: Browser): Promise<Page> {
 /** Compressed, with what a driver who has signed in needs beside the page itself. */
 const scriptBytesMax = 200_000;
 
-test('what a phone loads for the page is small', async ({ page, companies: [company] }) => {
-  await signIn(page, company, 'phone-7');
-  const bytes = await page.evaluate(() => performance.getEntriesByType('resource')
-    .filter((each) => each.name.endsWith('.js'))
-    .reduce((sum, each) => sum + (each as PerformanceResourceTiming).encodedBodySize, 0));
-  expect(bytes).toBeGreaterThan(0);
-  expect(bytes).toBeLessThanOrEqual(scriptBytesMax);
-});
+const tab = (page: Page, name: string) =>
+  page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
 
-test('who comes second can wait', async ({ page, browser, companies: [company] }) => {
-  const first = await another(browser);
-  await Promise.all([signIn(first, company, 'phone-3'), signIn(page, company, 'phone-4')]);
-  await Promise.all([plan(first, '12'), plan(page, '12')]);
-  await reserve(first);
-  await expect(code(first)).toBeVisible();
-  await reserve(page);
-  await page.getByRole('button', { name: 'Wait for these stops' }).click();
-  await expect(page.getByRole('button', { name: 'Leave the list' })).toBeVisible();
-  await looksWellNow(page, 'a trip that waits');
-  await first.context().close();
+// One after the other: both want the same stops at the same hour.
+test.describe('tomorrow', () => {
+  test.describe.configure({ mode: 'default' });
+
+  test('a whole trip: planned, reserved, kept without a connection, and given back', async ({
+    page, context, request, complaints, companies: [company],
+  }) => {
+    await page.goto(`${company.address}/drive`);
+    await expect(page.getByRole('heading', { name: 'Sign in' })).toBeVisible();
+    await firstContent(page, '/drive');
+    await glance(page, 'who is not signed in');
+    const manifest = await request.get(
+      company.address + (await page.locator('link[rel=manifest]').getAttribute('href') ?? ''));
+    expect(manifest.headers()['content-type']).toContain('application/manifest+json');
+    expect(await manifest.json()).toMatchObject({ start_url: '/drive', display: 'standalone' });
+
+    await signIn(page, company, 'phone-7');
+    const bytes = await scriptBytes(page, "the driver's page");
+    expect(bytes).toBeGreaterThan(0);
+    expect(bytes).toBeLessThanOrEqual(scriptBytesMax);
+    await glance(page, 'where to');
+
+    await plan(page, '24');
+    const planned = page.getByRole('region', { name: 'Trips' });
+    const stops = await planned.locator('li.stop').count();
+    expect(stops).toBeGreaterThan(1);
+    // At each stop, and at the end.
+    await expect(planned.locator('.battery')).toHaveText(Array<RegExp>(stops + 1).fill(/^\d+ %$/));
+    await expect(page.getByRole('complementary').getByRole('group').first()).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Reserve all stops · R\$/ })).toBeVisible();
+    await glance(page, 'trips to choose from');
+    await reserve(page);
+    const typed = await code(page).innerText();
+    const states = page.locator('main ol > li .spread > span');
+    await expect(states).toHaveText(Array<string>(stops).fill('reserved'));
+
+    await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
+    await context.setOffline(true);
+    await page.reload();
+    await expect(page.getByText('No connection to your company.')).toBeVisible();
+    await expect(code(page)).toHaveText(typed);
+    await context.setOffline(false);
+    await expect(page.getByText(/^(No connection to your company|Connecting…)/)).toHaveCount(0);
+    // The browser itself says that it has no network.
+    expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
+
+    await page.getByText('Change or cancel').click();
+    const last = page.locator('main details details').last();
+    await last.locator('summary').click();
+    await last.getByRole('button', { name: /^Give back this stop free/ }).click();
+    await last.getByRole('button', { name: 'Yes, give it back' }).click();
+    await expect(states.last()).toHaveText('given back');
+    await expect(code(page)).toHaveText(typed);
+    await page.getByRole('button', { name: /^Cancel the whole trip (free|costs up to)/ }).click();
+    await page.getByRole('button', { name: 'Yes, cancel' }).click();
+    await expect(page.getByRole('heading', { name: 'This trip is over.' })).toBeVisible();
+    await expect(states).toHaveText(Array<string>(stops).fill('given back'));
+
+    await tab(page, 'Trips');
+    await expect(page.getByRole('main').getByRole('listitem')).toContainText('given back');
+    await glance(page, 'your trips');
+    await tab(page, 'Car');
+    await expect(page.getByText(/^Signed in as .*phone-7/)).toBeVisible();
+    await glance(page, 'your car');
+  });
+
+  test('who comes second can wait, for all to see, and leave the list', async ({
+    page, browser, companies: [company],
+  }) => {
+    const first = await another(browser);
+    await Promise.all([signIn(first, company, 'phone-3'), signIn(page, company, 'phone-4')]);
+    await Promise.all([plan(first, '24'), plan(page, '24')]);
+    await reserve(first);
+    await expect(code(first)).toBeVisible();
+    await reserve(page);
+    await page.getByRole('button', { name: 'Wait for these stops' }).click();
+    await expect(page.getByRole('button', { name: 'Leave the list' })).toBeVisible();
+    await looksWellNow(page, 'a trip that waits');
+
+    await first.goto(`${company.address}/#/waiting`);
+    const list = first.getByRole('region', { name: 'Who waits now' });
+    await expect(list.getByText('Your browser checked these trips and their order')).toBeVisible();
+    const own = list.getByRole('listitem').filter({ hasText: company.name });
+    await expect(own).toHaveCount(1);
+    await expect(first.getByRole('row').filter({ hasText: company.name })).toBeVisible();
+    await glance(first, 'the waiting list');
+
+    await page.getByRole('button', { name: 'Leave the list' }).click();
+    await expect(page.getByRole('heading', { name: 'On the waiting list' })).toHaveCount(0);
+    await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
+    await expect(own).toHaveCount(0);
+    await first.context().close();
+  });
 });
 
 /** A trip of some stops, with what can be changed about the first one open. */
@@ -154,4 +217,5 @@ test('a car charges now, and its driver checks the bill', async ({ page, compani
   await expect(page.getByText(/^15\.\d kWh, R\$/)).toBeVisible();
   await page.getByRole('link', { name: 'Check it yourself' }).first().click();
   await expect(page.getByText('This browser computed it anew')).toBeVisible();
+  await glance(page, 'a bill');
 });

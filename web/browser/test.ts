@@ -3,6 +3,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test as base, type Page } from '@playwright/test';
 import { existsSync } from 'node:fs';
 import { chromium, networkVariable } from './chromium';
+import { firstContent, watch } from './measure';
 import type { Company } from './network';
 
 export { expect } from '@playwright/test';
@@ -32,6 +33,7 @@ export const test = base.extend<Given>({
   complaints: [
     async ({ page }, use) => {
       const complaints: string[] = [];
+      await watch(page);
       page.on('pageerror', (error) => complaints.push(String(error)));
       page.on('console', (message) => {
         if (message.type() === 'error' || message.type() === 'warning') {
@@ -49,7 +51,7 @@ export const test = base.extend<Given>({
 export type Ready = (page: Page) => Promise<void>;
 
 /** A long check looks at everything; a short one leaves out what takes its time. */
-const isLong = process.env.TOMADA_LONG !== undefined;
+export const isLong = process.env.TOMADA_LONG !== undefined;
 
 const looks = [['en', 'light'], ['pt-BR', 'dark']] as const;
 
@@ -72,9 +74,30 @@ export async function looksWell(page: Page, address: string, ready: Ready): Prom
     await page.goto('about:blank');
     await page.goto(address);
     await ready(page);
+    await firstContent(page, address.replace(new URL(address).origin, ''));
     await expect(page.locator('html')).toHaveAttribute('lang', language);
     await hasNoViolation(page, `${address} in ${language} on ${colorScheme}`);
     await fitsPhone(page, address);
+  }
+}
+
+/** What is shown now, in both looks, without opening the page anew. It is left in English. */
+export async function looksWellNow(page: Page, what: string): Promise<void> {
+  for (const [language, colorScheme] of [['PT', 'dark'], ['EN', 'light']] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: language, exact: true }).click();
+    await hasNoViolation(page, `${what} in ${language} on ${colorScheme}`);
+    await fitsPhone(page, `${what} in ${language}`);
+  }
+}
+
+/** The same in a long check; a short one takes only the look that the page has. */
+export async function glance(page: Page, what: string): Promise<void> {
+  if (isLong) {
+    await looksWellNow(page, what);
+  } else {
+    await hasNoViolation(page, what);
+    await fitsPhone(page, what);
   }
 }
 
@@ -89,7 +112,7 @@ export async function hasNoViolation(page: Page, what: string): Promise<void> {
 }
 
 /** At the width of a small phone nothing is cut off or reached only by scrolling sideways. */
-async function fitsPhone(page: Page, address: string): Promise<void> {
+export async function fitsPhone(page: Page, address: string): Promise<void> {
   const wide = page.viewportSize();
   await page.setViewportSize({ width: 360, height: 740 });
   const beyond = await page.evaluate(

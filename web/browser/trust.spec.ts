@@ -1,7 +1,7 @@
 // The explorer believes no node: what differs from what the companies signed is shown as a lie.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { forged, Liar } from './liar';
+import { forged, Liar, type Lie } from './liar';
 import { expect, hasNoViolation, test as base } from './test';
 
 const test = base.extend<{ liar: Liar }>({
@@ -32,6 +32,63 @@ test('a wrong amount', async ({ page, liar }) => {
   await expect(page.getByText('Not what the companies signed').first()).toBeVisible();
   await expect(alarm(page)).toContainText('something else than what the companies signed');
   await hasNoViolation(page, 'an alarm');
+});
+
+/** The page names what differs, raises the alarm, and says of nothing there that it is checked. */
+async function isCaught(page: Page, what: string): Promise<void> {
+  await expect(page.getByText(`Not what the companies signed: ${what}`)).toBeVisible();
+  await expect(alarm(page)).toContainText('something else than what the companies signed');
+  await expect(page.getByText(`Your browser checked ${what}`)).toHaveCount(0);
+  await expect(page.getByText(/This browser (checked|computed)/)).toHaveCount(0);
+}
+
+test('a false settlement that adds up, and one whose proof is withheld', async ({ page, liar }) => {
+  const amount = { amount: 500, currency: 'BRL' };
+  const debt = { from: 'br-aaa', to: 'br-bbb', amount };
+  const settlement: Lie = (path, body) => path === '/v1/settlements/1'
+    ? JSON.stringify({
+      ...JSON.parse(body.toString()) as object,
+      positions: [
+        { company: 'br-aaa', net: { ...amount, amount: -500 } }, { company: 'br-bbb', net: amount },
+      ],
+      payments: [{ ...debt, number: 1, state: 'INSTRUCTED' }],
+      debts: [debt],
+    })
+    : null;
+  liar.lie = (path, body) => path.startsWith('/v1/state') ? '{}' : settlement(path, body);
+  await page.goto(`${liar.address}/#/settlements/1`);
+  await expect(page.getByText('could not check the positions and payments yet')).toBeVisible();
+  await expect(page.getByText('settle the positions that this node shows')).toBeVisible();
+  await expect(page.getByText('This browser checked')).toHaveCount(0);
+  liar.lie = settlement;
+  await page.reload();
+  await isCaught(page, 'the positions and payments');
+  await hasNoViolation(page, 'a false settlement');
+});
+
+test('a false state of a stop, a false amount, false prices', async ({ page, liar, request }) => {
+  interface Leg { state: string; location: string; cdr?: { id: string } }
+  let trip: { id: string; legs: Leg[] } | undefined;
+  await expect.poll(async () => {
+    const answer = await request.get(`${liar.address}/v1/trips?limit=100`);
+    const { items } = await answer.json() as { items: NonNullable<typeof trip>[] };
+    trip = items.find(({ legs }) => legs[0]?.cdr && legs[0].state === 'FULFILLED');
+    return trip;
+  }, 'a trip with a bill').toBeDefined();
+  const { id = '', legs: [leg] = [] } = trip ?? {};
+  const [site, bill] = [leg?.location, leg?.cdr?.id].map((each) => encodeURIComponent(each ?? ''));
+  for (const [view, path, truth, lie, what] of [
+    [`trips/${id}`, '/v1/trips/', /"FULFILLED"/g, '"CANCELED"', 'the states, times and amounts'],
+    [`trips/${id}`, '/v1/trips/', /"total":\{"amount":/g, '$&9', 'the states, times and amounts'],
+    [`sites/${site ?? ''}`, '/v1/tariffs', /"priceMicros":/g, '$&9', 'these prices'],
+    // A cap that is higher changes no sum.
+    [`bills/${bill ?? ''}`, '/v1/trips/', /"priceCap":\{"amount":/g, '$&9', 'this bill'],
+  ] as const) {
+    liar.lie = (asked, body) => asked.startsWith(path) ? body.toString().replace(truth, lie) : null;
+    await page.goto('about:blank');
+    await page.goto(`${liar.address}/#/${view}`);
+    await isCaught(page, what);
+  }
 });
 
 test('a swapped hash', async ({ page, liar }) => {
