@@ -9,6 +9,7 @@ export const proven = {
   'proven.unknown': 'This page is too old to check {what}. This is the word of one node.',
   'proven.trip': 'the states, times and amounts of this trip',
   'proven.bill': 'this bill and what it is computed from',
+  'proven.amount': 'the amount and state of this bill',
   'proven.dispute': 'the dispute',
   'proven.settlement': 'the positions and payments',
   'proven.prices': 'these prices',

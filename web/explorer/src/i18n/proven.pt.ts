@@ -11,6 +11,7 @@ export const proven: Record<keyof typeof english, string> = {
   'proven.unknown': 'Esta página é antiga demais para conferir {what}. Esta é a palavra de um só nó.',
   'proven.trip': 'os estados, horários e valores desta viagem',
   'proven.bill': 'esta conta e as bases do seu cálculo',
+  'proven.amount': 'o valor e o estado desta conta',
   'proven.dispute': 'a disputa',
   'proven.settlement': 'as posições e os pagamentos',
   'proven.prices': 'estes preços',

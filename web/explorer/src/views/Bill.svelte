@@ -60,7 +60,7 @@
       {@const currency = cdr.total.currency}
       <p class="total">{money(cdr.total, $language)}</p>
       <Proven
-        what={$t('proven.bill')}
+        what={$t(bill.prices === null ? 'proven.amount' : 'proven.bill')}
         claim={billClaim}
         shown={bill}
         read={() => readBill(api, id)}
