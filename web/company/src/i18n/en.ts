@@ -236,6 +236,7 @@ export const en = {
   'pay.report': 'It is paid',
   'pay.reportMeans': 'You say on the ledger that your bank has sent the money with the reference '
     + '{reference}. {company} confirms it when it has come.',
+  'pay.notYet': 'You can confirm it as soon as {company} has said that it is paid.',
   'pay.confirm': 'It has come',
   'pay.confirmMeans': 'You say on the ledger that {amount} of {company} are on your account. This '
     + 'cannot be taken back.',
@@ -308,19 +309,6 @@ export const en = {
   'rules.title': '{company} asks for other rules',
   'rules.means': 'With a quorum of votes these rules hold for everybody.',
   'rules.absent': 'none',
-  'rule.validityMaxMs': 'Longest wait of a transaction',
-  'rule.decisionMaxMs': 'Time to answer a reservation',
-  'rule.horizonMs': 'How far ahead one can reserve',
-  'rule.gridMs': 'Reservations begin and end every',
-  'rule.leadMs': 'A plug is kept free before a reservation for',
-  'rule.sessionGraceMs': 'A charge may reach the ledger late by',
-  'rule.acceptanceMs': 'Time to answer a bill',
-  'rule.creditLimit': 'What a company may owe to all',
-  'rule.clockFactor': 'Speed of the clock',
-  'rule.breakPenaltyPermille': 'Penalty for a reservation that is not kept',
-  'rule.idleCapPermille': 'Most that a car costs that stays too long',
-  'rule.periodMs': 'Length of a settlement period',
-  'rule.paymentMs': 'Time to pay',
 
   'members.title': 'Members',
   'members.self': 'you',

@@ -234,6 +234,7 @@ export const pt: Record<Key, string> = {
   'pay.report': 'Foi pago',
   'pay.reportMeans': 'Você diz no livro que seu banco enviou o dinheiro com a referência '
     + '{reference}. {company} confirma quando chegar.',
+  'pay.notYet': 'Você pode confirmá-lo assim que {company} disser que pagou.',
   'pay.confirm': 'Chegou',
   'pay.confirmMeans': 'Você diz no livro que {amount} de {company} estão em sua conta. Isto não pode '
     + 'ser desfeito.',
@@ -305,19 +306,6 @@ export const pt: Record<Key, string> = {
   'rules.title': '{company} pede outras regras',
   'rules.means': 'Com um quórum de votos estas regras valem para todos.',
   'rules.absent': 'nenhum',
-  'rule.validityMaxMs': 'Maior espera de uma transação',
-  'rule.decisionMaxMs': 'Tempo para responder a uma reserva',
-  'rule.horizonMs': 'Com quanta antecedência se reserva',
-  'rule.gridMs': 'Reservas começam e acabam a cada',
-  'rule.leadMs': 'Uma tomada fica livre antes de uma reserva por',
-  'rule.sessionGraceMs': 'Uma recarga pode chegar atrasada ao livro por',
-  'rule.acceptanceMs': 'Tempo para responder a uma conta',
-  'rule.creditLimit': 'O que uma empresa pode dever a todas',
-  'rule.clockFactor': 'Velocidade do relógio',
-  'rule.breakPenaltyPermille': 'Multa por uma reserva não cumprida',
-  'rule.idleCapPermille': 'Máximo que custa um carro que fica demais',
-  'rule.periodMs': 'Duração de um período de compensação',
-  'rule.paymentMs': 'Tempo para pagar',
 
   'members.title': 'Membros',
   'members.self': 'você',
