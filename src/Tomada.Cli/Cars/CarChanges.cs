@@ -23,7 +23,8 @@ internal sealed class CarChanges(CarShell shell)
             return await ChangeAsync(limit => Car.CancelAsync(waiting, leg, limit), stop);
         }
 
-        TripId trip = shell.RequireTrip().Trip;
+        (KeptTrip kept, leg) = shell.RequireStop(leg);
+        TripId trip = kept.Trip;
         (CostsReply? costs, CarResult asked) = await CostsAsync(trip, stop);
         if (costs is null)
         {
@@ -59,10 +60,8 @@ internal sealed class CarChanges(CarShell shell)
         Func<string, string?, Task<string?>> ask,
         CancellationToken stop)
     {
-        KeptTrip trip = shell.RequireTrip();
-        ReservedLegBody leg = trip.Legs.FirstOrDefault(each => number is { } one
-            ? each.Leg.Number == one
-            : trip.StepsUntil(each.Leg.Number) > trip.StepsDone)
+        (KeptTrip trip, number) = shell.RequireStop(number ?? NextStop());
+        ReservedLegBody leg = trip.Legs.FirstOrDefault(each => each.Leg.Number == number)
             ?? throw CarShell.Refused($"the trip has no stop {number}");
         Timestamp until = leg.Window.Until.Plus(more);
         (CostsReply? costs, _) = await CostsAsync(trip.Trip, stop);
@@ -97,6 +96,13 @@ internal sealed class CarChanges(CarShell shell)
         }
 
         return asked;
+    }
+
+    private int? NextStop()
+    {
+        KeptTrip trip = Car.Journey ?? shell.RequireTrip();
+        return trip.Legs.FirstOrDefault(
+            each => trip.StepsUntil(each.Leg.Number) > trip.StepsDone)?.Leg.Number;
     }
 
     /// <summary>Null when the company did not say it; then why.</summary>

@@ -139,18 +139,24 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
     {
         await HearNewsAsync(stop);
         KeptTrip trip = RequireTrip();
+        KeptTrip journey = car.Journey ?? trip;
         if (trip.NextCharge is { } due)
         {
             if (skipCharge)
             {
-                trip = car.Skip(trip);
+                car.Skip(trip);
+                journey = car.FindTrip(journey.Trip) ?? journey;
+                trip = car.FindTrip(trip.Trip) is { } left && left.StepsDone < left.Steps
+                    ? left
+                    : journey;
             }
-            else if (isOne || trip.Plan is null)
+            else if (isOne || (journey.Plan ?? trip.Plan) is null)
             {
                 throw Refused($"a charge at {due.Evse} is next: 'charge', or drive --skip-charge");
             }
         }
 
+        trip = isOne || journey.Plan is null ? trip : journey;
         if (trip.NextDrive is null && (isOne || trip.Plan is null))
         {
             return CarResult.Done;
@@ -268,10 +274,34 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
     }
 
     // A trip whose last stop broke is at its end, and still what the driver means.
-    private ReplacedTrip? ReplacedBy(ReserveWish wish) => wish.IsInstead
-        ? new ReplacedTrip(
-            car.Trip?.Trip ?? Trips.Broken?.Leg.Trip ?? RequireTrip().Trip, wish.Stop)
-        : null;
+    private ReplacedTrip? ReplacedBy(ReserveWish wish)
+    {
+        if (!wish.IsInstead)
+        {
+            return null;
+        }
+
+        if (car.Trip is null && Trips.Broken is { } broken)
+        {
+            return new ReplacedTrip(broken.Leg.Trip, wish.Stop);
+        }
+
+        (KeptTrip trip, int? stop) = RequireStop(wish.Stop);
+        return new ReplacedTrip(trip.Trip, stop);
+    }
+
+    /// <summary>A stop's number means what took its place; none, the trip that is next.</summary>
+    public (KeptTrip Trip, int? Stop) RequireStop(int? number)
+    {
+        KeptTrip trip = (number is null ? null : car.Journey) ?? RequireTrip();
+        while (number is { } stop && trip.Instead.TryGetValue(stop, out TripId id)
+            && car.FindTrip(id) is { } other)
+        {
+            (trip, number) = (other, 1);
+        }
+
+        return (trip, number);
+    }
 
     public KeptTrip RequireTrip() => car.Trip
         ?? throw Refused("no trip is reserved, or the last one is at its end: 'reserve' first");

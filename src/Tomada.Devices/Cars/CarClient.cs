@@ -71,6 +71,9 @@ public sealed class CarClient : IAsyncDisposable
     /// <summary>The trip that is driven next; null when there is none.</summary>
     public KeptTrip? Trip => _memory.ReadTrip();
 
+    /// <summary>The same, or the trip in which that one stands for a stop.</summary>
+    public KeptTrip? Journey => _memory.ReadJourney();
+
     /// <summary>The request whose end is not known, as when the car was switched off.</summary>
     public OpenRequest? Open => _memory.ReadOpen();
 
@@ -161,11 +164,7 @@ public sealed class CarClient : IAsyncDisposable
         if (reply is { Ok: true } && reply.TryRead(out ReserveReply? reserved, out _)
             && reserved is { Trip: { } trip, Legs: { } legs })
         {
-            _memory.WriteTrip(new KeptTrip(trip, legs, open.Plan, 0));
-            if (open is { Replaces: { } old, ReplacedLeg: null })
-            {
-                _memory.Close(old);
-            }
+            _memory.Keep(new KeptTrip(trip, legs, open.Plan, 0), open);
         }
 
         if (reply.Code != ReplyCode.Busy)
@@ -332,6 +331,12 @@ public sealed class CarClient : IAsyncDisposable
         KeptTrip trip, CancellationToken ct, Timestamp? from = null)
     {
         Timestamp at = from ?? Clock.Now;
+        if (_memory.InPlaceOfNext(trip) is { } other)
+        {
+            at = await DriveAsync(other, ct, at).ConfigureAwait(false);
+            return (Skip(trip), at);
+        }
+
         _trips.Begin();
         try
         {
@@ -356,17 +361,7 @@ public sealed class CarClient : IAsyncDisposable
     }
 
     /// <summary>Leaves the next step of a trip out, as a driver who does not stop.</summary>
-    public KeptTrip Skip(KeptTrip trip)
-    {
-        // A stop ahead may have got longer while the car drove.
-        KeptTrip next = trip with
-        {
-            StepsDone = trip.StepsDone + 1,
-            Legs = _memory.ReadTrip(trip.Trip)?.Legs ?? trip.Legs,
-        };
-        _memory.WriteTrip(next);
-        return next;
-    }
+    public KeptTrip Skip(KeptTrip trip) => _memory.Advance(trip);
 
     private OpenRequest OpenOf(ReserveRequest request, PlanBody? plan, ReplacedTrip? replaces) =>
         new(_link.NewId(), request, plan, replaces?.Trip, ReplacedLeg: replaces?.Leg);

@@ -15,6 +15,10 @@ namespace Tomada.Devices;
 public sealed record KeptTrip(
     TripId Trip, ImmutableArray<ReservedLegBody> Legs, PlanBody? Plan, int StepsDone)
 {
+    /// <summary>The trips that took the place of single stops, by the stop's number.</summary>
+    public ImmutableDictionary<int, TripId> Instead { get; init; } =
+        ImmutableDictionary<int, TripId>.Empty;
+
     /// <summary>Drives and charges in turn; a trip without a plan is only charged for.</summary>
     public int Steps => Plan is { } plan ? plan.Drives.Length + plan.Stops.Length : Legs.Length;
 
@@ -136,14 +140,69 @@ internal sealed class CarMemory
         Write(OpenFile, With(json, open.Plan));
     }
 
-    /// <summary>The newest trip that was not driven to its end; null when there is none.</summary>
-    public KeptTrip? ReadTrip() => Directory.GetFiles(Trips, "*.json")
-        .OrderByDescending(File.GetLastWriteTimeUtc)
-        .Select(file => Read(file, TripOf))
-        .FirstOrDefault(trip => trip?.StepsDone < trip?.Steps);
+    /// <summary>The trip whose step is next; null when there is none.</summary>
+    public KeptTrip? ReadTrip() => ReadJourney() is { } journey ? Due(journey) : null;
+
+    /// <summary>
+    /// The newest trip that was not driven to its end, and is not a stop ahead in another one.
+    /// </summary>
+    public KeptTrip? ReadJourney()
+    {
+        KeptTrip[] open =
+        [
+            .. Directory.GetFiles(Trips, "*.json")
+                .OrderByDescending(File.GetLastWriteTimeUtc)
+                .Select(ReadTripFile)
+                .OfType<KeptTrip>()
+                .Where(trip => trip.StepsDone < trip.Steps),
+        ];
+        return open.FirstOrDefault(trip => !open.Any(other => other.Instead.Any(
+            stop => stop.Value == trip.Trip && other.StepsDone < other.StepsUntil(stop.Key))));
+    }
 
     /// <summary>A trip by its id; null when this car has none of that id.</summary>
-    public KeptTrip? ReadTrip(TripId trip) => Read(FileOf(trip), TripOf);
+    public KeptTrip? ReadTrip(TripId trip) => ReadTripFile(FileOf(trip));
+
+    /// <summary>The trip that took the place of the charge that is next; null for none.</summary>
+    public KeptTrip? InPlaceOfNext(KeptTrip trip) =>
+        trip.NextCharge is { } next && trip.Instead.TryGetValue(next.Leg.Number, out TripId other)
+            ? ReadTrip(other)
+            : null;
+
+    /// <summary>A trip that was confirmed, in the place that it was asked for.</summary>
+    public void Keep(KeptTrip trip, OpenRequest asked)
+    {
+        WriteTrip(trip);
+        if (asked is { Replaces: { } whole, ReplacedLeg: null })
+        {
+            Close(whole);
+        }
+        else if (asked is { Replaces: { } id, ReplacedLeg: { } stop }
+            && ReadTrip(id) is { } old && old.StepsDone <= old.StepsUntil(stop))
+        {
+            // A broken stop at which the car stands may have been left out already.
+            WriteTrip(old with
+            {
+                Instead = old.Instead.SetItem(stop, trip.Trip),
+                StepsDone = Math.Min(old.StepsDone, old.StepsUntil(stop) - 1),
+            });
+        }
+    }
+
+    /// <summary>The next step of a trip is behind the car.</summary>
+    public KeptTrip Advance(KeptTrip trip)
+    {
+        // A stop ahead may have got longer, or another one, while the car drove.
+        KeptTrip kept = ReadTrip(trip.Trip) ?? trip;
+        KeptTrip next = trip with
+        {
+            StepsDone = trip.StepsDone + 1,
+            Legs = kept.Legs,
+            Instead = kept.Instead,
+        };
+        WriteTrip(next);
+        return next;
+    }
 
     /// <summary>Nothing of the trip is driven any more.</summary>
     public void Close(TripId id)
@@ -180,14 +239,41 @@ internal sealed class CarMemory
             ["stepsDone"] = trip.StepsDone,
             ["reservation"] = JsonSerializer.SerializeToNode(reply, ReserveReply.Json),
         };
+        if (!trip.Instead.IsEmpty)
+        {
+            json["instead"] = new JsonArray([.. trip.Instead.Select(each =>
+                new JsonObject { ["stop"] = each.Key, ["trip"] = each.Value.ToString() })]);
+        }
+
         Write(FileOf(trip.Trip), With(json, trip.Plan));
+    }
+
+    private KeptTrip Due(KeptTrip trip) => InPlaceOfNext(trip) is { } other ? Due(other) : trip;
+
+    /// <summary>A stop is behind the car when the trip in its place is, however that ended.
+    /// </summary>
+    private KeptTrip? ReadTripFile(string name)
+    {
+        KeptTrip? trip = Read(name, TripOf);
+        while (trip is not null && InPlaceOfNext(trip) is { } other
+            && other.StepsDone >= other.Steps)
+        {
+            trip = trip with { StepsDone = trip.StepsDone + 1 };
+        }
+
+        return trip;
     }
 
     private static KeptTrip TripOf(JsonObject json)
     {
         ReserveReply reply = json["reservation"].Deserialize(ReserveReply.Json)!;
         return new KeptTrip(
-            reply.Trip!.Value, reply.Legs!.Value, PlanOf(json), json["stepsDone"]!.GetValue<int>());
+            reply.Trip!.Value, reply.Legs!.Value, PlanOf(json), json["stepsDone"]!.GetValue<int>())
+        {
+            Instead = (json["instead"]?.AsArray() ?? []).ToImmutableDictionary(
+                each => each!["stop"]!.GetValue<int>(),
+                each => new TripId(Digest.Parse(each!["trip"]!.GetValue<string>()))),
+        };
     }
 
     private static PlanBody? PlanOf(JsonObject json) =>

@@ -89,7 +89,8 @@ internal sealed class TripProgress(
     {
         lock (_gate)
         {
-            if (!_isMoving && memory.ReadTrip(leg.Trip) is { } trip && trip.NextCharge?.Leg == leg)
+            if (!_isMoving && memory.ReadTrip(leg.Trip) is { } trip && trip.NextCharge?.Leg == leg
+                && memory.InPlaceOfNext(trip) is null)
             {
                 memory.WriteTrip(trip with { StepsDone = trip.StepsDone + 1 });
             }
