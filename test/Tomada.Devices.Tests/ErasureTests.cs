@@ -68,6 +68,61 @@ public sealed class ErasureTests : IDisposable
         Assert.Equal(Erasure.Done, _registry.Erase("ana", _ => false));
     }
 
+    /// <summary>The car's rows: enrolled, said, reserved, its trip, replied, revoked.</summary>
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(6)]
+    public void An_interrupted_erasure_keeps_what_it_did_and_can_be_repeated(int failingRow)
+    {
+        TripId trip = Drive("ana");
+        _registry.Revoke(DeviceKind.Car, "ana");
+        _devices.ErasedRowsMax = 1;
+        Run(
+            $"CREATE TRIGGER cut BEFORE DELETE ON device_log WHEN old.sequence = {failingRow} "
+            + "BEGIN SELECT RAISE(ABORT, 'cut'); END");
+        int rows = RowsOfAna();
+
+        Assert.Throws<InvariantBrokenException>(() => _registry.Erase("ana", _ => false));
+
+        Assert.InRange(RowsOfAna(), 1, rows - 1);
+        Run("DROP TRIGGER cut");
+        (Digest before, Digest after, _) = _devices.Rebuild();
+        Assert.Equal(before, after);
+        Assert.Equal(Erasure.Done, _registry.Erase("ana", _ => false));
+        Assert.Equal(0, RowsOfAna());
+        Assert.Null(_devices.FindReservation(trip));
+        Assert.Null(_devices.FindReply("car/ana", _asked));
+    }
+
+    [Theory]
+    [InlineData(Said, Erasure.Done)]
+    [InlineData("node/credential", Erasure.NotRevoked)]
+    public void What_comes_meanwhile_goes_too_unless_the_car_is_back(string topic, Erasure end)
+    {
+        Drive("ana");
+        _registry.Revoke(DeviceKind.Car, "ana");
+        _devices.ErasedRowsMax = 4;
+        Run(
+            "CREATE TRIGGER late AFTER DELETE ON device_log WHEN old.sequence = 1 BEGIN "
+            + "INSERT INTO device_log (device, topic, bytes, sha256) "
+            + $"VALUES ('car/ana', '{topic}', x'01', x'01'); END");
+
+        Assert.Equal(end, _registry.Erase("ana", _ => false));
+        Assert.Equal(end == Erasure.Done, RowsOfAna() == 0);
+    }
+
+    private int RowsOfAna() => _store.Read(connection => connection.Select(
+        "SELECT count(*) FROM device_log WHERE device = 'car/ana'", row => row.GetInt32(0)))[0];
+
+    private void Run(string statement) => _store.Write(connection =>
+    {
+        StoreSchema.Run(connection, statement);
+        return true;
+    });
+
     private TripId Drive(string car)
     {
         string user = $"car/{car}";

@@ -50,6 +50,9 @@ public sealed class DeviceStore
         init => _log.SessionRowsMax = value;
     }
 
+    /// <inheritdoc cref="CarEraser.RowsMax"/>
+    internal int ErasedRowsMax { get; set; } = CarEraser.RowsMax;
+
     public void PutCredential(string device, byte[] hmac) =>
         Happen(CredentialRows.EventOf(device, hmac));
 
@@ -160,23 +163,9 @@ public sealed class DeviceStore
         connection => LogRows.FindHeight(
             connection, kept.Device, EventTopic.Trip + kept.Request));
 
-    /// <summary>
-    /// Removes every row of a car, as one write; none while the desks still work with them.
-    /// </summary>
+    /// <summary>Removes every row of a car; none while the desks still work with them.</summary>
     internal Erasure Erase(string car, Func<TripId, bool> goesOn, Timestamp wallNow) =>
-        _store.Write(connection =>
-        {
-            if (ReplyRows.IsWorkedOn(connection, car, wallNow)
-                || ReservationRows.ReadTrips(connection, car, int.MaxValue)
-                    .Exists(kept => goesOn(kept.Trip!.Value)))
-            {
-                return Erasure.UnderWay;
-            }
-
-            ReplyRows.Erase(connection, car);
-            ReservationRows.Erase(connection, car);
-            return LogRows.Erase(connection, car) > 0 ? Erasure.Done : Erasure.Unknown;
-        });
+        new CarEraser(_store, car, goesOn, wallNow).Run(ErasedRowsMax);
 
     /// <summary>
     /// Throws away what follows from the log and makes it again, as one write.

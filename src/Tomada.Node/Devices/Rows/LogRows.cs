@@ -118,16 +118,27 @@ internal sealed class LogRows
         connection.Execute(
             "DELETE FROM device_log WHERE topic = ?1 AND device = ?2", topic, device);
 
-    /// <summary>All that a device said and that was done for it; how many rows went.</summary>
-    public static int Erase(SqliteConnection connection, string device) =>
-        connection.Execute("DELETE FROM device_log WHERE device = ?1", device);
+    /// <summary>The place of the newest row; 0 when there is none.</summary>
+    public static long Newest(SqliteConnection connection) => connection.Select(
+        "SELECT coalesce(max(sequence), 0) FROM device_log", row => row.GetInt64(0))[0];
+
+    /// <summary>A device's first rows between two places; no index helps, all are looked at.
+    /// </summary>
+    public static List<(long Sequence, string Topic)> Find(
+        SqliteConnection connection, string device, long after, long upTo, int max) =>
+        connection.Select(
+            "SELECT sequence, topic FROM device_log WHERE sequence > ?1 AND sequence <= ?2 "
+            + "AND device = ?3 ORDER BY sequence LIMIT ?4",
+            row => (row.GetInt64(0), row.GetString(1)),
+            after, upTo, device, max);
+
+    public static void Remove(SqliteConnection connection, long sequence) =>
+        connection.Execute("DELETE FROM device_log WHERE sequence = ?1", sequence);
 
     /// <summary>Each range is looked at once: what stays in it is not looked at again.</summary>
     private int PruneAll(SqliteConnection connection)
     {
-        long to = connection.Select(
-            "SELECT coalesce(max(sequence), 0) FROM device_log", row => row.GetInt64(0))[0]
-            - RowsMax;
+        long to = Newest(connection) - RowsMax;
         if (to <= _prunedTo)
         {
             return 0;

@@ -68,8 +68,13 @@ internal static class ReplyRows
             device,
             wallNow.UnixMs - (long)DeviceLimits.ReplyKept.TotalMilliseconds).Count > 0;
 
-    public static void Erase(SqliteConnection connection, string device) =>
-        connection.Execute("DELETE FROM device_replies WHERE device = ?1", device);
+    /// <summary>One reply, with the rows of the log that make it.</summary>
+    public static void Erase(SqliteConnection connection, string device, MessageId id)
+    {
+        connection.Execute(
+            "DELETE FROM device_replies WHERE device = ?1 AND id = ?2", device, id.ToString());
+        LogRows.Remove(connection, device, EventTopic.Reply + id);
+    }
 
     public static void Clear(SqliteConnection connection) =>
         connection.Execute("DELETE FROM device_replies");

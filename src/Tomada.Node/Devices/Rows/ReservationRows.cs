@@ -100,8 +100,15 @@ internal static class ReservationRows
         }
     }
 
-    public static void Erase(SqliteConnection connection, string device) =>
-        connection.Execute("DELETE FROM device_reservations WHERE device = ?1", device);
+    /// <summary>One reservation, with the rows of the log that make it.</summary>
+    public static void Erase(SqliteConnection connection, string device, MessageId id)
+    {
+        connection.Execute(
+            "DELETE FROM device_reservations WHERE device = ?1 AND id = ?2", device, id.ToString());
+        LogRows.Remove(connection, device, EventTopic.Reservation + id);
+        LogRows.Remove(connection, device, EventTopic.Trip + id);
+        LogRows.Remove(connection, device, EventTopic.End + id);
+    }
 
     public static void Clear(SqliteConnection connection) =>
         connection.Execute("DELETE FROM device_reservations");
