@@ -99,6 +99,36 @@ public sealed class NettingTests : IDisposable
             Debts(index, 0, (2 * DayMs) + 1, new(200, Currency.Brl), new(100, Currency.Eur)));
     }
 
+    [Fact]
+    public void Nor_are_they_when_all_blocks_are_there()
+    {
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        index.Fill(_blocks);
+
+        Assert.Null(Debts(index, (2 * DayMs) + 1, 3 * DayMs, new Money(-31, Currency.Brl)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Debts_are_not_told_without_some_that_cancel_out(bool isOlderFile)
+    {
+        BlockView early = Block(1, 5, Accepted(s_a, s_b, 7), Accepted(s_b, s_a, 7));
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        if (isOlderFile)
+        {
+            index.Read(connection =>
+                HistoryReach.TryAdd(connection, HistoryPart.Netting, new(1, 1)));
+            index.Fill([early]);
+        }
+
+        index.Fill([Block(2, 10, Accepted(s_a, s_b, 3), Closed(1, 0, 10))]);
+        index.Fill([Block(3, 20, Accepted(s_a, s_b, 4), Closed(2, 10, 20))]);
+
+        Assert.Null(Debts(index, 0, 10, new Money(3, Currency.Brl)));
+        Assert.Equal(["br-aaa br-bbb 4 BRL"], Debts(index, 10, 20, new Money(4, Currency.Brl)));
+    }
+
     /// <summary>Of a period in which the first company is left owing so much.</summary>
     private static IEnumerable<string>? Debts(
         HistoryIndex index, long fromMs, long untilMs, params Money[] nets)

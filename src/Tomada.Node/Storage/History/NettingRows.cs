@@ -29,7 +29,7 @@ internal static class NettingRows
         CREATE TABLE IF NOT EXISTS nettings (
             until INTEGER PRIMARY KEY, opened INTEGER NOT NULL, day INTEGER NOT NULL,
             sha256 BLOB NOT NULL) STRICT;
-        """ + PairDebtRows.Table;
+        """ + PairDebtRows.Table + PairSpanRows.Table;
 
     private const string Debts = "debts";
     private const string Nettings = "nettings";
@@ -54,6 +54,7 @@ internal static class NettingRows
             }
         }
 
+        PairSpanRows.Add(connection, block.Seal);
         foreach (var claims in ClaimsIn(block).GroupBy(each => each.At, each => each.Claim))
         {
             PairDebtRows.Add(

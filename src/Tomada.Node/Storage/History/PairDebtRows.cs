@@ -43,19 +43,20 @@ internal static class PairDebtRows
     }
 
     /// <summary>
-    /// What a period netted, by debtor, creditor and currency. Null unless that makes exactly its
-    /// positions: blocks may be missing here, and a full period leaves debts to the next.
+    /// What a period netted, by debtor, creditor and currency. Null unless all its blocks are here,
+    /// and that makes exactly its positions: a full period leaves debts to the next.
     /// </summary>
     public static Claim[]? Of(SqliteConnection connection, Period period)
     {
-        if (period is not { State: PeriodState.Closed or PeriodState.Final, Until: { } until })
+        if (period is not { State: PeriodState.Closed or PeriodState.Final, Until: { } until }
+            || !PairSpanRows.Cover(connection, period.From, until))
         {
             return null;
         }
 
         Claim[] debts =
         [
-            .. Sums(Read(connection, Math.Max(until.UnixMs - 1, period.From.UnixMs), until.UnixMs))
+            .. Sums(Read(connection, period.From.UnixMs, until.UnixMs))
                 .Where(each => each.Amount.Amount != 0),
         ];
         return debts.All(each => each.Amount.Amount > 0)
