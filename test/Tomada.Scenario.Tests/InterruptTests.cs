@@ -15,8 +15,10 @@ public sealed class InterruptTests(OutsideNetwork network)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using Company company = new("br-zzz", network.NewFolder());
-        string told =
-            await company.InitAsync(stop, network.InitOptionsWithOwnPorts(founders: 1));
+
+        // An invitation of its own: who hears a living network of the same one founds none.
+        await using OutsideNetwork alone = new();
+        string told = await company.InitAsync(stop, alone.InitOptionsWithOwnPorts(founders: 1));
         company.Start();
         await company.RunningAsync(stop);
         string before = company.Endpoints!.ToJsonString();

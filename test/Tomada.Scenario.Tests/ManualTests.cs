@@ -11,7 +11,8 @@ public sealed class ManualTests(OutsideNetwork network)
         CancellationToken stop = TestContext.Current.CancellationToken;
         string folder = network.NewFolder();
         await using Company company = new("br-zzz", folder);
-        await company.InitAsync(stop, network.InitOptions(founders: 1));
+        await using OutsideNetwork alone = new();
+        await company.InitAsync(stop, alone.InitOptions(founders: 1));
         company.Start();
         await company.RunningAsync(stop);
         Directory.CreateSymbolicLink(Path.Combine(folder, "aratu"), company.Data);
