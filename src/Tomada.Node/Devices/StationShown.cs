@@ -31,7 +31,11 @@ public enum StatusSource
 /// <param name="Signature">Of its station, that the reservation's leg cannot be kept.</param>
 public sealed record EvseShown(
     EvseStatus Status, LegId? Reservation, Timestamp Since, Timestamp ValidUntil,
-    StatusSource Source, byte[]? Signature = null);
+    StatusSource Source, byte[]? Signature = null)
+{
+    /// <summary>Whether nobody could charge there.</summary>
+    internal bool IsOut => Status is EvseStatus.OUTOFORDER or EvseStatus.Inoperative;
+}
 
 /// <summary>A station as its company sees it.</summary>
 /// <param name="Id">Its name.</param>

@@ -132,6 +132,29 @@ public sealed class ConflictDeskTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Who_gives_up_a_plug_that_is_out_is_not_charged_for_staying_away()
+    {
+        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/#");
+        LegId leg = Confirm(minutesAhead: 10);
+        Show(EvseStatus.OUTOFORDER, leg);
+        _ledger.Submit(new CancelTrip(leg.Trip, null));
+        Assert.NotNull(_ledger.State.Trips[leg.Trip].Legs[0].GivenUpAt);
+        _stations.Start(_ledger.State);
+        _stations.Work(TestContext.Current.CancellationToken);
+        _world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
+            new StopCommand(s_evse, "nothing was released"));
+        Assert.EndsWith(
+            "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
+
+        Work();
+        _wall.Advance(DeskLimits.BrokenFor);
+        Work();
+        Assert.Equal(BreakReason.Faulted, _ledger.State.Of(Tables.BrokenLegs)[leg].Reason);
+    }
+
+    [Fact]
     public void A_forged_word_breaks_the_leg_without_the_stations_signature()
     {
         LegId leg = Confirm(minutesAhead: 10);

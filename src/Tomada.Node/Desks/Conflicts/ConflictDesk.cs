@@ -123,7 +123,8 @@ internal sealed class ConflictDesk(
     {
         Trip trip = state.Trips[booking.Leg.Trip];
         Leg leg = trip.Legs[booking.Leg.Number - 1];
-        if (leg.State is not (LegState.Confirmed or LegState.Charging) || leg.GivenUpAt is not null)
+        if (leg.State is not (LegState.Confirmed or LegState.Charging)
+            || (leg.GivenUpAt is not null && !shown.IsOut))
         {
             return;
         }

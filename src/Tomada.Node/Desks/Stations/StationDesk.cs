@@ -239,7 +239,8 @@ internal sealed class StationDesk(
             case LegState.Accepted:
                 return true;
             case LegState.Confirmed when leg.GivenUpAt is { } givenUp:
-                return Free(id, work, givenUp, ct);
+                // Who leaves a plug that is out owes nothing: if that lasts, the leg is broken.
+                return Shown(work.Evse).IsOut || Free(id, work, givenUp, ct);
             case LegState.Confirmed or LegState.Charging:
                 ReserveCommand reserve = new(
                     id, leg.Request.Evse, leg.Request.Window, state.Rules.LeadMs,
