@@ -50,6 +50,7 @@ public sealed class CarTests : IAsyncLifetime
             $"receipts trust http://{B.Endpoints!["http"]}",
             $"receipts trust http://{C.Endpoints!["http"]}",
             "receipts verify",
+            "expect OCCUPIED reserve 1 --instead --stop 3",
             "costs",
             "extend 15 --leg 3",
             "expect INVALID extend 60000 --leg 3",

@@ -41,6 +41,24 @@ internal sealed class CarChanges(CarShell shell)
             limit => Car.CancelAsync(trip, leg, limit, () => shell.Voice.Pending("cancel")), stop);
     }
 
+    /// <summary>What is replaced is taken back, which may cost what a cancel does.</summary>
+    /// <param name="leg">Its number; null for all that is left.</param>
+    /// <param name="ask">As for a cancel.</param>
+    /// <param name="stop">Stops it.</param>
+    public async Task<bool> AgreesToReplaceAsync(
+        int? leg, Func<string, string?, Task<string?>> ask, CancellationToken stop)
+    {
+        if (Car.Trip is null)
+        {
+            return true;
+        }
+
+        (KeptTrip kept, leg) = shell.RequireStop(leg);
+        (CostsReply? costs, _) = await CostsAsync(kept.Trip, stop);
+        return costs is null || Fees(costs, leg) is not { Length: > 0 } fees || await AgreesAsync(
+            $"giving up what it replaces costs up to {string.Join(" and ", fees)}", ask);
+    }
+
     /// <summary>The trip on the waiting list takes nothing for a while.</summary>
     public async Task<CarResult> SnoozeAsync(int minutes, CancellationToken stop) =>
         await WaitingAsync(stop) is { } trip

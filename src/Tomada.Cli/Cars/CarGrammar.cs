@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.Globalization;
-using Tomada.DeviceApi;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Cars;
@@ -169,23 +168,21 @@ internal sealed class CarGrammar
         Argument<string?> which = Word(
             "plan", "Number of a plan; default 1, the best. 'again' asks once more, by the same "
             + "id, for what was not answered.");
-        Option<LegBody[]> legs = new("--leg")
-        {
-            Description = "Reserves without a plan: EVSE,FROM,UNTIL,WH, as br-aaa/x,"
-                + "2026-11-23T14:00:00.000Z,2026-11-23T14:30:00.000Z,20000. Once for each leg.",
-            CustomParser = result => [.. result.Tokens.Select(
-                token => Options.Parse(result, CarText.Leg, token.Value)!)],
-        };
         ReserveWishes wishes = new();
         Command command = new("reserve", "Reserves every stop of a plan: all or none.")
         {
-            which, legs,
+            which, wishes.Legs,
         };
         wishes.AddTo(command);
         return With(command, async (parsed, stop) =>
         {
             ReserveWish wish = wishes.Read(parsed, each => Shell.PlanOf(each));
-            if (parsed.GetValue(legs) is { Length: > 0 } wanted)
+            if (wish.IsInstead && !await Shell.Changes.AgreesToReplaceAsync(wish.Stop, _ask, stop))
+            {
+                return CarResult.Fail("nothing was replaced");
+            }
+
+            if (parsed.GetValue(wishes.Legs) is { Length: > 0 } wanted)
             {
                 return await Shell.ReserveAsync([.. wanted], wish, stop);
             }

@@ -79,6 +79,14 @@ internal sealed class ReserveWishes
             + "stops. May be given more than once.",
     };
 
+    public Option<LegBody[]> Legs { get; } = new("--leg")
+    {
+        Description = "Reserves without a plan: EVSE,FROM,UNTIL,WH, as br-aaa/x,"
+            + "2026-11-23T14:00:00.000Z,2026-11-23T14:30:00.000Z,20000. Once for each leg.",
+        CustomParser = result => [.. result.Tokens.Select(
+            token => Options.Parse(result, CarText.Leg, token.Value)!)],
+    };
+
     public void AddTo(Command command)
     {
         foreach (Option option in new Option[]

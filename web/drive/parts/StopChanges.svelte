@@ -34,6 +34,9 @@
       ? $t('trip.sameSite', { evse: visible(other.evse.split('/')[1] ?? other.evse) })
       : name(other.evse, other.location);
 
+  // What is replaced is taken back, and from its lead on that costs what a cancel does.
+  const lateFee = $derived(cost?.cancelNow?.amount ? [`${$t('trip.back')}: ${backPrice}`] : []);
+
   async function replace({ evse, window, energyWh }: OtherStop): Promise<Reply | null> {
     const body = { trip: tripOf(stop), leg: numberOf(stop), legs: [{ evse, window, energyWh }] };
     // A refusal is shown above, with what can be had instead.
@@ -63,7 +66,8 @@
     {#each others as other (other.evse)}
       <Choice
         label="{$t('trip.replace')}: {placeOf(other)}"
-        hint="{$during(other.window.from, other.window.until)} · {money(other.price, $language)}"
+        hint={[$during(other.window.from, other.window.until), money(other.price, $language), ...lateFee]
+          .join(' · ')}
         yes={$t('trip.yesReplace')}
         disabled={working}
         act={() =>
