@@ -198,6 +198,9 @@ public sealed class ShapeTests(OneCompany company)
         Has(settlement, "period", "state", "currency", "from", "until", "positions", "payments");
         Assert.Equal(0, settlement.GetProperty("debts").GetArrayLength());
         Assert.False((await Client.ReadAsync("/v1/settlements/2")).TryGetProperty("debts", out _));
+        Assert.All(
+            (await Client.ReadAsync("/v1/settlements")).GetProperty("items").EnumerateArray(),
+            listed => Assert.False(listed.TryGetProperty("debts", out _)));
         JsonElement closing =
             await Client.ReadAsync($"/v1/transactions/{Text(settlement, "transaction")}");
         Assert.Equal("ClosePeriod", Text(closing, "kind"));

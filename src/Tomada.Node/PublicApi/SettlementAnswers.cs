@@ -11,6 +11,14 @@ internal static class SettlementAnswers
     /// <summary>What a period is called outside.</summary>
     public static string Name(int period) => period.ToString(CultureInfo.InvariantCulture);
 
+    /// <summary>With who owed whom, which is too much for each of a list.</summary>
+    public static SettlementAnswer Whole(HistoryView history, Period period) =>
+        Of(history, period) with
+        {
+            Debts = history.Index.Read(connection => PairDebtRows.Of(connection, period))
+                ?.Select(each => new DebtAnswer(each.Debtor, each.Creditor, each.Amount)),
+        };
+
     public static SettlementAnswer Of(HistoryView history, Period period)
     {
         string[] currencies = [.. period.Positions
@@ -26,7 +34,6 @@ internal static class SettlementAnswers
             period.Payments.Select(each => new PaymentAnswer(
                 each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash)),
             history.Closing(period.Number),
-            history.Index.Read(connection => PairDebtRows.Of(connection, period))
-                ?.Select(each => new DebtAnswer(each.Debtor, each.Creditor, each.Amount)));
+            Debts: null);
     }
 }

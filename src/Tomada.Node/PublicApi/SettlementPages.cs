@@ -30,7 +30,7 @@ internal sealed class SettlementPages(PublicHistory chronicle)
         int number = (int)ApiQuery.PathNumber(context, "period", LedgerLimits.PeriodMax);
         (HistoryView history, Period period) = await chronicle.ReadAsync(
             view => (view, Find(view, number)), context.RequestAborted);
-        return SettlementAnswers.Of(history, period);
+        return SettlementAnswers.Whole(history, period);
     }
 
     private Period[] Page(HistoryView history, long? before, int limit)

@@ -2906,7 +2906,7 @@ export interface components {
             payments: components["schemas"]["Payment"][];
             /** @description The ClosePeriod. */
             transaction?: components["schemas"]["Digest"];
-            /** @description Who owed whom before netting, by debtor, creditor and currency. Absent until the period is netted, and where this node cannot make exactly its positions of them. */
+            /** @description Who owed whom before netting, by debtor, creditor and currency. Absent in lists, until the period is netted, and where this node cannot make exactly its positions of them. */
             debts?: components["schemas"]["Debt"][];
         };
         /** @description A page of a list. */

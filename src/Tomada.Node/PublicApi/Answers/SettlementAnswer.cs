@@ -14,8 +14,9 @@ namespace Tomada.Node.PublicApi.Answers;
 /// currency.</param>
 /// <param name="Payments">The fewest that settle the positions.</param>
 /// <param name="Transaction">The ClosePeriod.</param>
-/// <param name="Debts">Who owed whom before netting, by debtor, creditor and currency. Absent until
-/// the period is netted, and where this node cannot make exactly its positions of them.</param>
+/// <param name="Debts">Who owed whom before netting, by debtor, creditor and currency. Absent in
+/// lists, until the period is netted, and where this node cannot make exactly its positions of
+/// them.</param>
 internal sealed record SettlementAnswer(
     string Period,
     PeriodState State,

@@ -8,26 +8,47 @@ namespace Tomada.Node.Storage.History;
 /// An entry of a block with its place in the log. It is decoded when somebody looks at it, and its
 /// transaction likewise: most readers want one of thousands, or how they all ended.
 /// </summary>
-/// <param name="index">Log index.</param>
-/// <param name="entry">What the log has there.</param>
-/// <param name="transaction">The transaction when it is one.</param>
-internal sealed class EntryView(
-    long index, Lazy<Entry> entry, Lazy<SignedTransaction?> transaction)
+internal sealed class EntryView
 {
-    public EntryView(long index, Entry entry, SignedTransaction? transaction)
-        : this(index, new Lazy<Entry>(entry), new Lazy<SignedTransaction?>(transaction))
-    {
-    }
+    private readonly byte[]? _bytes;
 
-    public long Index => index;
+    // Two readers at once may both decode, and find the same.
+    private Entry? _entry;
+    private SignedTransaction? _transaction;
 
-    public Entry Entry => entry.Value;
+    /// <param name="index">Log index.</param>
+    /// <param name="entry">What the log has there.</param>
+    /// <param name="transaction">The transaction when it is one.</param>
+    public EntryView(long index, Entry entry, SignedTransaction? transaction) =>
+        (Index, _entry, _transaction) = (index, entry, transaction);
+
+    /// <param name="index">Log index.</param>
+    /// <param name="bytes">What the log has there, checked by the store.</param>
+    public EntryView(long index, byte[] bytes) => (Index, _bytes) = (index, bytes);
+
+    public long Index { get; }
+
+    public Entry Entry => _entry ??= Entry.Codec.Decode(_bytes);
 
     /// <summary>Null for other entries.</summary>
-    public SignedTransaction? Transaction => transaction.Value;
+    public SignedTransaction? Transaction =>
+        _bytes is null ? _transaction : _transaction ??= TransactionIn(Entry);
 
     /// <summary>How the transaction ended; null for other entries.</summary>
     public Outcome? Outcome => (Entry as TransactionEntry)?.Outcome;
+
+    private static SignedTransaction? TransactionIn(Entry entry)
+    {
+        if (entry is not TransactionEntry each)
+        {
+            return null;
+        }
+
+        bool ok = SignedTransaction.TryDecode(
+            each.Transaction, out SignedTransaction? transaction, out string? why);
+        Invariant.Require(ok, $"a logged transaction decodes ({why})");
+        return transaction;
+    }
 }
 
 /// <summary>A block read for people.</summary>
@@ -42,7 +63,7 @@ internal sealed record BlockView(Digest Digest, Seal Seal, ImmutableArray<EntryV
         Block block = stored.Decode();
         ImmutableArray<EntryView> entries =
         [
-            .. block.Entries.Select((bytes, i) => Read(stored.FirstIndex + i, bytes)),
+            .. block.Entries.Select((bytes, i) => new EntryView(stored.FirstIndex + i, bytes)),
         ];
         return new BlockView(block.Digest, (Seal)entries[^1].Entry, entries);
     }
@@ -59,24 +80,5 @@ internal sealed record BlockView(Digest Digest, Seal Seal, ImmutableArray<EntryV
                     new EntryView(first + i, entry, applied.Transactions[i])),
                 new EntryView(first + applied.Entries.Length, applied.Seal, null),
             ]);
-    }
-
-    private static EntryView Read(long index, byte[] bytes)
-    {
-        Lazy<Entry> entry = new(() => Entry.Codec.Decode(bytes));
-        return new EntryView(index, entry, new(() => TransactionIn(entry.Value)));
-    }
-
-    private static SignedTransaction? TransactionIn(Entry entry)
-    {
-        if (entry is not TransactionEntry each)
-        {
-            return null;
-        }
-
-        bool ok = SignedTransaction.TryDecode(
-            each.Transaction, out SignedTransaction? transaction, out string? why);
-        Invariant.Require(ok, $"a logged transaction decodes ({why})");
-        return transaction;
     }
 }
