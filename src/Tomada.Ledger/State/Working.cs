@@ -24,6 +24,7 @@ public sealed class Working
     private readonly Stack<WorkingTable> _written = [];
     private readonly List<Effect> _effects = [];
     private int _waiting;
+    private bool? _beganWithDeadlinesDue;
 
     internal Working(LedgerState parent, Timestamp time)
     {
@@ -145,6 +146,10 @@ public sealed class Working
 
     /// <summary>The state before this block.</summary>
     internal LedgerState Parent => _parent;
+
+    /// <summary>Whether a deadline of the state before this block is due in it.</summary>
+    internal bool BeganWithDeadlinesDue => _beganWithDeadlinesDue ??=
+        _parent.Of(Tables.Deadlines).Keys.Take(1).Any(first => first.At <= Time);
 
     /// <summary>The rows that this block wrote, once it has run.</summary>
     internal ImmutableArray<StateValue> Written { get; private set; } = [];

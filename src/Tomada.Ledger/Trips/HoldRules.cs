@@ -58,9 +58,12 @@ internal static class HoldRules
 
     /// <summary>
     /// Holds past their deadlines, which do not count any more. None unless a sweep reached its
-    /// limit.
+    /// limit; those of this block have time still, so its deadlines need no sorting for each trip.
     /// </summary>
-    public static IEnumerable<Claim> Passed(Working state) => Deadlines.Due(state)
+    public static IEnumerable<Claim> Passed(Working state) =>
+        state.BeganWithDeadlinesDue ? Overdue(state) : [];
+
+    private static IEnumerable<Claim> Overdue(Working state) => Deadlines.Due(state)
         .Where(due => due.Subject.Kind == DeadlineKind.TripDecision)
         .Select(due => state.Trips.Get(new TripId(Digest.Parse(due.Subject.Id))))
         .Where(trip => trip.State == TripState.Held)

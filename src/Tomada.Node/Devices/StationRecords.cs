@@ -66,7 +66,7 @@ internal sealed class LegWork(EvseId evse, long sinceMs)
     /// <summary>What it was told last of a confirmed leg.</summary>
     public ReserveCommand? Reserved { get; set; }
 
-    public SortedDictionary<CommandOp, ReplyCode> Acknowledged { get; } = [];
+    public Dictionary<CommandOp, ReplyCode> Acknowledged { get; } = [];
 }
 
 /// <summary>A command that is repeated until it is acknowledged.</summary>

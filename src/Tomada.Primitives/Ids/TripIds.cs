@@ -32,9 +32,15 @@ public readonly record struct LegId(TripId Trip, int Number) : IComparable<LegId
     /// <summary>Most legs of one trip.</summary>
     public const int NumberMax = 16;
 
-    public static Codec<LegId> Codec { get; } =
+    public static Codec<LegId> Codec { get; } = new SpelledCodec<LegId>(
         Codecs.Text(66, 67).Convert(
-            Parse, id => id.ToString(), "trip/number, a trip id and 1 to 16");
+            Parse, id => id.ToString(), "trip/number, a trip id and 1 to 16"),
+        IdNumber.CharsMax,
+        (id, text) =>
+        {
+            Invariant.Require(id.Number is >= 1 and <= NumberMax, $"written leg {id} can be read");
+            return IdNumber.Write(id.Trip, [id.Number], text);
+        });
 
     /// <exception cref="FormatException">The text is not trip/number.</exception>
     public static LegId Parse(string text)
@@ -104,13 +110,22 @@ public readonly record struct SessionId(LegId Leg, int Attempt) : IComparable<Se
 
 internal static class IdNumber
 {
+    /// <summary>Of a trip and any two numbers.</summary>
+    public const int CharsMax = (2 * Digest.Size) + (2 * (1 + NumberCharsMax));
+
     /// <summary>Writes trip/number or trip/number/number, with nothing between on the heap.
     /// </summary>
     public static string Write(TripId trip, ReadOnlySpan<int> numbers)
     {
+        Span<char> text = stackalloc char[CharsMax];
+        return new string(text[..Write(trip, numbers, text)]);
+    }
+
+    /// <summary>The same into a buffer; how long it is.</summary>
+    public static int Write(TripId trip, ReadOnlySpan<int> numbers, Span<char> text)
+    {
         Span<byte> bytes = stackalloc byte[Digest.Size];
         trip.Digest.CopyTo(bytes);
-        Span<char> text = stackalloc char[(2 * Digest.Size) + (2 * (1 + NumberCharsMax))];
         Convert.TryToHexStringLower(bytes, text, out int length);
         foreach (int number in numbers)
         {
@@ -120,7 +135,7 @@ internal static class IdNumber
             length += written;
         }
 
-        return new string(text[..length]);
+        return length;
     }
 
     /// <summary>Of any int.</summary>

@@ -14,11 +14,11 @@ internal sealed class LegBook(TimeProvider wall)
     private readonly long _backMs =
         (wall.GetUtcNow() + DeskLimits.StationsReturn).ToUnixTimeMilliseconds();
 
-    private readonly SortedDictionary<LegId, LegWork> _legs = [];
-    private readonly SortedDictionary<EvseId, SortedSet<LegId>> _byEvse = [];
+    private readonly Dictionary<LegId, LegWork> _legs = [];
+    private readonly Dictionary<EvseId, SortedSet<LegId>> _byEvse = [];
     private readonly Dictionary<MessageId, LegId> _byCommand = [];
 
-    /// <summary>Trips of which it has legs.</summary>
+    /// <summary>Trips of which it has legs, in no order.</summary>
     public IEnumerable<TripId> Trips => _legs.Keys.Select(leg => leg.Trip).Distinct();
 
     public int Count => _legs.Count;
