@@ -167,6 +167,10 @@ public static class LedgerLimits
     /// <summary>Most effects of one entry; the rules never need more for one transaction.</summary>
     public const int EffectsMax = 512;
 
+    /// <summary>Most legs of one <see cref="AcceptLegs"/>; a driver's receipt holds them all.
+    /// </summary>
+    public const int AcceptedLegsMax = 64;
+
     /// <summary>Most connectors of one EVSE.</summary>
     public const int ConnectorsMax = 8;
 

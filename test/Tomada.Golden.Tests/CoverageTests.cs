@@ -17,6 +17,7 @@ public class CoverageTests
         nameof(WithdrawEvse), nameof(WithdrawTariff), nameof(WithdrawLocation),
         nameof(SnoozeTrip), nameof(TripWaits), nameof(TripServed),
         nameof(ExtendLeg), nameof(LegExtended), nameof(LegGivenUp),
+        nameof(AcceptLegs), nameof(LegPassedOver),
         nameof(SetCreditLimit), nameof(CreditNearLimit),
         nameof(DisputeCdr), nameof(WithdrawDispute), nameof(CreditCdr), nameof(UpholdCdr),
         nameof(VoteDispute), nameof(DisputeWaits), nameof(DisputeEnded),

@@ -10,10 +10,14 @@ namespace Tomada.Lab.Bench;
 /// EVSEs, who accept as soon as the trip is held in a block.
 /// </summary>
 /// <param name="companies">A connection to each, in driving order.</param>
+/// <param name="owners">The same companies, as they answer all drivers.</param>
 /// <param name="next">What the next driver asks for.</param>
 /// <param name="first">Whose driver is the first.</param>
 internal sealed class TripDriver(
-    IReadOnlyList<ControlConnection> companies, Func<ProposeTrip> next, int first) : ISubmitter
+    IReadOnlyList<ControlConnection> companies,
+    IReadOnlyList<TripOwner> owners,
+    Func<ProposeTrip> next,
+    int first) : ISubmitter
 {
     private readonly List<Sample> _refusals = [];
     private int _asked;
@@ -45,9 +49,8 @@ internal sealed class TripDriver(
         }
 
         TripId trip = new(Digest.Parse(held.Id));
-        SubmitAnswer[] accepted = await Task.WhenAll(companies.Select((owner, i) =>
-            owner.SubmitAsync(
-                new AnswerLeg(new LegId(trip, i + 1), Refused: null), CancellationToken.None)));
+        SubmitAnswer[] accepted = await Task.WhenAll(
+            owners.Select((owner, i) => owner.AcceptAsync(new LegId(trip, i + 1))));
         if (accepted.FirstOrDefault(each => each.Outcome != nameof(OutcomeCode.Applied))
             is { } refused)
         {

@@ -23,6 +23,9 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         [.. network.Companies.Select(each => each.Id)],
         new Timestamp(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()));
 
+    private readonly TripOwner[] _owners =
+        [.. network.Companies.Select(each => new TripOwner(each))];
+
     private readonly List<TripDriver> _drivers = [];
     private long _journeys;
     private long _asked;
@@ -76,7 +79,7 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
             companies.Add(await ControlConnection.OpenAsync(company, stop));
         }
 
-        _drivers.Add(new TripDriver(companies, NextOf(slot), node));
+        _drivers.Add(new TripDriver(companies, _owners, NextOf(slot), node));
         return _drivers[^1];
     }
 
@@ -101,7 +104,12 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
 
     public Task KillAsync(int node) => network.KillAsync(node);
 
-    public ValueTask DisposeAsync() => network.DisposeAsync();
+    /// <summary>The network goes on: it is its starter's.</summary>
+    public ValueTask DisposeAsync()
+    {
+        Array.ForEach(_owners, each => each.Dispose());
+        return ValueTask.CompletedTask;
+    }
 
     /// <summary>As the first company's node tells it, which may be a block behind.</summary>
     private async Task<string?> StateAsync(TripId trip, CancellationToken stop)

@@ -17,7 +17,7 @@ internal static class TripsBench
     private const int Drivers = 256;
     private const int WantedJourneys = 50;
 
-    /// <summary>A proposal, and an answer of each owner.</summary>
+    /// <summary>A proposal, and an answer of each owner, as if none were given together.</summary>
     private const int TransactionsOfTrip = 1 + Companies;
 
     private const double P50MsMax = 25;
@@ -47,7 +47,7 @@ internal static class TripsBench
     {
         await using TomadaSystem network = new(folder, Companies);
         await BenchRun.StartAsync(network, stop);
-        TripSystem trips = new(network);
+        await using TripSystem trips = new(network);
         BenchRun.Say("trips: publishing sites, prices and EVSEs");
         await trips.StartAsync(stop);
         Measurement measurement = new(trips, options);

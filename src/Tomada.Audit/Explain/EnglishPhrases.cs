@@ -21,6 +21,28 @@ internal sealed class EnglishPhrases : IPhrases
         CultureInfo.InvariantCulture,
         $"{seal.Proposer} made block {seal.Height} of {seal.Count} entries at {seal.Time}.");
 
+    private static Deed? TripDeedOf(Body body) => body switch
+    {
+        ProposeTrip each => new("asked", "ask", TripOf(each)),
+        AnswerLeg { Accepted: true } each => new("accepted", "accept", $"the leg {each.Leg}"),
+        AnswerLeg each => new(
+            "refused", "refuse", $"the leg {each.Leg}, as {ReasonOf(each.Refused!.Value)}"),
+        AcceptLegs each => new(
+            "accepted", "accept",
+            $"the {(each.Legs.Length == 1 ? "leg" : "legs")} {string.Join(", ", each.Legs)}"),
+        CancelTrip each => new(
+            "canceled", "cancel", each.Leg is { } leg
+                ? $"leg {leg} of the trip {each.Trip}"
+                : $"the trip {each.Trip}"),
+        SnoozeTrip each => new(
+            "snoozed", "snooze", $"the waiting trip {each.Trip} until {each.Until}"),
+        ExtendLeg each => new("extended", "extend", $"the leg {each.Leg} until {each.Until}"),
+        BreakLeg { Break: var each } => new(
+            "broke", "break",
+            $"the leg {each.Leg} at {each.Evse}, as {ReasonOf(each.Reason)}"),
+        _ => null,
+    };
+
     private static string? WithdrawnBy(Body body) => body switch
     {
         WithdrawEvse each => $"the EVSE {each.Evse}",
@@ -64,20 +86,7 @@ internal sealed class EnglishPhrases : IPhrases
             "declared", "declare",
             $"the EVSE {each.Evse} {StateOf(each.Availability)} until {each.ValidUntil}"),
         _ when WithdrawnBy(body) is { } what => new("withdrew", "withdraw", what),
-        ProposeTrip each => new("asked", "ask", TripOf(each)),
-        AnswerLeg { Accepted: true } each => new("accepted", "accept", $"the leg {each.Leg}"),
-        AnswerLeg each => new(
-            "refused", "refuse", $"the leg {each.Leg}, as {ReasonOf(each.Refused!.Value)}"),
-        CancelTrip each => new(
-            "canceled", "cancel", each.Leg is { } leg
-                ? $"leg {leg} of the trip {each.Trip}"
-                : $"the trip {each.Trip}"),
-        SnoozeTrip each => new(
-            "snoozed", "snooze", $"the waiting trip {each.Trip} until {each.Until}"),
-        ExtendLeg each => new("extended", "extend", $"the leg {each.Leg} until {each.Until}"),
-        BreakLeg { Break: var each } => new(
-            "broke", "break",
-            $"the leg {each.Leg} at {each.Evse}, as {ReasonOf(each.Reason)}"),
+        _ when TripDeedOf(body) is { } deed => deed,
         StartSession each => new(
             "started", "start",
             $"the session {each.Start.Session} at {each.Start.Evse} on the car's secret"),
@@ -147,6 +156,7 @@ internal sealed class EnglishPhrases : IPhrases
         TripExpired => "the trip expired and every leg is released",
         LegEnded each =>
             $"leg {each.Leg.Number} ended {EndOf(each.End)}",
+        LegPassedOver each => $"leg {each.Leg.Number} waited for no answer any more",
         LegGivenUp each =>
             $"nobody comes to leg {each.Leg.Number}; its owner may free it",
         LegExtended each => $"leg {each.Leg.Number} has the time until {each.Window.Until}",

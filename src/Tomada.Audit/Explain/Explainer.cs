@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Audit;
 
@@ -38,17 +39,28 @@ public static class Explainer
     /// <param name="transaction">The transaction in it, decoded; null for a rule's and a
     /// seal.</param>
     /// <param name="language">The language.</param>
-    public static string Explain(Entry entry, SignedTransaction? transaction, Language language)
+    /// <param name="about">The trip whose story is told: what the entry says of others that were
+    /// accepted with it is left out.</param>
+    public static string Explain(
+        Entry entry, SignedTransaction? transaction, Language language, TripId? about = null)
     {
         IPhrases words = WordsOf(language);
         switch (entry)
         {
             case TransactionEntry each when transaction is not null:
                 Body body = transaction.Content.Body;
+                string effects = body is AcceptLegs
+                    ? JoinByTrip(words, each.Effects, about)
+                    : Join(words, each.Effects);
+                if (body is AcceptLegs many && about is not null)
+                {
+                    body = new AcceptLegs([.. many.Legs.Where(leg => leg.Trip == about)]);
+                }
+
                 string company = transaction.Content.Company.Value;
                 Deed deed = words.DeedOf(body) ?? new Deed(body.Kind, body.Kind, string.Empty);
                 return each.Outcome.IsApplied
-                    ? words.Applied(company, deed, Join(words, each.Effects))
+                    ? words.Applied(company, deed, effects)
                     : words.Refused(
                         company,
                         deed,
@@ -74,6 +86,12 @@ public static class Explainer
         language == Language.Portuguese && ReasonSentences.Of(outcome) is { } reason
             ? ReasonSentences.Portuguese(reason)
             : outcome.Detail;
+
+    private static string JoinByTrip(IPhrases words, IEnumerable<Effect> effects, TripId? about) =>
+        about is null
+            ? string.Join("; ", effects.Select(
+                each => $"({AcceptLegs.TripOf(each)}) {Join(words, [each])}"))
+            : Join(words, effects.Where(each => AcceptLegs.TripOf(each) == about));
 
     private static string Join(IPhrases words, IEnumerable<Effect> effects) =>
         string.Join("; ", effects.Select(

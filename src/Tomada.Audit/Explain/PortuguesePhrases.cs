@@ -21,6 +21,28 @@ internal sealed class PortuguesePhrases : IPhrases
         CultureInfo.InvariantCulture,
         $"{seal.Proposer} fez o bloco {seal.Height}, de {seal.Count} entradas, às {seal.Time}.");
 
+    private static Deed? TripDeedOf(Body body) => body switch
+    {
+        ProposeTrip each => new("pediu", "pedir", TripOf(each)),
+        AnswerLeg { Accepted: true } each => new("aceitou", "aceitar", $"o trecho {each.Leg}"),
+        AnswerLeg each => new(
+            "recusou", "recusar", $"o trecho {each.Leg}, porque {ReasonOf(each.Refused!.Value)}"),
+        AcceptLegs each => new(
+            "aceitou", "aceitar",
+            (each.Legs.Length == 1 ? "o trecho " : "os trechos ") + string.Join(", ", each.Legs)),
+        CancelTrip each => new(
+            "cancelou", "cancelar", each.Leg is { } leg
+                ? $"o trecho {leg} da viagem {each.Trip}"
+                : $"a viagem {each.Trip}"),
+        SnoozeTrip each => new(
+            "adiou", "adiar", $"a viagem em espera {each.Trip} até {each.Until}"),
+        ExtendLeg each => new("estendeu", "estender", $"o trecho {each.Leg} até {each.Until}"),
+        BreakLeg { Break: var each } => new(
+            "quebrou", "quebrar",
+            $"o trecho {each.Leg} em {each.Evse}, porque {ReasonOf(each.Reason)}"),
+        _ => null,
+    };
+
     private static string? WithdrawnBy(Body body) => body switch
     {
         WithdrawEvse each => $"o EVSE {each.Evse}",
@@ -63,20 +85,7 @@ internal sealed class PortuguesePhrases : IPhrases
             "declarou", "declarar",
             $"o EVSE {each.Evse} {StateOf(each.Availability)} até {each.ValidUntil}"),
         _ when WithdrawnBy(body) is { } what => new("retirou", "retirar", what),
-        ProposeTrip each => new("pediu", "pedir", TripOf(each)),
-        AnswerLeg { Accepted: true } each => new("aceitou", "aceitar", $"o trecho {each.Leg}"),
-        AnswerLeg each => new(
-            "recusou", "recusar", $"o trecho {each.Leg}, porque {ReasonOf(each.Refused!.Value)}"),
-        CancelTrip each => new(
-            "cancelou", "cancelar", each.Leg is { } leg
-                ? $"o trecho {leg} da viagem {each.Trip}"
-                : $"a viagem {each.Trip}"),
-        SnoozeTrip each => new(
-            "adiou", "adiar", $"a viagem em espera {each.Trip} até {each.Until}"),
-        ExtendLeg each => new("estendeu", "estender", $"o trecho {each.Leg} até {each.Until}"),
-        BreakLeg { Break: var each } => new(
-            "quebrou", "quebrar",
-            $"o trecho {each.Leg} em {each.Evse}, porque {ReasonOf(each.Reason)}"),
+        _ when TripDeedOf(body) is { } deed => deed,
         StartSession each => new(
             "iniciou", "iniciar",
             $"a sessão {each.Start.Session} em {each.Start.Evse} com o segredo do carro"),
@@ -153,6 +162,7 @@ internal sealed class PortuguesePhrases : IPhrases
         TripExpired => "a viagem expirou e todos os trechos estão livres",
         LegEnded each =>
             $"o trecho {each.Leg.Number} terminou {EndOf(each.End)}",
+        LegPassedOver each => $"o trecho {each.Leg.Number} já não esperava resposta",
         LegGivenUp each =>
             $"ninguém vem ao trecho {each.Leg.Number}; o seu dono pode liberá-lo",
         LegExtended each => $"o trecho {each.Leg.Number} tem o tempo até {each.Window.Until}",

@@ -39,7 +39,7 @@ internal sealed class BrokenInvariant(
         SessionStarted => "I6",
         CdrIssued or CdrPriced => "I7",
         TripWaits or TripServed or TripHeld or TripConfirmed or TripRefused or LegEnded
-            or LegExtended or LegGivenUp or LegBroken or TripEnded => "I10",
+            or LegExtended or LegGivenUp or LegPassedOver or LegBroken or TripEnded => "I10",
         MemberProposed or MemberApproved or MembersChanged or MemberChangeWaits
             or MemberProposalEnded or RulesChanged => "I12",
         EquivocationProven => "I14",

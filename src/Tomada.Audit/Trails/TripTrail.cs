@@ -67,7 +67,7 @@ public static class TripTrail
                     if (watch.StageOf(
                         block.Entries[i], block.Transactions[i], block.Seal.Time) is { } stage)
                     {
-                        steps.Add(Step(stage, block, i, receipts, language));
+                        steps.Add(Step(trip, stage, block, i, receipts, language));
                     }
                 }
             }
@@ -99,7 +99,7 @@ public static class TripTrail
     }
 
     private static TrailStep Step(
-        string stage, LogBlock block, int at, ReceiptMaker receipts, Language language)
+        TripId trip, string stage, LogBlock block, int at, ReceiptMaker receipts, Language language)
     {
         long index = block.FirstIndex + at;
         TlogProof receipt = receipts.Of(index, block.Block.Entries[at]);
@@ -108,7 +108,7 @@ public static class TripTrail
             index,
             block.Seal.Height,
             block.Seal.Time,
-            Explainer.Explain(block.Entries[at], block.Transactions[at], language),
+            Explainer.Explain(block.Entries[at], block.Transactions[at], language, trip),
             receipt,
             receipts.IsIncluded(receipt));
     }

@@ -49,10 +49,10 @@ internal static class TripCommand
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            TimelineAnswer answer =
-                await control.TimelineAsync(parsed.GetRequiredValue(trip), stop);
+            TripId id = parsed.GetRequiredValue(trip);
+            TimelineAnswer answer = await control.TimelineAsync(id, stop);
             Language spoken = AuditOptions.LanguageOf(parsed.GetRequiredValue(language));
-            string[] sentences = [.. answer.Events.Select(each => Sentence(each, spoken))];
+            string[] sentences = [.. answer.Events.Select(each => Sentence(id, each, spoken))];
             for (int i = 0; i < sentences.Length; i++)
             {
                 TimelineEvent each = answer.Events[i];
@@ -73,7 +73,7 @@ internal static class TripCommand
         return command;
     }
 
-    private static string Sentence(TimelineEvent each, Language language)
+    private static string Sentence(TripId trip, TimelineEvent each, Language language)
     {
         if (each.Entry is null)
         {
@@ -87,7 +87,7 @@ internal static class TripCommand
             SignedTransaction.TryDecode(said.Transaction, out transaction, out _);
         }
 
-        return Explainer.Explain(entry, transaction, language);
+        return Explainer.Explain(entry, transaction, language, trip);
     }
 
     private static string Write(TimelineAnswer answer, string[] sentences)

@@ -29,6 +29,7 @@ public abstract record Effect
         .Case(48, TripServed.Codec)
         .Case(49, LegExtended.Codec)
         .Case(50, LegGivenUp.Codec)
+        .Case(51, LegPassedOver.Codec)
         .Case(60, SessionStarted.Codec)
         .Case(61, CdrIssued.Codec)
         .Case(62, CdrPriced.Codec)

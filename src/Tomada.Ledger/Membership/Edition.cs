@@ -19,7 +19,7 @@ namespace Tomada.Ledger;
 /// emergencies are few; a creditor may limit what each debtor owes it; CDRs can be disputed and
 /// credited; the rules may end periods, and say how long payments may take; what a company does not
 /// pay returns to whom it owed; a period has no bound of CDRs; one signature may stand for several
-/// transactions; companies say where their pages are.</item>
+/// transactions; an owner may accept many legs at once; companies say where their pages are.</item>
 /// </list>
 /// </summary>
 /// <param name="Number">From 1.</param>
@@ -75,6 +75,9 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether one signature may stand for several transactions.</summary>
     public bool SignsTogether => Number >= 2;
 
+    /// <summary>Whether an owner may accept many legs by one transaction.</summary>
+    public bool AcceptsLegsTogether => Number >= 2;
+
     /// <summary>Whether companies may say where their pages are.</summary>
     public bool NamesPages => Number >= 2;
 
@@ -102,7 +105,7 @@ public readonly record struct Edition(int Number)
         PutEvse evse => evse.Connectors.All(each => each.Tariff is null),
         ProposeTrip trip => trip.Wait is null && trip.ReplacedLeg is null
             && trip.Legs.All(each => each.Connector is null),
-        SnoozeTrip or ExtendLeg or SetCreditLimit => false,
+        SnoozeTrip or ExtendLeg or AcceptLegs or SetCreditLimit => false,
         DisputeCdr or WithdrawDispute or CreditCdr or UpholdCdr or VoteDispute => false,
         DenyPayment or VotePayment or PublishPage => false,
         BreakLeg broken => broken.Break.Reason != BreakReason.NotUsed,

@@ -60,7 +60,7 @@ internal sealed class OutsiderRights(
             company));
 
     private static bool EndsSomething(Body body) => body
-        is AnswerLeg or BreakLeg or StartSession or ReportMeter or EndSession
+        is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession
         or AcknowledgeCdr or AcceptCdr or ReportPayment or ConfirmPayment or DenyPayment
         or DisputeCdr or WithdrawDispute or CreditCdr or UpholdCdr;
 }

@@ -9,360 +9,252 @@ public enum ReasonCode
     // Membership.
     /// <summary>A member decides this kind of change for itself.</summary>
     NotVotedOn = 1,
-
     /// <summary>Its last new key has not had its turn.</summary>
     KeyWaits = 2,
-
     /// <summary>It said before that it leaves.</summary>
     LeavesAlready = 3,
-
     /// <summary>Nobody is ready for what is not approved.</summary>
     NoQuorumYet = 4,
-
     /// <summary>Who is ready must be a member afterwards.</summary>
     NoMemberAfter = 5,
-
     /// <summary>It names a block that is not there yet.</summary>
     TipNotBefore = 6,
-
     /// <summary>It names another block than the ledger has.</summary>
     TipOfOther = 7,
-
     /// <summary>Who is so far behind is not ready.</summary>
     TipTooOld = 8,
-
     /// <summary>It speaks of a company that is no member.</summary>
     NotMember = 9,
-
     /// <summary>A network has at least one member, and a limit.</summary>
     MembersOutOfRange = 10,
-
     /// <summary>It is a member.</summary>
     MemberAlready = 11,
-
     /// <summary>An id stays with the company that had it first.</summary>
     MemberWithOtherKey = 12,
-
     /// <summary>Two companies cannot share a key.</summary>
     MemberKeyTaken = 13,
-
     /// <summary>Votes of long ago must not be mistaken for votes of now.</summary>
     VotingKeyUsed = 14,
-
     /// <summary>Two companies cannot share a key.</summary>
     KeyTaken = 15,
-
     /// <summary>The proposal was never made, or has ended.</summary>
     NoProposal = 16,
-
     /// <summary>A newcomer vouches for its own keys.</summary>
     MemberNotSigned = 17,
-
     /// <summary>So many proposals are open.</summary>
     ProposalsExceeded = 18,
-
     /// <summary>Who brings a key must hold it.</summary>
     KeyNotProven = 19,
-
     /// <summary>Rules follow one another.</summary>
     RulesVersion = 20,
-
     /// <summary>Real networks live in real time.</summary>
     ClockOnlySimulated = 21,
-
     /// <summary>Editions follow one another.</summary>
     EditionSkipped = 22,
 
     // Evidence.
     /// <summary>The two votes may both be honest.</summary>
     VotesInHarmony = 40,
-
     /// <summary>It was proven before.</summary>
     GuiltKnown = 41,
-
     /// <summary>One proof suffices; a liar may make any number.</summary>
     GuiltsExceeded = 42,
-
     /// <summary>It was no member at that height.</summary>
     NoVotingKeyThen = 43,
-
     /// <summary>The key is not of the accused.</summary>
     NeverItsKey = 44,
-
     /// <summary>They prove nothing here.</summary>
     VotesOfOtherNetwork = 45,
-
     /// <summary>They prove nothing here.</summary>
     HeadsOfOtherNetwork = 46,
-
     /// <summary>The two heads may be of one log.</summary>
     HeadsInHarmony = 47,
-
     /// <summary>The accused did not say it.</summary>
     FirstNotSigned = 48,
-
     /// <summary>The accused did not say it.</summary>
     SecondNotSigned = 49,
 
     // Stations.
     /// <summary>A company publishes only what is its own.</summary>
     NotOwn = 60,
-
     /// <summary>It must be published first.</summary>
     NotPublished = 61,
-
     /// <summary>A pinned tariff would cost something else.</summary>
     ZoneOfBookedSite = 62,
-
     /// <summary>All members price by the same time zones.</summary>
     ZonesOfOtherVersion = 63,
-
     /// <summary>Nobody could check such a price.</summary>
     NeedsCurrent = 64,
-
     /// <summary>An offer holds for days, not for ever.</summary>
     OfferOutOfRange = 65,
-
     /// <summary>Connectors are listed once, in order.</summary>
     ConnectorsUnordered = 66,
-
     /// <summary>Another site is another EVSE.</summary>
     EvseCannotMove = 67,
-
     /// <summary>It is offered no more.</summary>
     EvseWithdrawn = 68,
-
     /// <summary>A stretch of a day ends after it begins; over midnight it takes two.</summary>
     HoursReversed = 69,
-
     /// <summary>An EVSE without a price cannot be reserved.</summary>
     TariffInUse = 70,
-
     /// <summary>It leaves with its last EVSE.</summary>
     SiteInUse = 71,
 
     // Trips.
     /// <summary>Held windows are nobody's for so long.</summary>
     DecisionTooLong = 100,
-
     /// <summary>There is no trip to replace.</summary>
     ReplacedUnknown = 101,
-
     /// <summary>Only its home company replaces a trip.</summary>
     ReplacedOfOther = 102,
-
     /// <summary>Only a confirmed trip is replaced.</summary>
     ReplacedNotConfirmed = 103,
-
     /// <summary>Windows share a grid.</summary>
     WindowOffGrid = 104,
-
     /// <summary>A reservation is for later.</summary>
     WindowBegan = 105,
-
     /// <summary>Nobody reserves so far ahead.</summary>
     WindowTooFar = 106,
-
     /// <summary>A car charges at one place at a time.</summary>
     LegsOverlap = 107,
-
     /// <summary>No company published it.</summary>
     EvseUnknown = 108,
-
     /// <summary>Its owner left the network.</summary>
     OwnerLeft = 109,
-
     /// <summary>Its owner does not offer it at present.</summary>
     EvseNotOffered = 110,
-
     /// <summary>The price list changed since the trip was planned.</summary>
     TariffChanged = 111,
-
     /// <summary>The cap is in the tariff's currency.</summary>
     PriceCapWrong = 112,
-
     /// <summary>Somebody else has that time.</summary>
     WindowTaken = 113,
-
     /// <summary>The home company could come to owe too much.</summary>
     CreditExceeded = 114,
-
     /// <summary>There is no such leg.</summary>
     LegUnknown = 115,
-
     /// <summary>Only its owner speaks for a leg.</summary>
     LegOfOther = 116,
-
     /// <summary>It was answered, or the trip has ended.</summary>
     LegDecided = 117,
-
     /// <summary>The deadline counts, not the sweep.</summary>
     AnsweredTooLate = 118,
-
     /// <summary>There is no such trip or leg.</summary>
     TripUnknown = 119,
-
     /// <summary>Only its home company cancels a trip.</summary>
     TripOfOther = 120,
-
     /// <summary>A held trip is canceled as a whole.</summary>
     CanceledAsWhole = 121,
-
     /// <summary>It had expired.</summary>
     CanceledTooLate = 122,
-
     /// <summary>Its time has come, or it has ended.</summary>
     LegNotCancelable = 123,
-
     /// <summary>The time of each leg has come, or it has ended.</summary>
     TripNotCancelable = 124,
-
     /// <summary>The leg is at another EVSE.</summary>
     BrokenElsewhere = 125,
-
     /// <summary>The car did not come in time.</summary>
     BrokenAfterGrace = 126,
-
     /// <summary>Its owner refuses it instead.</summary>
     BrokenWhileHeld = 127,
-
     /// <summary>Other owners have not answered.</summary>
     BrokenWhileAccepted = 128,
-
     /// <summary>The session's end says what was delivered.</summary>
     BrokenWhileCharging = 129,
-
     /// <summary>It has ended.</summary>
     BrokenAfterEnd = 130,
-
     /// <summary>The trip was not there yet.</summary>
     BrokenBeforeTrip = 131,
-
     /// <summary>It contradicts itself.</summary>
     SignedUnreachable = 132,
-
     /// <summary>The EVSE has no plug of that number.</summary>
     ConnectorUnknown = 133,
-
     /// <summary>Nobody can charge there at that time.</summary>
     SiteClosed = 134,
-
     /// <summary>What is held is one of the choices, leg by leg.</summary>
     ChoicesDiffer = 135,
-
     /// <summary>Nobody fills a waiting list alone.</summary>
     WaitingExceeded = 136,
-
     /// <summary>It does not wait, or not that long.</summary>
     CannotSnooze = 137,
-
     /// <summary>The rules see by themselves that nobody came.</summary>
     NotUsedByRules = 138,
-
     /// <summary>What is urgent for everybody is urgent for nobody.</summary>
     EmergenciesExceeded = 139,
-
     /// <summary>It has ended, or its owner has not accepted yet.</summary>
     LegNotExtendable = 140,
-
     /// <summary>The station has taken the power off.</summary>
     ExtendedTooLate = 141,
-
     /// <summary>Who extends a leg gives up nothing of it.</summary>
     NothingMore = 142,
+    /// <summary>What became of each leg must be plain.</summary>
+    LegNamedTwice = 143,
+    /// <summary>What it does to the other trip needs an entry of its own.</summary>
+    ReplacementAcceptedAlone = 144,
 
     // Charging.
     /// <summary>A station's clock is wrong.</summary>
     TimeAhead = 160,
-
     /// <summary>Another key signed, or none.</summary>
     NotByStation = 161,
-
     /// <summary>Nobody reserved it.</summary>
     SessionWithoutLeg = 162,
-
     /// <summary>Only the leg's owner charges for it.</summary>
     SessionAtOther = 163,
-
     /// <summary>The leg is at another EVSE.</summary>
     SessionElsewhere = 164,
-
     /// <summary>A leg has one session.</summary>
     SessionOfLegNotConfirmed = 165,
-
     /// <summary>It reached the ledger too late.</summary>
     SessionAfterGrace = 166,
-
     /// <summary>Attempts are counted.</summary>
     AttemptWrong = 167,
-
     /// <summary>The car did not prove that it was there.</summary>
     SecretWrong = 168,
-
     /// <summary>It began when the time was not its own.</summary>
     StartOutsideWindow = 169,
-
     /// <summary>One EVSE charges one car at a time.</summary>
     PlugInUse = 170,
-
     /// <summary>One EVSE charges one car at a time.</summary>
     PlugWasInUse = 171,
-
     /// <summary>Only its owner reports a session.</summary>
     SessionOfOther = 172,
-
     /// <summary>Nothing is added to an ended session.</summary>
     SessionEnded = 173,
-
     /// <summary>A reading is missing, or came twice.</summary>
     SequenceGap = 174,
-
     /// <summary>A meter only counts up.</summary>
     MeterFell = 175,
-
     /// <summary>No car takes so much.</summary>
     TooMuchEnergy = 176,
-
     /// <summary>It never started, or left the ledger long ago.</summary>
     SessionUnknown = 177,
-
     /// <summary>Readings go forward in time.</summary>
     NotLater = 178,
 
     // Clearing.
     /// <summary>The session has no CDR, or it left the ledger long ago.</summary>
     NoCdr = 200,
-
     /// <summary>Only its home company accepts a CDR.</summary>
     CdrOfOther = 201,
-
     /// <summary>A CDR goes one step after the other.</summary>
     CdrInOtherState = 202,
-
     /// <summary>Others have no say in it.</summary>
     OnlyMembersClose = 203,
-
     /// <summary>It was closed before.</summary>
     PeriodNotOpen = 204,
-
     /// <summary>The numbers of periods are used up.</summary>
     LastPeriod = 205,
-
     /// <summary>Periods have a pace.</summary>
     PeriodTooSoon = 206,
-
     /// <summary>Debtor and creditor speak of different payments.</summary>
     OtherReference = 207,
-
     /// <summary>It is not there yet, or left the ledger long ago.</summary>
     PeriodUnknown = 208,
-
     /// <summary>The period has fewer payments.</summary>
     PaymentUnknown = 209,
-
     /// <summary>The debtor reports, the creditor confirms.</summary>
     PaymentOfOther = 210,
-
     /// <summary>First it is reported, then confirmed.</summary>
     PaymentInOtherState = 211,
 

@@ -43,6 +43,10 @@ public static class ReasonSentences
             [ReasonCode.EmergenciesExceeded] = new(
                 OutcomeCode.LimitExceeded,
                 "priority: {company} has claimed all its emergencies of today"),
+            [ReasonCode.LegNamedTwice] = new(OutcomeCode.OutOfRules, "legs: {leg} is named twice"),
+            [ReasonCode.ReplacementAcceptedAlone] = new(
+                OutcomeCode.OutOfRules,
+                "legs: the trip of {leg} replaces another; accept it by AnswerLeg"),
             [ReasonCode.LegNotExtendable] = new(
                 OutcomeCode.WrongState,
                 "leg {leg}: it is {state}; more can be had of one that is confirmed or charging"),

@@ -32,6 +32,7 @@ public abstract record Body
         .Case(43, SnoozeTrip.Codec)
         .Case(44, BreakLeg.Codec)
         .Case(45, ExtendLeg.Codec)
+        .Case(46, AcceptLegs.Codec)
         .Case(60, StartSession.Codec)
         .Case(61, ReportMeter.Codec)
         .Case(62, EndSession.Codec)

@@ -26,6 +26,7 @@ internal static class Dispatch
         WithdrawLocation each => WithdrawRules.Apply(state, context, each),
         ProposeTrip each => TripProposals.Apply(state, context, each),
         AnswerLeg each => TripAnswers.Apply(state, context, each),
+        AcceptLegs each => TripAnswers.Apply(state, context, each),
         CancelTrip each => CancelRules.Apply(state, context, each),
         SnoozeTrip each => WaitRules.Apply(state, context, each),
         BreakLeg each => BreakRules.Apply(state, context, each),

@@ -2,7 +2,9 @@ using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
-/// <summary>AnswerLeg: the last acceptance confirms the trip, one refusal releases it.</summary>
+/// <summary>
+/// AnswerLeg and AcceptLegs: the last acceptance confirms the trip, one refusal releases it.
+/// </summary>
 internal static class TripAnswers
 {
     public static Outcome Apply(Working state, TransactionContext context, AnswerLeg body)
@@ -42,6 +44,37 @@ internal static class TripAnswers
             ConductRules.Count(
                 state, leg.Owner, day => day with { Accepted = day.Accepted + 1 });
             Accept(state, body.Leg, leg);
+        }
+
+        return Outcome.Applied;
+    }
+
+    public static Outcome Apply(Working state, TransactionContext context, AcceptLegs body)
+    {
+        HashSet<LegId> named = [];
+        foreach (LegId id in body.Legs)
+        {
+            // What the sender could have known refuses all; what happened meanwhile does not.
+            if (TripRules.FindLeg(state, id) is not { } leg)
+            {
+                return Outcome.Refused(ReasonCode.LegUnknown);
+            }
+
+            Outcome? wrong = leg.Owner != context.Sender
+                ? Outcome.Refused(ReasonCode.LegOfOther, leg.Number, leg.Owner)
+                : !named.Add(id) ? Outcome.Refused(ReasonCode.LegNamedTwice, id.ToString())
+                : state.Trips.Get(id.Trip).Replaces is not null
+                ? Outcome.Refused(ReasonCode.ReplacementAcceptedAlone, id.ToString())
+                : null;
+            if (wrong is not null)
+            {
+                return wrong;
+            }
+
+            if (!Apply(state, context, new AnswerLeg(id, Refused: null)).IsApplied)
+            {
+                state.Emit(new LegPassedOver(id));
+            }
         }
 
         return Outcome.Applied;

@@ -48,6 +48,8 @@ public sealed class TripWatch(TripId trip)
                 return "reservation";
             case AnswerLeg body when body.Leg.Trip == trip:
                 return "answer";
+            case AcceptLegs body when body.Legs.Any(leg => leg.Trip == trip):
+                return "answer";
             case CancelTrip body when body.Trip == trip:
                 return "cancel";
             case SnoozeTrip body when body.Trip == trip:

@@ -69,6 +69,9 @@ internal sealed class Submitter(
         _ = RunAsync(key, body, ct);
     }
 
+    /// <summary>Whether something is on its way under the key.</summary>
+    public bool IsRunning(string key) => _running.Contains(key);
+
     /// <summary>Whether a rule refused what was last submitted under the key.</summary>
     public bool WasRefused(string key) => _refused.ContainsKey(key);
 

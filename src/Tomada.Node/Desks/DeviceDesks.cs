@@ -275,6 +275,7 @@ public sealed class DeviceDesks : IAsyncDisposable
                     break;
                 case DeskInput.Submitted ended:
                     _submitter.Ended(ended);
+                    _stations.On(ended);
                     _trips.On(ended);
                     _changes.On(ended);
                     break;

@@ -68,6 +68,27 @@ public class ExplainTests
             Explainer.Explain(entry, answer, Language.Portuguese));
     }
 
+    [Fact]
+    public void Of_legs_that_were_accepted_together_a_trip_is_told_its_own()
+    {
+        LegId other = new(new TripId(Sample.Text("another trip")), 2);
+        SignedTransaction answer = Sample.Sign(Sample.B, 1, new AcceptLegs([Sample.Leg, other]));
+        TransactionEntry entry = new(
+            answer.Encoded,
+            Outcome.Applied,
+            [new TripConfirmed(Sample.Trip), new LegPassedOver(other)]);
+        Assert.Equal(
+            $"br-bbb accepted the legs {Sample.Leg}, {other}: ({Sample.Trip}) the trip is "
+                + $"confirmed on all its legs; ({other.Trip}) leg 2 waited for no answer any more.",
+            Explainer.Explain(entry, answer, Language.English));
+        Assert.Equal(
+            $"br-bbb accepted the leg {Sample.Leg}: the trip is confirmed on all its legs.",
+            Explainer.Explain(entry, answer, Language.English, Sample.Trip));
+        Assert.Equal(
+            $"br-bbb aceitou o trecho {other}: o trecho 2 já não esperava resposta.",
+            Explainer.Explain(entry, answer, Language.Portuguese, other.Trip));
+    }
+
     private static void IsSentence(string sentence)
     {
         Assert.EndsWith(".", sentence, StringComparison.Ordinal);

@@ -49,6 +49,7 @@ public class EditionTests
             },
             LedgerWorld.Trip(LedgerWorld.Leg(evse, 0)) with { ReplacedLeg = 1 },
             new SnoozeTrip(new TripId(Digest.Zero), LedgerWorld.Start),
+            new AcceptLegs([new LegId(new TripId(Digest.Zero), 1)]),
             new ExtendLeg(
                 new LegId(new TripId(Digest.Zero), 1), LedgerWorld.Start, 1,
                 new Money(1, Currency.Brl)),

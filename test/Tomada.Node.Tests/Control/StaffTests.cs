@@ -171,7 +171,7 @@ public sealed class StaffTests : IAsyncLifetime
         [
             "RotateKey", "Leave", "Ready", "ReportEquivocation", "ReportTwoHeads",
             "ProposeTrip", "AnswerLeg", "CancelTrip", "SnoozeTrip", "BreakLeg", "ExtendLeg",
-            "StartSession", "ReportMeter", "EndSession",
+            "AcceptLegs", "StartSession", "ReportMeter", "EndSession",
         ];
         Assert.Equal(
             nodes.Order(),

@@ -26,7 +26,19 @@ internal static class CrowdDuties
         int evses = view.Plan.N * view.Plan.EvsesEach;
         return view.State.Evses.Values.Count(evse => evse.IsOffered(view.Now)) < evses
             ? []
-            : Answers(view).Concat(Proposals(view));
+            : Together(view, Answers(view)).Concat(Proposals(view));
+    }
+
+    /// <summary>Every other company accepts all that it can by one transaction.</summary>
+    private static IEnumerable<Duty> Together(DeskView view, IEnumerable<Duty> duties)
+    {
+        bool isBusy = view.State.Members.Keys.TakeWhile(each => each != view.Self).Count() % 2 == 0;
+        ILookup<bool, Duty> accepts = duties.ToLookup(
+            duty => isBusy && duty.Body is AnswerLeg { Accepted: true });
+        return accepts[false].Concat(
+            accepts[true].Chunk(LedgerLimits.AcceptedLegsMax).Select(some => new Duty(
+                some[0].Key,
+                new AcceptLegs([.. some.Select(each => ((AnswerLeg)each.Body).Leg)]))));
     }
 
     private static IEnumerable<Duty> Answers(DeskView view)

@@ -130,6 +130,7 @@ internal static class Bodies
             PaymentMs = 432_000_000,
         })),
         (Sample.B, new PublishPage(Page)),
+        (Sample.B, new AcceptLegs([Sample.Leg, new(new TripId(Sample.Text("another trip")), 2)])),
     ];
 
     private static IEnumerable<(CompanyId Sender, Body Body)> Membership()

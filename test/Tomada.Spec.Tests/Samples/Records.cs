@@ -199,6 +199,7 @@ internal static class Records
         new TripWaits(Sample.Trip, Trip.DecideBy),
         new TripServed(Sample.Trip, 1),
         new LegGivenUp(new LegId(Sample.Trip, 1)),
+        new LegPassedOver(new LegId(Sample.Trip, 1)),
         new LegExtended(
             new LegId(Sample.Trip, 1),
             new TimeWindow(Sample.Start, Sample.Start.Plus(TimeSpan.FromHours(1)))),

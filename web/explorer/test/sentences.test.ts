@@ -46,6 +46,20 @@ describe('A transaction is a sentence', () => {
     );
   });
 
+  test('that counts the trips where an owner accepted many stops', () => {
+    const legs = [1, 2, 3].map((number) => `${trip}/${String(number)}`);
+    const confirmed = { kind: 'TripConfirmed', body: { trip } };
+    const late = { kind: 'LegPassedOver', body: { leg: legs[2] } };
+    expect(said('AcceptLegs', { legs }, { effects: [confirmed, confirmed, late] })).toBe(
+      'Axé Recarga accepted 3 stops at once: 2 trips are confirmed at all their stops; ' +
+        'stop 3 of trip ab12cd waited for no answer any more.',
+    );
+    expect(said('AcceptLegs', { legs }, { effects: [confirmed] }, portuguese)).toBe(
+      'Axé Recarga aceitou 3 paradas de uma vez: uma viagem está confirmada em todas as paradas.',
+    );
+    expect(said('AcceptLegs', { legs })).toBe('Axé Recarga accepted 3 stops at once.');
+  });
+
   test('that says what was tried where the rules refused it, and why', () => {
     const leg = { evse: 'br-mar/evse-1', window: {} };
     expect(said('ProposeTrip', { legs: [leg, leg] }, refused('WRONG_STATE'))).toBe(

@@ -17,15 +17,16 @@ internal sealed class StationDesk(
 {
     private readonly StationBook _stations = new(ledger, wall);
     private readonly LegBook _legs = new(wall);
+    private readonly LegAnswers _answers = new(submitter);
 
     // To be looked at now.
     private readonly SortedSet<TripId> _trips = [];
 
     // Whose owners must answer, or free a leg: time alone can end it.
-    private readonly SortedSet<TripId> _held = [];
+    private readonly HashSet<TripId> _held = [];
 
     // EVSEs with legs whose station has yet to acknowledge something.
-    private readonly SortedSet<EvseId> _unanswered = [];
+    private readonly HashSet<EvseId> _unanswered = [];
 
     /// <summary>Trips that were looked at since the node started.</summary>
     public long Looks { get; private set; }
@@ -65,6 +66,8 @@ internal sealed class StationDesk(
             _trips.Add(id);
         }
     }
+
+    public void On(DeskInput.Submitted ended) => _answers.On(ended);
 
     public void On(RetiredRows retired)
     {
@@ -203,6 +206,7 @@ internal sealed class StationDesk(
         }
 
         _trips.Clear();
+        _answers.Send(state, ct);
     }
 
     private static bool GivesBack(LedgerState state, TripId id) =>
@@ -287,7 +291,7 @@ internal sealed class StationDesk(
         bool waiting = Tell(id, work, CommandOp.Hold, hold);
         if (work.Acknowledged.TryGetValue(CommandOp.Hold, out ReplyCode code))
         {
-            submitter.Submit($"answer {id}", new AnswerLeg(id, ReasonOf(code)), ct);
+            _answers.Add(state, id, ReasonOf(code), ct);
             return;
         }
 
@@ -295,8 +299,7 @@ internal sealed class StationDesk(
         long waitMs = Math.Min(work.PatienceMs, leftMs / 2);
         if (waiting && WallMs - work.SinceMs > waitMs)
         {
-            submitter.Submit(
-                $"answer {id}", new AnswerLeg(id, RefusalReason.StationUnreachable), ct);
+            _answers.Add(state, id, RefusalReason.StationUnreachable, ct);
         }
     }
 

@@ -36,7 +36,7 @@ internal static class HistoryRows
         CREATE TABLE IF NOT EXISTS steps (
             trip BLOB NOT NULL, log_index INTEGER NOT NULL, leg INTEGER NOT NULL,
             kind INTEGER NOT NULL, id BLOB NOT NULL, sha256 BLOB NOT NULL,
-            PRIMARY KEY (trip, log_index)) WITHOUT ROWID, STRICT;
+            PRIMARY KEY (trip, log_index, leg)) WITHOUT ROWID, STRICT;
         CREATE TABLE IF NOT EXISTS answers (
             company TEXT PRIMARY KEY, accepted INTEGER NOT NULL, refused INTEGER NOT NULL,
             sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
@@ -76,11 +76,10 @@ internal static class HistoryRows
             if (entry.Transaction is { } transaction)
             {
                 Write(connection, entry, transaction);
-                if (transaction.Content is { Body: AnswerLeg answer, Company: var company }
-                    && entry.Outcome!.IsApplied)
+                if (AnswersOf(entry, transaction.Content.Body) is { } more)
                 {
-                    answers[company] = answers.GetValueOrDefault(company)
-                        .Plus(answer.Accepted ? new(1, 0) : new(0, 1));
+                    CompanyId company = transaction.Content.Company;
+                    answers[company] = answers.GetValueOrDefault(company).Plus(more);
                 }
             }
         }
@@ -206,7 +205,7 @@ internal static class HistoryRows
             return;
         }
 
-        if (TripStep.Of(entry, transaction) is var (trip, step))
+        foreach ((TripId trip, TripStep step) in TripStep.Of(entry, transaction))
         {
             connection.Execute(
                 "INSERT OR REPLACE INTO steps VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
@@ -230,6 +229,14 @@ internal static class HistoryRows
                 close.Period, id, RowHash.Of(Closings, Text(close.Period), id));
         }
     }
+
+    private static AnswerCounts? AnswersOf(EntryView entry, Body body) => body switch
+    {
+        _ when !entry.Outcome!.IsApplied => null,
+        AnswerLeg answer => answer.Accepted ? new(1, 0) : new(0, 1),
+        AcceptLegs many => new(many.Accepted(((TransactionEntry)entry.Entry).Effects).Count(), 0),
+        _ => null,
+    };
 
     private static void Count(SqliteConnection connection, CompanyId company, AnswerCounts more)
     {

@@ -31,15 +31,30 @@ internal enum StepKind
 /// <param name="Id">The transaction.</param>
 internal readonly record struct TripStep(long Index, int Leg, StepKind Kind, TransactionId Id)
 {
-    /// <summary>What an entry was for the trip whose leg it names; null for others.</summary>
-    public static (TripId Trip, TripStep Step)? Of(EntryView entry, SignedTransaction transaction)
+    /// <summary>What an applied entry was for each leg that it names.</summary>
+    public static IEnumerable<(TripId Trip, TripStep Step)> Of(
+        EntryView entry, SignedTransaction transaction)
     {
-        (LegId Leg, StepKind Kind)? found = transaction.Content.Body switch
+        ImmutableArray<Effect> effects = ((TransactionEntry)entry.Entry).Effects;
+        IEnumerable<(LegId Leg, StepKind Kind)> found = transaction.Content.Body switch
+        {
+            AcceptLegs many => many.Accepted(effects).Select(leg => OfAccepted(leg, effects)),
+            Body body => Of(body, effects) is { } one ? [one] : [],
+        };
+        return found.Select(each => (
+            each.Leg.Trip, new TripStep(entry.Index, each.Leg.Number, each.Kind, transaction.Id)));
+    }
+
+    private static (LegId Leg, StepKind Kind) OfAccepted(
+        LegId leg, ImmutableArray<Effect> effects) =>
+        (leg, effects.Contains(new TripConfirmed(leg.Trip)) ? StepKind.Confirms : StepKind.Other);
+
+    private static (LegId Leg, StepKind Kind)? Of(Body body, ImmutableArray<Effect> effects) =>
+        body switch
         {
             AnswerLeg { Refused: { } reason } answer =>
                 (answer.Leg, StepKind.Refuses + (int)reason),
-            AnswerLeg answer => (answer.Leg, ((TransactionEntry)entry.Entry).Effects
-                .Contains(new TripConfirmed(answer.Leg.Trip)) ? StepKind.Confirms : StepKind.Other),
+            AnswerLeg answer => OfAccepted(answer.Leg, effects),
             StartSession start => (start.Start.Session.Leg, StepKind.Starts),
             EndSession end => (end.End.Session.Leg, StepKind.Ends),
             AcknowledgeCdr known => (known.Session.Leg, StepKind.Other),
@@ -52,10 +67,6 @@ internal readonly record struct TripStep(long Index, int Leg, StepKind Kind, Tra
             // The other kinds say nothing of a leg.
             _ => null,
         };
-        return found is var (leg, kind)
-            ? (leg.Trip, new TripStep(entry.Index, leg.Number, kind, transaction.Id))
-            : null;
-    }
 }
 
 /// <summary>What made a trip what it is, in log order.</summary>

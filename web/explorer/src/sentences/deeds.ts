@@ -124,6 +124,12 @@ export const deeds: Record<string, Deed> = {
       ? ['acceptLeg', { stop: tell.stop(leg) }]
       : ['refuseLeg', { stop: tell.stop(leg), why: tell.why(refused) }],
   ),
+  AcceptLegs: deed(
+    part<Contract['LedgerAcceptLegs']>()({ legs: list(text) }),
+    ({ legs: [first, ...more] }, tell) => first !== undefined && more.length === 0
+      ? ['acceptLeg', { stop: tell.stop(first) }]
+      : ['acceptLegs', { n: 1 + more.length }],
+  ),
   CancelTrip: deed(
     part<Contract['LedgerCancelTrip']>()({ trip: text, leg: maybe(integer) }),
     ({ trip, leg }, tell) => leg === null

@@ -58,6 +58,8 @@ export const effects: Record<string, Consequence> = {
   ),
   LegGivenUp: effect(part<Contract['LedgerLegGivenUp']>()({ leg: text }), (body, tell) =>
     tell.say('legGivenUp', { stop: tell.stop(body.leg) })),
+  LegPassedOver: effect(part<Contract['LedgerLegPassedOver']>()({ leg: text }), (body, tell) =>
+    tell.say('legPassedOver', { stop: tell.stop(body.leg) })),
   LegBroken: effect(
     part<Contract['LedgerLegBroken']>()({
       broken: part<Contract['LedgerBrokenLeg']>()({

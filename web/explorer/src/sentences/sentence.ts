@@ -29,6 +29,14 @@ function consequences(list: readonly Effect[], tell: Telling): string[] {
   return [...new Set(told.filter((each) => each !== null))];
 }
 
+/** Where "the trip" would leave open which one is meant. */
+function ofManyTrips(list: readonly Effect[], tell: Telling): string[] {
+  const others = list.filter((each) => each.kind !== 'TripConfirmed');
+  const n = list.length - others.length;
+  const confirmed = tell.say(n === 1 ? 'oneConfirmed' : 'manyConfirmed', { n });
+  return [...(n === 0 ? [] : [confirmed]), ...consequences(others, tell)];
+}
+
 export function sentenceOf(
   transaction: Pick<Transaction, 'company' | 'kind' | 'body' | 'outcome' | 'effects'>,
   reader: Reader,
@@ -46,7 +54,8 @@ export function sentenceOf(
     return `${tell.say('refused', { did, why: tell.why(transaction.outcome.code) })}.`;
   }
   const news = transaction.effects.filter((each) => !saidByDeed.includes(each.kind));
-  const then = consequences(news, tell).join('; ');
+  const told = phrase === 'acceptLegs' ? ofManyTrips(news, tell) : consequences(news, tell);
+  const then = told.join('; ');
   return then === '' ? `${did}.` : `${did}: ${then}.`;
 }
 

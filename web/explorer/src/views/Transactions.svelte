@@ -19,6 +19,7 @@
   const kinds = [
     'ProposeTrip',
     'AnswerLeg',
+    'AcceptLegs',
     'CancelTrip',
     'SnoozeTrip',
     'ExtendLeg',

@@ -1,0 +1,55 @@
+using System.Text.Json;
+using Tomada.Api.Tests.Contract;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests;
+
+/// <summary>Trips whose legs were accepted by one transaction are told like any other.</summary>
+public sealed class AcceptedTogetherTests
+{
+    [Fact]
+    public async Task Each_accepted_leg_names_the_transaction_and_is_counted_once()
+    {
+        await using OneCompany company = new();
+        await company.InitializeAsync();
+        ProposeTrip[] wishes =
+            [.. Enumerable.Range(1, 3).Select(i => company.Trip(company.OnGrid(24 * i)))];
+        TripId two = await AskAsync(
+            company, wishes[0] with { Legs = [.. wishes[0].Legs, .. wishes[1].Legs] });
+        TripId canceled = await AskAsync(company, wishes[2]);
+        await company.ApplyAsync(new CancelTrip(canceled));
+
+        TransactionResult accepted = await company.ApplyAsync(
+            new AcceptLegs([new(two, 1), new(canceled, 1), new(two, 2)]));
+
+        Assert.Equal([$"{accepted.Id}", $"{accepted.Id}"], await AnswersAsync(company, two));
+        Assert.Empty(await AnswersAsync(company, canceled));
+        HistoryView history = new(company.Desk.State, company.Store.History);
+        Assert.Equal(accepted.Index, history.Steps(two).ConfirmedAt);
+        // With the one of the company's first trip.
+        Assert.Equal(
+            new AnswerCounts(3, 1),
+            company.Store.History.Read(each => HistoryRows.ReadAnswers(each, company.Desk.Self)));
+        SchemaCheck check = new(await company.Client.ReadAsync("/openapi/v1.json"));
+        JsonElement listed = await company.Client.ReadAsync("/v1/transactions?kind=AcceptLegs");
+        Assert.Single(listed.GetProperty("items").EnumerateArray());
+        Assert.Null(check.FaultOf("/v1/transactions", listed));
+    }
+
+    private static async Task<TripId> AskAsync(OneCompany company, ProposeTrip trip) =>
+        new((await company.ApplyAsync(trip)).Id.Digest);
+
+    private static async Task<string[]> AnswersAsync(OneCompany company, TripId trip)
+    {
+        JsonElement page = await company.Client.ReadAsync($"/v1/trips/{trip}");
+        return
+        [
+            .. page.GetProperty("legs").EnumerateArray()
+                .SelectMany(leg => leg.GetProperty("transactions").EnumerateArray())
+                .Select(each => each.ToString()),
+        ];
+    }
+}
