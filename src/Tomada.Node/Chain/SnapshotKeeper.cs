@@ -74,6 +74,8 @@ internal sealed partial class SnapshotKeeper(
         try
         {
             int parts = 0;
+            long seen = store.Chain.TipHeight;
+            Pace pace = Pace.OfThisThread(() => seen != (seen = store.Chain.TipHeight));
             foreach (StatePart part in StatePart.Of(standing.State))
             {
                 if (parts == ReplicationLimits.SnapshotPartsMax)
@@ -84,6 +86,7 @@ internal sealed partial class SnapshotKeeper(
                 }
 
                 _snapshots.WritePart(height, parts++, StatePart.Codec.Encode(part));
+                pace.Step();
             }
 
             // A start executes what follows the snapshot: what it does not execute must be there.

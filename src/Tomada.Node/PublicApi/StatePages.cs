@@ -117,6 +117,7 @@ internal sealed class StatePages(LedgerClient desk, NodeStore store, PublicLog l
 
             try
             {
+                store.States.Hurry();
                 await moved.WaitAsync(limit.Token);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)

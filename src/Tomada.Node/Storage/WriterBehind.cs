@@ -28,6 +28,13 @@ internal sealed class WriterBehind(
     /// <summary>Why nothing is written any more; null while all is well.</summary>
     public string? Failure => Volatile.Read(ref _failure);
 
+    /// <summary>
+    /// For a long write: whether more have come meanwhile, far from the bounds, and nobody waits.
+    /// </summary>
+    public bool MayTakeItsTime => !Volatile.Read(ref _isHurried)
+        && _items.Reader.Count is > 0 and var count && count < itemsMax / 4
+        && Volatile.Read(ref _waitingBytes) < bytesMax / 4;
+
     /// <summary>Gives a write to the thread, and returns at once.</summary>
     /// <returns>False when it was dropped.</returns>
     public bool Offer(long bytes, Action write) =>

@@ -67,6 +67,7 @@ internal sealed class StateFile : IDisposable
     private byte[] _tail = new byte[64 * 1024];
     private int _tailLength;
     private long _flushed;
+    private long _unsynced;
     private int _count;
     private StateRoot? _first;
     private StateRoot? _last;
@@ -266,7 +267,13 @@ internal sealed class StateFile : IDisposable
     {
         RandomAccess.Write(_nodes, _tail.AsSpan(0, _tailLength), _flushed);
         _flushed += _tailLength;
+        _unsynced += _tailLength;
         _tailLength = 0;
+        if (_unsynced >= StateHistoryLimits.UnsyncedBytesMax)
+        {
+            RandomAccess.FlushToDisk(_nodes);
+            _unsynced = 0;
+        }
     }
 
     private void Read(Span<byte> bytes, long address) =>

@@ -6,7 +6,7 @@ namespace Tomada.Node.Storage.States;
 
 /// <summary>
 /// Proofs of the state after each block of the last <see cref="StateHistoryLimits.Kept"/>, and of
-/// each end of a period. A thread of its own writes it, behind the chain and without syncing, so no
+/// each end of a period. A thread of its own writes it, behind the chain, so no
 /// vote waits for it. What is lost in a power cut is above the last <see cref="Sync"/>, which comes
 /// before each snapshot of the state, so the next start executes those blocks and writes them
 /// again. Why it is so: docs/design/storage.md.
@@ -99,6 +99,9 @@ public sealed class StateHistory : IDisposable
     /// <summary>Returns when everything given before can be proven, or cannot be written.</summary>
     public void WaitUntilWritten() => _writer.Finish(() => { });
 
+    /// <summary>Somebody waits for a height that was given.</summary>
+    public void Hurry() => _writer.Hurry();
+
     /// <summary>Whether the state of the height can be proven now.</summary>
     public bool Has(long height) => _files.Has(height);
 
@@ -120,7 +123,7 @@ public sealed class StateHistory : IDisposable
 
     private void Append(LedgerState state, ImmutableArray<StateValue>? written)
     {
-        _files.Append(state, written);
+        _files.Append(state, written, Pace.OfThisThread(() => _writer.MayTakeItsTime));
         Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
     }
 

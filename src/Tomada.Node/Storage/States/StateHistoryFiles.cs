@@ -121,7 +121,8 @@ internal sealed class StateHistoryFiles : IDisposable
     /// </summary>
     /// <param name="state">After the block.</param>
     /// <param name="written">The rows that the block wrote; null when they are not known.</param>
-    public void Append(LedgerState state, ImmutableArray<StateValue>? written)
+    /// <param name="pace">Of a copy of the whole state, where one is due.</param>
+    public void Append(LedgerState state, ImmutableArray<StateValue>? written, Pace pace)
     {
         if (state.Height <= (Parts is [.., var newest] ? newest.Last.Height : 0))
         {
@@ -141,7 +142,7 @@ internal sealed class StateHistoryFiles : IDisposable
         }
         else
         {
-            BeginPart(state);
+            BeginPart(state, pace);
         }
 
         if (EndsPeriod(state))
@@ -273,22 +274,27 @@ internal sealed class StateHistoryFiles : IDisposable
         return part.Bytes - copied >= Math.Max(_partBytesMin, copied);
     }
 
-    private void BeginPart(LedgerState state)
+    private void BeginPart(LedgerState state, Pace pace)
     {
         StateFile part = StateFile.Create(Path.Combine(
             _directory,
             state.Height.ToString(CultureInfo.InvariantCulture).PadLeft(NameDigits, '0')));
-        Dictionary<Digest, long> leaves = [];
+        Dictionary<Digest, long> leaves = new((int)StatePart.RowsOf(state));
         foreach (StateSection section in StatePart.Of(state).SelectMany(each => each.Sections))
         {
             foreach (StateRow row in section.Rows)
             {
                 Digest path = StateTree.Path(section.Table, row.Key);
                 leaves.Add(path, part.AppendLeaf(path, row.Value));
+                pace.Step();
             }
         }
 
-        StateCopy copy = new(part, leaf => leaves[leaf.Path]);
+        StateCopy copy = new(part, leaf =>
+        {
+            pace.Step();
+            return leaves[leaf.Path];
+        });
         part.Publish(state.Height, WallTimeOf(state), copy.Write(state.Tree, StateRef.None));
         part.KnowsPlaces = true;
         Parts = Parts.Add(part);

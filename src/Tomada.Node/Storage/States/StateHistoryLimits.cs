@@ -33,6 +33,12 @@ public static class StateHistoryLimits
     /// <summary>Blocks that wait; a further one is dropped likewise.</summary>
     public const int WaitingBlocksMax = 16_384;
 
+    /// <summary>
+    /// Bytes that the system is left to write when it likes. It would write hundreds of megabytes
+    /// at once, and the sync of a vote waits behind them.
+    /// </summary>
+    internal const long UnsyncedBytesMax = 8L * 1024 * 1024;
+
     /// <summary>Bytes gathered before they are handed to the system.</summary>
     internal const int WriteBytes = 1024 * 1024;
 }

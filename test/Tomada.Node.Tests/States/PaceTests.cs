@@ -1,0 +1,56 @@
+using Microsoft.Extensions.Time.Testing;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Tests.States;
+
+/// <summary>A copy of the state leaves the processor to decisions, unless it is needed.</summary>
+public sealed class PaceTests
+{
+    [Theory]
+    [InlineData(true, 1, 100, 700)]
+    [InlineData(true, 10, 10, 700)]
+    [InlineData(true, 50, 2, 200)]
+    [InlineData(true, 1, 3, 0)]
+    [InlineData(false, 1, 100, 0)]
+    public void It_rests_by_how_long_it_has_worked(bool mayRest, int stepMs, int steps, int restMs)
+    {
+        FakeTimeProvider time = new();
+        long begun = time.GetTimestamp();
+        Pace pace = new(() => mayRest, time, time.Advance);
+        for (int i = 0; i < steps; i++)
+        {
+            time.Advance(TimeSpan.FromMilliseconds(stepMs));
+            pace.Step();
+        }
+
+        Assert.Equal(restMs, time.GetElapsedTime(begun).TotalMilliseconds - (stepMs * steps));
+    }
+
+    [Theory]
+    [InlineData(0, 0, false, false)]
+    [InlineData(1, 10, false, true)]
+    [InlineData(1, 10, true, false)]
+    [InlineData(1, 300, false, false)]
+    [InlineData(30, 0, false, false)]
+    public async Task A_writer_takes_its_time_while_little_waits_and_nobody_does(
+        int waiting, long bytes, bool isHurried, bool mayRest)
+    {
+        using WriterBehind writer = new("test", 100, 1_000, TimeSpan.Zero);
+        TaskCompletionSource<bool> said = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Assert.True(writer.Offer(0, () =>
+        {
+            for (int i = 0; i < waiting; i++)
+            {
+                writer.Offer(bytes, () => { });
+            }
+
+            if (isHurried)
+            {
+                writer.Hurry();
+            }
+
+            said.SetResult(writer.MayTakeItsTime);
+        }));
+        Assert.Equal(mayRest, await said.Task.WaitAsync(TestContext.Current.CancellationToken));
+    }
+}
