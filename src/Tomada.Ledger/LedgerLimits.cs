@@ -239,8 +239,8 @@ public static class LedgerLimits
     public const int PeriodCdrsMax = 10_000;
 
     /// <summary>
-    /// Most CDRs, penalties and credits that one block nets from edition 2 on; the next blocks go
-    /// on, so that no decision waits long for a period's end.
+    /// Most penalties, credits and CDRs that name no period that one block nets from edition 2 on;
+    /// the next blocks go on, so that no decision waits long for a period's end.
     /// </summary>
     public const int NettingStepMax = 2_000;
 

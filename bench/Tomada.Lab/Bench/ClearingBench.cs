@@ -10,8 +10,9 @@ namespace Tomada.Lab.Bench;
 
 /// <summary>
 /// The end of a period as one member computes it: how long after its cut-off everybody knows what
-/// to pay, and how long a block is kept by it. Each number stands beside what the machine needs for
-/// the least of it: the state tree, the sums, the hashes alone.
+/// to pay, and how long a block is kept by it. Before that comes what accepting the charges costs,
+/// where their sums are kept; after it, closing when none names its period and each is marked. Each
+/// number stands beside the least that the machine needs: the state tree, sums or hashes alone.
 /// </summary>
 internal static class ClearingBench
 {
@@ -23,21 +24,29 @@ internal static class ClearingBench
     /// <summary>Measured closings, after one that warms up; the median counts.</summary>
     private const int Closings = 3;
 
-    /// <param name="charges">Accepted ones of ten companies.</param>
+    /// <summary>Blocks of acceptances after which the runtime has compiled their code.</summary>
+    private const int WarmingBlocks = 40;
+
+    /// <param name="charges">Of ten companies.</param>
     /// <param name="json">Where the results go for programs.</param>
     public static int Run(int charges, FileInfo? json)
     {
         IAnsiConsole console = AnsiConsole.Console;
         console.WriteLine(BenchReport.Machine());
         string size = charges.ToString("N0", CultureInfo.InvariantCulture);
-        console.WriteLine($"{ClearingWorld.Companies} companies, {size} accepted charges; "
+        console.WriteLine($"{ClearingWorld.Companies} companies, {size} charges; "
             + "processor time of one member");
         ClearingWorld world = new(charges);
+        Blocks accepting = Accept(world);
         Criterion[] criteria =
         [
-            .. Closing(world, charges), Posting(world), .. ClearingPrices.Measure(world, PricedMin),
+            .. Closing(world, accepting.After, charges),
+            Posting(world),
+            .. ClearingPrices.Measure(world, PricedMin),
         ];
         BenchReport.PrintCriteria(console, criteria);
+        console.WriteLine("accepting them before, all at once by silence: "
+            + $"{BenchReport.Number(accepting.LongestMs)} ms, {Cost(accepting, charges)}");
         console.WriteLine(ClearingSavings.Of(world));
         bool passed = criteria.All(each => each.Passed);
         if (json is not null)
@@ -73,51 +82,72 @@ internal static class ClearingBench
         return count / seconds.Order().ElementAt(turns / 2);
     }
 
-    private static IEnumerable<Criterion> Closing(ClearingWorld world, int charges)
+    private static Blocks Accept(ClearingWorld world)
     {
-        Close(world);
-        Closed[] all = [.. Enumerable.Range(0, Closings).Select(_ => Close(world))];
-        Closed median = all.OrderBy(each => each.Ms).ElementAt(Closings / 2);
-        yield return Criterion.Within(
-            "closing", median.Ms, CloseMsMax * Math.Max(1, charges / 100_000.0),
-            $"{median.Blocks} blocks") with
-        {
-            Peer = $"state tree alone, {BenchReport.Number(median.TreeMs)} ms",
-            Ratio = Math.Round(median.Ms / median.TreeMs, 2),
-        };
-        yield return Criterion.Within(
-            "longest-block", median.LongestMs, BlockMsMax, "netting alone") with
-        {
-            Peer = $"{median.Blocks} blocks; garbage collector in all, "
-                + $"{BenchReport.Number(median.CollectorMs)} ms",
-        };
+        Time(world.State, world.GoOn, state => Waits(state) && state.Height < WarmingBlocks);
+        return Time(world.State, world.GoOn, Waits);
+
+        static bool Waits(LedgerState state) => state.NextDeadline is not null;
     }
 
-    private static Closed Close(ClearingWorld world)
+    private static IEnumerable<Criterion> Closing(
+        ClearingWorld world, LedgerState accepted, int charges)
+    {
+        Blocks closing = Close(world, accepted, Closings);
+        yield return Criterion.Within(
+            "closing", closing.Ms, CloseMsMax * Math.Max(1, charges / 100_000.0),
+            $"{closing.Count} blocks") with
+        {
+            Peer = $"state tree alone, {BenchReport.Number(closing.TreeMs)} ms",
+        };
+        yield return Longest("longest-block", closing, charges);
+        yield return Longest("marking-block", Close(world, world.Unnamed(), 1), charges);
+    }
+
+    private static Criterion Longest(string id, Blocks blocks, int charges) =>
+        Criterion.Within(id, blocks.LongestMs, BlockMsMax, "netting alone") with
+        {
+            Peer = Cost(blocks, charges),
+        };
+
+    private static string Cost(Blocks blocks, int charges) =>
+        $"longest block of {blocks.Count}; {BenchReport.Number(blocks.Ms * 1_000 / charges)} µs a "
+        + $"CDR, the state tree alone {BenchReport.Number(blocks.TreeMs * 1_000 / charges)}";
+
+    private static Blocks Close(ClearingWorld world, LedgerState accepted, int turns)
+    {
+        Once();
+        Blocks closing = Enumerable.Range(0, turns).Select(_ => Once())
+            .OrderBy(each => each.Ms).ElementAt(turns / 2);
+        Invariant.Require(
+            closing.After.Periods[1].Positions.SequenceEqual(
+                Netting.Positions(world.Charges.Select(each => PeriodRules.ClaimOf(each.Cdr)))),
+            "the closing took every charge");
+        return closing;
+
+        Blocks Once() => Time(
+            accepted,
+            state => state == accepted ? world.Close(state) : world.GoOn(state),
+            state => state.Periods[1].State == PeriodState.CutOff);
+    }
+
+    private static Blocks Time(
+        LedgerState state, Func<LedgerState, AppliedBlock> next, Func<LedgerState, bool> goesOn)
     {
         GC.Collect();
-        TimeSpan collector = GC.GetTotalPauseDuration();
-        Closed sum = new(0, 0, 0, 0, 0);
-        LedgerState state = world.State;
+        Blocks sum = new(0, 0, 0, 0, state);
         do
         {
-            StateTree tree = state.Tree;
             double began = ProcessorMs;
-            AppliedBlock block = sum.Blocks == 0 ? world.Close() : world.GoOn(state);
+            AppliedBlock block = next(sum.After);
             double ms = ProcessorMs - began;
-            state = block.After;
-            sum = new Closed(
-                sum.Blocks + 1, sum.Ms + ms, Math.Max(sum.LongestMs, ms),
-                sum.TreeMs + TreeMs(tree, block.Written), 0);
+            sum = new Blocks(
+                sum.Count + 1, sum.Ms + ms, Math.Max(sum.LongestMs, ms),
+                sum.TreeMs + TreeMs(sum.After.Tree, block.Written), block.After);
         }
-        while (state.Periods[1].State == PeriodState.CutOff);
+        while (goesOn(sum.After));
 
-        Invariant.Require(
-            state.Of(Tables.AcceptedCdrs).IsEmpty, "the closing took every charge");
-        return sum with
-        {
-            CollectorMs = (GC.GetTotalPauseDuration() - collector).TotalMilliseconds,
-        };
+        return sum;
     }
 
     /// <summary>The same rows hashed into the same tree, and nothing else.</summary>
@@ -159,8 +189,8 @@ internal static class ClearingBench
         id, Math.Round(rate), limit, "/s", rate >= limit, "one core", peer,
         Math.Round(rate / possible, 4));
 
-    private sealed record Closed(
-        int Blocks, double Ms, double LongestMs, double TreeMs, double CollectorMs);
+    private sealed record Blocks(
+        int Count, double Ms, double LongestMs, double TreeMs, LedgerState After);
 
     /// <summary>The least that a bookkeeper does: two sums for each amount.</summary>
     private sealed class PlainSums

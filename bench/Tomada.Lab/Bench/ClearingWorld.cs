@@ -7,9 +7,9 @@ using Tomada.Transparency;
 namespace Tomada.Lab.Bench;
 
 /// <summary>
-/// A ledger on the eve of a closing: so many charges of ten companies' drivers at one another's
-/// plugs, all accepted. It is loaded as a snapshot is, for to reserve and charge each of them would
-/// take minutes and is measured elsewhere; the rules compute every CDR again when they settle it.
+/// A ledger with so many charges of ten companies' drivers at one another's plugs. It is loaded as
+/// a snapshot is, for to reserve and charge each of them would take minutes and is measured
+/// elsewhere; the rules compute every CDR again when they write it.
 /// </summary>
 internal sealed class ClearingWorld
 {
@@ -29,13 +29,10 @@ internal sealed class ClearingWorld
     private readonly CompanyId[] _companies =
         [.. Enumerable.Range(0, Companies).Select(i => CompanyId.Parse($"br-{i:d3}"))];
 
-    private readonly SortedDictionary<AccountId, Account> _accounts = [];
-
     public ClearingWorld(int charges)
     {
-        LedgerState founded = LedgerState.FromGenesis(Found());
         Charges = [.. Enumerable.Range(0, charges).Select(Make).OrderBy(each => each.Session.Id)];
-        State = Load(founded);
+        State = Load(AccountKind.Suspense, cdr => cdr);
     }
 
     /// <summary>What every plug costs.</summary>
@@ -54,13 +51,17 @@ internal sealed class ClearingWorld
     /// <summary>By the id of their sessions.</summary>
     public ImmutableArray<Charge> Charges { get; }
 
-    /// <summary>Before the period is closed.</summary>
+    /// <summary>All are acknowledged, and the next blocks accept them by silence.</summary>
     public LedgerState State { get; }
 
+    /// <summary>All are accepted and name no period, as edition 1 leaves them.</summary>
+    public LedgerState Unnamed() =>
+        Load(AccountKind.Clearing, cdr => cdr with { State = CdrState.Accepted });
+
     /// <summary>The block that closes the first period.</summary>
-    public AppliedBlock Close() => Build(State, SignedTransaction.Sign(
+    public AppliedBlock Close(LedgerState state) => Build(state, SignedTransaction.Sign(
         new Transaction(
-            State.Network, _companies[0], 0, 1, State.Time.Plus(TimeSpan.FromMinutes(5)),
+            state.Network, _companies[0], 0, 1, state.Time.Plus(TimeSpan.FromMinutes(5)),
             new ClosePeriod(1)),
         static _ => s_signature));
 
@@ -109,9 +110,8 @@ internal sealed class ClearingWorld
             random);
         Cdr cdr = CdrRules.Compute(session, request, Price, until, null) with
         {
-            State = CdrState.Accepted,
+            State = CdrState.Acknowledged,
             AcknowledgedAt = until,
-            AcceptedAt = until,
         };
         return new Charge(session, request, cdr);
     }
@@ -127,19 +127,21 @@ internal sealed class ClearingWorld
         return company;
     }
 
-    private LedgerState Load(LedgerState founded)
+    private LedgerState Load(AccountKind kind, Func<Cdr, Cdr> rowOf)
     {
-        foreach (Charge each in Charges)
+        LedgerState founded = LedgerState.FromGenesis(Found());
+        Cdr[] cdrs = [.. Charges.Select(each => rowOf(each.Cdr))];
+        SortedDictionary<AccountId, Account> accounts = [];
+        foreach (Cdr cdr in cdrs)
         {
-            Money total = each.Cdr.Total;
-            Post(each.Cdr.Owner, debit: total.Amount, credit: 0);
-            Post(each.Cdr.Home, debit: 0, credit: total.Amount);
+            Post(cdr.Owner, debit: cdr.Total.Amount, credit: 0);
+            Post(cdr.Home, debit: 0, credit: cdr.Total.Amount);
 
             void Post(CompanyId company, long debit, long credit)
             {
-                AccountId id = new(company, AccountKind.Clearing, total.Currency);
-                Account before = _accounts.GetValueOrDefault(id) ?? new Account(0, 0);
-                _accounts[id] = new Account(before.Debits + debit, before.Credits + credit);
+                AccountId id = new(company, kind, cdr.Total.Currency);
+                Account before = accounts.GetValueOrDefault(id) ?? new Account(0, 0);
+                accounts[id] = new Account(before.Debits + debit, before.Credits + credit);
             }
         }
 
@@ -151,9 +153,9 @@ internal sealed class ClearingWorld
                 each.Session.Id.Leg.Trip, TripOf(each)))),
             Section(Tables.Sessions, Charges.Select(
                 each => KeyValuePair.Create(each.Session.Id, each.Session))),
-            Section(Tables.Cdrs, Charges.Select(
-                each => KeyValuePair.Create(each.Session.Id, each.Cdr))),
-            Section(Tables.Accounts, _accounts),
+            Section(Tables.Cdrs, cdrs.Select(cdr => KeyValuePair.Create(cdr.Session, cdr))),
+            Section(Tables.Accounts, accounts),
+            .. Silences(cdrs),
         ];
         StateLoader loader = new(founded.Genesis);
         Invariant.Require(loader.TryAdd(new StatePart([.. sections]), out string? why), $"{why}");
@@ -166,6 +168,17 @@ internal sealed class ClearingWorld
         Invariant.Require(
             loader.TryFinish(seal, Digest.Zero, out LedgerState? state, out why), $"{why}");
         return state!;
+    }
+
+    private static StateSection[] Silences(Cdr[] cdrs)
+    {
+        StateSection deadlines = Section(Tables.DeadlineTimes, cdrs
+            .Where(cdr => cdr.State == CdrState.Acknowledged)
+            .Select(cdr => KeyValuePair.Create(
+                new DeadlineSubject(DeadlineKind.CdrSilence, cdr.Session.ToString()),
+                cdr.Period.Until))
+            .OrderBy(row => row.Key));
+        return deadlines.Rows.IsEmpty ? [] : [deadlines];
     }
 
     private static Trip TripOf(Charge charge) => new(
@@ -184,6 +197,6 @@ internal sealed class ClearingWorld
     /// <summary>One charge of a driver at another company's plug.</summary>
     /// <param name="Session">As its station signed it.</param>
     /// <param name="Request">What was reserved.</param>
-    /// <param name="Cdr">Accepted.</param>
+    /// <param name="Cdr">Acknowledged.</param>
     public sealed record Charge(Session Session, LegRequest Request, Cdr Cdr);
 }

@@ -227,7 +227,7 @@ public static class SettlementTrail
         private ImmutableArray<SettledClaim> Netted(LedgerState state)
         {
             IEnumerable<SettledClaim> cdrs =
-                from each in state.Cdrs.Values
+                from each in state.Cdrs.Values.Select(state.Standing)
                 where each.SettledIn == number
                 select new SettledClaim(
                     new Claim(each.Home, each.Owner, each.Total), each, null, null,

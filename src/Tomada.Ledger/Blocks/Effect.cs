@@ -174,10 +174,14 @@ public sealed record CdrPriced(CdrPrice Price) : Effect
 }
 
 /// <summary>A CDR was accepted, by word or by silence.</summary>
-public sealed record CdrAccepted(SessionId Session) : Effect
+/// <param name="Session">Whose.</param>
+/// <param name="DueIn">The period that nets it; absent in edition 1, and when the open one has no
+/// room.</param>
+public sealed record CdrAccepted(SessionId Session, int? DueIn = null) : Effect
 {
     public static new Codec<CdrAccepted> Codec { get; } = RecordCodec<CdrAccepted>.Part()
-        .Field(1, "session", x => x.Session, SessionId.Codec);
+        .Field(1, "session", x => x.Session, SessionId.Codec)
+        .OptionalValue(2, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax));
 }
 
 /// <summary>Money moved between accounts.</summary>

@@ -68,6 +68,7 @@ public static class CdrCheck
                 State = cdr.State,
                 AcknowledgedAt = cdr.AcknowledgedAt,
                 AcceptedAt = cdr.AcceptedAt,
+                DueIn = cdr.DueIn,
                 SettledIn = cdr.SettledIn,
             };
     }

@@ -182,22 +182,36 @@ internal static class CdrRules
             cdr.State is CdrState.Acknowledged or CdrState.Disputed,
             $"CDR {id} is acknowledged before it is accepted");
         Deadlines.Clear(state, DeadlineKind.CdrSilence, id.ToString());
+        int? dueIn = state.Edition.NamesPeriodAtAcceptance
+            ? DueCdrs.Add(state, PeriodRules.ClaimOf(cdr))
+            : null;
         state.Cdrs.Put(id, cdr with
         {
             State = CdrState.Accepted,
             AcceptedAt = state.Edition.NetsInSteps ? state.Time : null,
+            DueIn = dueIn,
         });
-        state.Of(Tables.AcceptedCdrs).Put(id, true);
-        state.Emit(new CdrAccepted(id));
+        if (dueIn is null)
+        {
+            state.Of(Tables.AcceptedCdrs).Put(id, true);
+        }
+
+        state.Emit(new CdrAccepted(id, dueIn));
         Move(state, cdr, AccountKind.Suspense, AccountKind.Clearing);
     }
 
     /// <summary>Nothing nets the CDR while it is disputed; what was netted stays so.</summary>
-    public static void Suspend(Working state, Cdr cdr)
+    public static void Suspend(Working state, SessionId id)
     {
+        Cdr cdr = Standing(state, state.Cdrs.Get(id));
         if (cdr.State == CdrState.Settled)
         {
             return;
+        }
+
+        if (cdr.DueIn is not null)
+        {
+            DueCdrs.Remove(state, PeriodRules.ClaimOf(cdr));
         }
 
         if (cdr.State == CdrState.Accepted)
@@ -212,17 +226,24 @@ internal static class CdrRules
             State = CdrState.Disputed,
             AcknowledgedAt = cdr.AcknowledgedAt ?? state.Time,
             AcceptedAt = null,
+            DueIn = null,
         });
     }
 
+    /// <summary>The row as it stands now: settled when the period that it names is over.</summary>
+    public static Cdr Standing(Working state, Cdr row) => row.StandingIn(DueCdrs.OpenNumber(state));
+
     /// <summary>Why the sender has no say about a CDR; null for its home company.</summary>
     public static Outcome? Refuse(
-        Working state, TransactionContext context, SessionId id, out Cdr? cdr) =>
-        !state.Cdrs.TryGet(id, out cdr)
+        Working state, TransactionContext context, SessionId id, out Cdr? cdr)
+    {
+        cdr = state.Cdrs.TryGet(id, out Cdr? row) ? Standing(state, row) : null;
+        return cdr is null
             ? Outcome.Refused(ReasonCode.NoCdr)
             : cdr.Home != context.Sender
             ? Outcome.Refused(ReasonCode.CdrOfOther, cdr.Home)
             : null;
+    }
 
     private static Outcome? Refuse(
         Working state, TransactionContext context, SessionId id, CdrState needed)

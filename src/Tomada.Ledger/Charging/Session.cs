@@ -100,6 +100,9 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// that this time could cost, by the rules of that day.</param>
 /// <param name="AcceptedAt">Block time from which on it can be netted; absent before, and in
 /// edition 1.</param>
+/// <param name="DueIn">The period that was open when it was accepted, and nets it. Its row is not
+/// written again: it is settled once that period is no longer open, although it says accepted.
+/// Absent in edition 1, and when that period had no room.</param>
 public sealed record Cdr(
     SessionId Session,
     CompanyId Home,
@@ -114,7 +117,8 @@ public sealed record Cdr(
     Timestamp? AcknowledgedAt,
     int? SettledIn,
     int? IdlePermille = null,
-    Timestamp? AcceptedAt = null)
+    Timestamp? AcceptedAt = null,
+    int? DueIn = null)
 {
     public static Codec<Cdr> Codec { get; } = RecordCodec<Cdr>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
@@ -131,8 +135,18 @@ public sealed record Cdr(
         .OptionalValue(11, "acknowledgedAt", x => x.AcknowledgedAt, Timestamp.Codec)
         .OptionalValue(12, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .OptionalValue(13, "idlePermille", x => x.IdlePermille, Codecs.Int(1, 10_000))
-        .OptionalValue(14, "acceptedAt", x => x.AcceptedAt, Timestamp.Codec);
+        .OptionalValue(14, "acceptedAt", x => x.AcceptedAt, Timestamp.Codec)
+        .OptionalValue(15, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax));
 
     /// <summary>Who is owed.</summary>
     public CompanyId Owner => Evse.Company;
+
+    /// <summary>The period that has netted it, or will; null while that is not known.</summary>
+    public int? NettedBy => SettledIn ?? DueIn;
+
+    /// <summary>The row as it stands while a period is open: settled when its own is over.
+    /// </summary>
+    public Cdr StandingIn(int openPeriod) => DueIn < openPeriod
+        ? this with { State = CdrState.Settled, SettledIn = DueIn, DueIn = null }
+        : this;
 }

@@ -40,7 +40,7 @@ internal sealed record Charge(Claim Claim, int? SettledIn)
     {
         if (id.Session is { } session)
         {
-            CdrRules.Suspend(state, state.Cdrs.Get(session));
+            CdrRules.Suspend(state, session);
         }
         else if (state.Of(Tables.BrokenLegs).Get(id.Leg) is { IsOpen: true } broken)
         {

@@ -22,6 +22,7 @@ internal static class ClearingInvariants
             CheckCdr(rows, cdr);
         }
 
+        Cdr[] standing = [.. rows.StandingCdrs];
         foreach (Period period in rows.Periods.Values)
         {
             PeriodInvariants.Check(rows, period);
@@ -30,8 +31,7 @@ internal static class ClearingInvariants
                 Claim[] settled =
                 [
                     .. Claims(
-                        rows.Cdrs.Values, rows.BrokenLegs.Values, rows.Disputes.Values,
-                        period.Number),
+                        standing, rows.BrokenLegs.Values, rows.Disputes.Values, period.Number),
                 ];
                 PeriodInvariants.CheckNetting(period, [], settled);
                 PeriodInvariants.CheckGross(state.Of(Tables.GrossDebts), period, settled);
@@ -51,6 +51,7 @@ internal static class ClearingInvariants
         CheckNoOverlap(rows);
         CheckAccounts(rows);
         CheckBalances(rows);
+        DueInvariants.Check(state);
         DebtInvariants.Check(state);
         Invariant.Require(
             rows.AcceptedCdrs.Keys.All(id => rows.Cdrs[id].State == CdrState.Accepted)
@@ -91,16 +92,19 @@ internal static class ClearingInvariants
         }
 
         // What a block settles for a period never changes again.
+        SortedDictionary<int, Claim[]> cutOff = DueInvariants.CheckChanged(state);
         foreach (int number in cdrs.Select(cdr => cdr.SettledIn)
             .Concat(broken.Select(each => each.SettledIn))
-            .Concat(disputes.Select(dispute => dispute.SettledIn)).OfType<int>().Distinct())
+            .Concat(disputes.Select(dispute => dispute.SettledIn)).OfType<int>()
+            .Union(cutOff.Keys))
         {
             PeriodInvariants.CheckNetting(
                 rows.Periods[number],
                 state.Parent.Periods.TryGetValue(number, out Period? before)
                     ? before.Positions
                     : [],
-                Claims(cdrs, broken, disputes, number));
+                Claims(cdrs, broken, disputes, number)
+                    .Concat(cutOff.GetValueOrDefault(number, [])));
         }
 
         if (state.Accounts.Changes.Length > 0)
@@ -172,7 +176,12 @@ internal static class ClearingInvariants
                     && period.State != PeriodState.Open),
             $"I5 CDR {cdr.Session} is settled in a closed period");
         Invariant.Require(
-            rows.AcceptedCdrs.ContainsKey(cdr.Session) == (cdr.State == CdrState.Accepted)
+            cdr.DueIn is not { } due
+                || (cdr.State == CdrState.Accepted && rows.Periods.ContainsKey(due)),
+            $"I5 CDR {cdr.Session} names a period only when it is accepted");
+        Invariant.Require(
+            rows.AcceptedCdrs.ContainsKey(cdr.Session)
+                    == (cdr is { State: CdrState.Accepted, DueIn: null })
                 && rows.Deadlines.ContainsKey(
                     new DeadlineSubject(DeadlineKind.CdrSilence, cdr.Session.ToString()))
                     == (cdr.State == CdrState.Acknowledged),
@@ -227,7 +236,7 @@ internal static class ClearingInvariants
     private static void CheckBalances(ClearingRows rows)
     {
         SortedDictionary<AccountId, long> expected = [];
-        foreach (Cdr cdr in rows.Cdrs.Values.Where(
+        foreach (Cdr cdr in rows.StandingCdrs.Where(
             cdr => cdr.State is not (CdrState.Settled or CdrState.Credited)))
         {
             AccountKind kind = cdr.State == CdrState.Accepted

@@ -20,8 +20,12 @@ internal sealed record ClearingRows(
     ImmutableSortedDictionary<LegId, BrokenLeg> BrokenLegs,
     ImmutableSortedDictionary<LegId, bool> OpenPenalties,
     ImmutableSortedDictionary<ChargeId, Dispute> Disputes,
-    ImmutableSortedDictionary<ChargeId, bool> OpenCredits)
+    ImmutableSortedDictionary<ChargeId, bool> OpenCredits,
+    int OpenPeriod)
 {
+    /// <summary>Settled ones say so, whatever their rows say.</summary>
+    public IEnumerable<Cdr> StandingCdrs => Cdrs.Values.Select(cdr => cdr.StandingIn(OpenPeriod));
+
     public static ClearingRows Of(LedgerState state) => new(
         state.Trips,
         state.Tariffs,
@@ -38,7 +42,8 @@ internal sealed record ClearingRows(
         state.Of(Tables.BrokenLegs),
         state.Of(Tables.OpenPenalties),
         state.Of(Tables.Disputes),
-        state.Of(Tables.OpenCredits));
+        state.Of(Tables.OpenCredits),
+        state.OpenPeriodNumber);
 
     public static ClearingRows Of(Working state) => new(
         state.Trips.Rows,
@@ -56,5 +61,6 @@ internal sealed record ClearingRows(
         state.Of(Tables.BrokenLegs).Rows,
         state.Of(Tables.OpenPenalties).Rows,
         state.Of(Tables.Disputes).Rows,
-        state.Of(Tables.OpenCredits).Rows);
+        state.Of(Tables.OpenCredits).Rows,
+        DueCdrs.OpenNumber(state));
 }

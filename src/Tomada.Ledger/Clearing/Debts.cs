@@ -58,11 +58,13 @@ internal static class Debts
     public static IEnumerable<Claim> All(StateRows rows)
     {
         ImmutableSortedDictionary<TripId, Trip> trips = rows.Of(Tables.Trips);
+        int open = rows.Of(Tables.Periods).Keys.LastOrDefault();
         return rows.Of(Tables.Holds).Values
             .Select(hold => OfHold(
                 hold.Home, trips[hold.Leg.Trip].Legs[hold.Leg.Number - 1].Request))
             .Concat(rows.Of(Tables.Cdrs).Values
-                .Where(cdr => cdr.State is not (CdrState.Settled or CdrState.Credited))
+                .Where(cdr => cdr.StandingIn(open).State
+                    is not (CdrState.Settled or CdrState.Credited))
                 .Select(PeriodRules.ClaimOf))
             .Concat(rows.Of(Tables.Disputes).Values
                 .Where(dispute => dispute.AwaitsNetting).Select(PeriodRules.ClaimOf))

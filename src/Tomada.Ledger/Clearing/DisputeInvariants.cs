@@ -47,7 +47,7 @@ internal static class DisputeInvariants
             : dispute.State == DisputeState.Credited
             ? cdr.State == CdrState.Credited
             : cdr.State is CdrState.Accepted or CdrState.Settled;
-        return (PeriodRules.ClaimOf(cdr), cdr.SettledIn, isThere);
+        return (PeriodRules.ClaimOf(cdr), cdr.StandingIn(rows.OpenPeriod).SettledIn, isThere);
     }
 
     private static (Claim Claim, int? SettledIn, bool IsThere) OfPenalty(

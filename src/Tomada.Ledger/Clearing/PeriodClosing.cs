@@ -15,8 +15,9 @@ public sealed record PeriodCutOff(int Period) : Effect
 }
 
 /// <summary>
-/// The end of a period. Its cut-off is the block that closes it, and the next period opens there;
-/// netting takes so many blocks that none of them is long, whatever was accepted.
+/// The end of a period. Its cut-off is the block that closes it, and the next period opens there.
+/// The CDRs that name it are netted at once, by their sums. Penalties, credits and other CDRs are
+/// marked one by one, in so many blocks that none of them is long.
 /// </summary>
 internal static class PeriodClosing
 {
@@ -26,7 +27,9 @@ internal static class PeriodClosing
         state.Periods.Put(
             open.Number + 1,
             new Period(open.Number + 1, PeriodState.Open, state.Time, null, [], []));
-        GoOn(state, open with { State = PeriodState.CutOff, Until = state.Time });
+        state.Of(Tables.OpenPeriod).Put(Tables.OnlyRow, open.Number + 1);
+        Period cut = open with { State = PeriodState.CutOff, Until = state.Time };
+        GoOn(state, Net(state, cut, DueCdrs.Take(state)));
     }
 
     /// <summary>The next step of a period that was cut off.</summary>
@@ -57,11 +60,8 @@ internal static class PeriodClosing
             ? LedgerLimits.NettingStepMax
             : LedgerLimits.PeriodCdrsMax;
         PeriodContent content = WaitingFor(state, period, most);
-        ImmutableArray<Position> positions = Netting.Positions(content.Claims, period.Positions);
-        ImmutableArray<Payment> payments = Netting.Payments(positions);
         Settle(state, period.Number, content);
-        Replace(state, period.Payments, payments);
-        period = period with { Positions = positions, Payments = payments };
+        period = Net(state, period, [.. content.Claims]);
         if (state.Edition.NetsInSteps && content.Count == most)
         {
             state.Periods.Put(period.Number, period);
@@ -72,9 +72,29 @@ internal static class PeriodClosing
 
         Finish(state, period with
         {
-            State = payments.IsEmpty ? PeriodState.Final : PeriodState.Closed,
+            State = period.Payments.IsEmpty ? PeriodState.Final : PeriodState.Closed,
         });
         return true;
+    }
+
+    /// <summary>The period with these claims too; they are owed as its payments now.</summary>
+    private static Period Net(Working state, Period period, ImmutableArray<Claim> claims)
+    {
+        if (claims.IsEmpty)
+        {
+            return period;
+        }
+
+        ImmutableArray<Position> positions = Netting.Positions(claims, period.Positions);
+        ImmutableArray<Payment> payments = Netting.Payments(positions);
+        Debts.Remove(state, claims);
+        Replace(state, period.Payments, payments);
+        if (state.Edition.ReturnsLosses)
+        {
+            GrossDebts.Add(state, period.Number, claims);
+        }
+
+        return period with { Positions = positions, Payments = payments };
     }
 
     private static PeriodContent WaitingFor(Working state, Period period, int most)
@@ -129,12 +149,6 @@ internal static class PeriodClosing
         {
             state.Of(Tables.Disputes).Put(credited.Session, credited with { SettledIn = period });
             state.Of(Tables.OpenCredits).Remove(credited.Session);
-        }
-
-        Debts.Remove(state, content.Claims);
-        if (state.Edition.ReturnsLosses)
-        {
-            GrossDebts.Add(state, period, content.Claims);
         }
     }
 

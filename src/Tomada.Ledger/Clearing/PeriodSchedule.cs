@@ -64,7 +64,8 @@ internal static class PeriodSchedule
     }
 
     private static bool Waits(Working state) =>
-        !state.Of(Tables.AcceptedCdrs).Rows.IsEmpty
+        !state.Of(Tables.DueDebts).Rows.IsEmpty
+        || !state.Of(Tables.AcceptedCdrs).Rows.IsEmpty
         || !state.Of(Tables.OpenPenalties).Rows.IsEmpty
         || !state.Of(Tables.OpenCredits).Rows.IsEmpty;
 

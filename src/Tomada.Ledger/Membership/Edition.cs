@@ -69,6 +69,10 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether a period may be netted by several blocks.</summary>
     public bool NetsInSteps => Number >= 2;
 
+    /// <summary>Whether a CDR names its period when it is accepted, and is not written again.
+    /// </summary>
+    public bool NamesPeriodAtAcceptance => Number >= 2;
+
     /// <summary>Whether the loss of a payment returns to whom its debtor had owed.</summary>
     public bool ReturnsLosses => Number >= 2;
 

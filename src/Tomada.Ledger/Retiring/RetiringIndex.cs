@@ -13,7 +13,7 @@ internal static class RetiringIndex
     {
         SortedSet<int> periods = [.. state.Periods.Changes.Select(row => row.Key)];
         SortedDictionary<int, int> claims = [];
-        Count(claims, state.Cdrs, cdr => cdr.SettledIn);
+        Count(claims, state.Cdrs, cdr => cdr.NettedBy);
         Count(claims, state.Of(Tables.BrokenLegs), broken => broken.SettledIn);
         Count(claims, state.Of(Tables.Disputes), dispute => dispute.SettledIn);
 
@@ -38,9 +38,9 @@ internal static class RetiringIndex
         foreach (ChargeId id in state.Of(Tables.Disputes).Changes.Select(row => row.Key))
         {
             if (state.Parent.Trips.TryGetValue(id.Leg.Trip, out Trip? trip)
-                && RetiringRules.TripLeaves(trip, before) is { } at)
+                && RetiringRules.TripLeaves(trip, before) is var (period, leaves))
             {
-                state.Of(Tables.Retiring).Remove(new Retirement(at, 0, id.Leg.Trip));
+                RetiringQueues.Remove(state, period, leaves);
             }
         }
     }
@@ -61,9 +61,9 @@ internal static class RetiringIndex
             {
                 TripId id = tripOf(row.Key);
                 if (id != last && state.Trips.TryGet(id, out Trip? trip)
-                    && RetiringRules.TripLeaves(trip, rows) is { } at)
+                    && RetiringRules.TripLeaves(trip, rows) is var (period, leaves))
                 {
-                    state.Of(Tables.Retiring).Put(new Retirement(at, 0, id), true);
+                    RetiringQueues.Add(state, period, leaves);
                 }
 
                 last = id;
@@ -79,7 +79,7 @@ internal static class RetiringIndex
                 && !state.Of(Tables.PeriodClaims).Contains(number)
                 && RetiringRules.PeriodLeaves(period) is { } at)
             {
-                state.Of(Tables.Retiring).Put(new Retirement(at, number, default), true);
+                RetiringQueues.Add(state, 0, new Retirement(at, number, default));
             }
         }
     }

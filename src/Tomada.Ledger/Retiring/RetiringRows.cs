@@ -3,50 +3,40 @@ using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
+/// <summary>The last that happened to something.</summary>
+/// <param name="UnixMs">Block time; 0 when nothing did.</param>
+/// <param name="Period">The one that nets it, whose cut-off counts too; 0 when none does.</param>
+internal readonly record struct LastEvent(long UnixMs, int Period)
+{
+    public LastEvent Or(LastEvent other) =>
+        new(Math.Max(UnixMs, other.UnixMs), Math.Max(Period, other.Period));
+}
+
 /// <summary>The rows that say whether anything can still happen to a trip.</summary>
 internal sealed record RetiringRows(
     ImmutableSortedDictionary<SessionId, Cdr> Cdrs,
     ImmutableSortedDictionary<LegId, BrokenLeg> BrokenLegs,
-    ImmutableSortedDictionary<ChargeId, Dispute> Disputes,
-    ImmutableSortedDictionary<int, Period> Periods)
+    ImmutableSortedDictionary<ChargeId, Dispute> Disputes)
 {
     public static RetiringRows Of(Working state) => new(
-        state.Cdrs.Rows,
-        state.Of(Tables.BrokenLegs).Rows,
-        state.Of(Tables.Disputes).Rows,
-        state.Periods.Rows);
+        state.Cdrs.Rows, state.Of(Tables.BrokenLegs).Rows, state.Of(Tables.Disputes).Rows);
 
-    public static RetiringRows Of(StateRows rows) => new(
-        rows.Of(Tables.Cdrs),
-        rows.Of(Tables.BrokenLegs),
-        rows.Of(Tables.Disputes),
-        rows.Of(Tables.Periods));
+    public static RetiringRows Of(StateRows rows) =>
+        new(rows.Of(Tables.Cdrs), rows.Of(Tables.BrokenLegs), rows.Of(Tables.Disputes));
 
-    /// <summary>Block time of a period's cut-off.</summary>
-    public Timestamp CutOff(int period) => Periods[period].Until!.Value;
+    /// <summary>Of a CDR; null while it waits for anything but its period's end.</summary>
+    public LastEvent? LastOf(Cdr cdr) => LastOf(
+        cdr.Session, cdr.NettedBy, cdr.NettedBy is null && cdr.State != CdrState.Credited);
 
-    /// <summary>
-    /// When the last happened to a CDR that it can change no more; null while something can.
-    /// </summary>
-    public Timestamp? LastOf(Cdr cdr) => LastOf(
-        cdr.Session, cdr.SettledIn, cdr.SettledIn is null && cdr.State != CdrState.Credited);
-
-    /// <summary>The same for a leg that was not kept; the beginning of time where nothing is owed.
-    /// </summary>
-    public Timestamp? LastOf(BrokenLeg broken) =>
+    /// <summary>The same for a leg that was not kept.</summary>
+    public LastEvent? LastOf(BrokenLeg broken) =>
         LastOf(broken.Leg, broken.SettledIn, broken.IsOwed);
 
-    private Timestamp? LastOf(ChargeId id, int? settledIn, bool isOwed)
+    private LastEvent? LastOf(ChargeId id, int? period, bool isOwed)
     {
         Disputes.TryGetValue(id, out Dispute? dispute);
-        if (isOwed || dispute is { IsOpen: true } or { AwaitsNetting: true })
-        {
-            return null;
-        }
-
-        long last = dispute?.EndedAt?.UnixMs ?? 0;
-        return new Timestamp((dispute?.SettledIn ?? settledIn) is { } period
-            ? Math.Max(last, CutOff(period).UnixMs)
-            : last);
+        return isOwed || dispute is { IsOpen: true } or { AwaitsNetting: true }
+            ? null
+            : new LastEvent(dispute?.EndedAt?.UnixMs ?? 0, dispute?.SettledIn ?? period ?? 0);
     }
 }

@@ -15,14 +15,10 @@ internal static class RetiringRules
     {
         ImmutableArray<RetiredTrip>.Builder trips = ImmutableArray.CreateBuilder<RetiredTrip>();
         ImmutableArray<Period>.Builder periods = ImmutableArray.CreateBuilder<Period>();
-        Retirement[] due =
-        [
-            .. state.Of(Tables.Retiring).Rows.Keys
-                .TakeWhile(each => each.At <= state.Time).Take(LedgerLimits.RetiringMax),
-        ];
-        foreach (Retirement each in due)
+        (int, Retirement)[] due = [.. RetiringQueues.Due(state).Take(LedgerLimits.RetiringMax)];
+        foreach ((int queue, Retirement each) in due)
         {
-            state.Of(Tables.Retiring).Remove(each);
+            RetiringQueues.Remove(state, queue, each);
             if (each.Period == 0)
             {
                 trips.Add(Retire(state, state.Trips.Get(each.Trip)));
@@ -48,22 +44,23 @@ internal static class RetiringRules
 
     /// <summary>
     /// From when on a trip may leave: <see cref="LedgerLimits.EndedStaysMs"/> after the last that
-    /// happened to it. Null while something still can.
+    /// happened to it, and after the cut-off of the period named (0 for none). Null while it waits
+    /// for anything else.
     /// </summary>
-    public static Timestamp? TripLeaves(Trip trip, RetiringRows rows)
+    public static (int Period, Retirement Leaves)? TripLeaves(Trip trip, RetiringRows rows)
     {
         if (trip.State is TripState.Waiting or TripState.Held or TripState.Confirmed)
         {
             return null;
         }
 
-        long last = trip.DecideBy.UnixMs;
+        LastEvent last = new(trip.DecideBy.UnixMs, 0);
         foreach (Leg leg in trip.Legs)
         {
             LegId id = TripRules.IdOf(trip, leg);
             if (leg.State is LegState.Fulfilled or LegState.Unused or LegState.Broken)
             {
-                last = Math.Max(last, leg.Request.Window.Until.UnixMs);
+                last = last.Or(new LastEvent(leg.Request.Window.Until.UnixMs, 0));
             }
 
             for (int attempt = 1; attempt <= leg.Attempt; attempt++)
@@ -75,7 +72,7 @@ internal static class RetiringRules
                         return null;
                     }
 
-                    last = Math.Max(last, end.UnixMs);
+                    last = last.Or(end);
                 }
             }
 
@@ -86,11 +83,12 @@ internal static class RetiringRules
                     return null;
                 }
 
-                last = Math.Max(last, end.UnixMs);
+                last = last.Or(end);
             }
         }
 
-        return new Timestamp(last + LedgerLimits.EndedStaysMs);
+        Timestamp at = new(last.UnixMs + LedgerLimits.EndedStaysMs);
+        return (last.Period, new Retirement(at, 0, trip.Id));
     }
 
     /// <summary>The same for a period of which no claim is in the state any more.</summary>
@@ -148,7 +146,7 @@ internal static class RetiringRules
         return new RetiredTrip(
             trip,
             sessions.DrainToImmutable(),
-            cdrs.DrainToImmutable(),
+            [.. cdrs.Select(cdr => CdrRules.Standing(state, cdr))],
             prices.DrainToImmutable(),
             broken.DrainToImmutable(),
             disputes.Count == 0 ? null : disputes.DrainToImmutable());

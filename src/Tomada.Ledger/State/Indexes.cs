@@ -73,24 +73,26 @@ internal static class Indexes
         return newest.Select(each => KeyValuePair.Create(each.Key, each.Value.Id));
     }
 
-    public static IEnumerable<KeyValuePair<Retirement, bool>> Retiring(StateRows rows)
+    public static IEnumerable<KeyValuePair<int, ImmutableSortedSet<Retirement>>> Retiring(
+        StateRows rows)
     {
         RetiringRows needed = RetiringRows.Of(rows);
         SortedSet<int> named = [.. PeriodClaims(rows).Select(each => each.Key)];
-        IEnumerable<Retirement> trips = rows.Of(Tables.Trips).Values
-            .Select(trip => (trip.Id, At: RetiringRules.TripLeaves(trip, needed)))
-            .Where(each => each.At is not null)
-            .Select(each => new Retirement(each.At!.Value, 0, each.Id));
-        IEnumerable<Retirement> periods = rows.Of(Tables.Periods).Values
+        IEnumerable<(int Period, Retirement Each)> trips = rows.Of(Tables.Trips).Values
+            .Select(trip => RetiringRules.TripLeaves(trip, needed))
+            .OfType<(int, Retirement)>();
+        IEnumerable<(int Period, Retirement Each)> periods = rows.Of(Tables.Periods).Values
             .Where(period => !named.Contains(period.Number))
             .Select(period => (period.Number, At: RetiringRules.PeriodLeaves(period)))
             .Where(each => each.At is not null)
-            .Select(each => new Retirement(each.At!.Value, each.Number, default));
-        return trips.Concat(periods).Select(each => KeyValuePair.Create(each, true));
+            .Select(each => (0, new Retirement(each.At!.Value, each.Number, default)));
+        return trips.Concat(periods)
+            .GroupBy(queued => queued.Period, queued => queued.Each)
+            .Select(queue => KeyValuePair.Create(queue.Key, queue.ToImmutableSortedSet()));
     }
 
     public static IEnumerable<KeyValuePair<int, int>> PeriodClaims(StateRows rows) =>
-        rows.Of(Tables.Cdrs).Values.Select(cdr => cdr.SettledIn)
+        rows.Of(Tables.Cdrs).Values.Select(cdr => cdr.NettedBy)
             .Concat(rows.Of(Tables.BrokenLegs).Values.Select(broken => broken.SettledIn))
             .Concat(rows.Of(Tables.Disputes).Values.Select(dispute => dispute.SettledIn))
             .OfType<int>()
@@ -131,9 +133,22 @@ internal static class Indexes
             .SelectMany(evse => TariffNames.Of(evse.Published))
             .CountBy(tariff => tariff);
 
+    public static IEnumerable<KeyValuePair<int, int>> OpenPeriod(StateRows rows) =>
+        rows.Of(Tables.Periods).Keys.TakeLast(1)
+            .Select(number => KeyValuePair.Create(Tables.OnlyRow, number));
+
+    public static IEnumerable<KeyValuePair<DebtId, CdrSum>> DueDebts(StateRows rows) =>
+        DueClaims(rows).AggregateBy(
+            Ledger.Debts.IdOf, default(CdrSum), (sum, claim) => sum.Plus(1, claim));
+
+    public static IEnumerable<KeyValuePair<AccountId, CdrSum>> DuePositions(StateRows rows) =>
+        DueClaims(rows)
+            .SelectMany(DueCdrs.PositionsOf, (claim, id) => (Claim: claim, Id: id))
+            .AggregateBy(each => each.Id, default(CdrSum), (sum, each) => sum.Plus(1, each.Claim));
+
     public static IEnumerable<KeyValuePair<SessionId, bool>> AcceptedCdrs(StateRows rows) =>
         rows.Of(Tables.Cdrs).Values
-            .Where(cdr => cdr.State == CdrState.Accepted)
+            .Where(cdr => cdr is { State: CdrState.Accepted, DueIn: null })
             .Select(cdr => KeyValuePair.Create(cdr.Session, true));
 
     public static IEnumerable<KeyValuePair<LegId, bool>> OpenPenalties(StateRows rows) =>
@@ -162,6 +177,13 @@ internal static class Indexes
         }
 
         return new StateRows(tables);
+    }
+
+    private static IEnumerable<Claim> DueClaims(StateRows rows)
+    {
+        int open = rows.Of(Tables.Periods).Keys.LastOrDefault();
+        return rows.Of(Tables.Cdrs).Values
+            .Where(cdr => cdr.DueIn == open).Select(PeriodRules.ClaimOf);
     }
 
     private static bool IsNewer(Session session, Session other)

@@ -111,7 +111,10 @@ public sealed class LedgerState
 
     public ImmutableSortedDictionary<SessionId, Session> Sessions => Of(Tables.Sessions);
 
+    /// <summary>As their rows are; whether one is settled, <see cref="Standing"/> says.</summary>
     public ImmutableSortedDictionary<SessionId, Cdr> Cdrs => Of(Tables.Cdrs);
+
+    public int OpenPeriodNumber => Of(Tables.OpenPeriod)[Tables.OnlyRow];
 
     public ImmutableSortedDictionary<LegId, Hold> Holds => Of(Tables.Holds);
 
@@ -161,9 +164,13 @@ public sealed class LedgerState
         }
 
         state.Periods.Put(1, new Period(1, PeriodState.Open, draft.Time, null, [], []));
+        state.Of(Tables.OpenPeriod).Put(Tables.OnlyRow, 1);
         (StateRows rows, StateTree tree) = state.Finish();
         return new LedgerState(empty, rows, tree);
     }
+
+    /// <summary>A CDR's row as it stands: settled when the period that it names is over.</summary>
+    public Cdr Standing(Cdr row) => row.StandingIn(OpenPeriodNumber);
 
     /// <summary>All rows of a table.</summary>
     public ImmutableSortedDictionary<TKey, TValue> Of<TKey, TValue>(Table<TKey, TValue> table)

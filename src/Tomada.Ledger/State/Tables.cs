@@ -234,7 +234,22 @@ public static class Tables
     public static Table<EvseId, SessionId> NewestSessions { get; } =
         Index("newest-session", EvseId.Codec, SessionId.Codec, Indexes.NewestSessions);
 
-    /// <summary>The CDRs that the next closing of a period nets.</summary>
+    /// <summary>One row: the number of the open period.</summary>
+    public static Table<int, int> OpenPeriod { get; } = Index(
+        "open-period", s_onlyRow, Codecs.Int(1, LedgerLimits.PeriodMax), Indexes.OpenPeriod);
+
+    /// <summary>The CDRs that name the open period, by debtor and creditor.</summary>
+    public static Table<DebtId, CdrSum> DueDebts { get; } =
+        Index("due-debt", DebtId.Codec, CdrSum.Codec, Indexes.DueDebts);
+
+    /// <summary>
+    /// The same by clearing account, owed and owing together; at most
+    /// <see cref="LedgerLimits.PeriodPositionsMax"/>.
+    /// </summary>
+    public static Table<AccountId, CdrSum> DuePositions { get; } =
+        Index("due-position", AccountId.Codec, CdrSum.Codec, Indexes.DuePositions);
+
+    /// <summary>Accepted CDRs that name no period: the next closing with room nets them.</summary>
     public static Table<SessionId, bool> AcceptedCdrs { get; } =
         Index("accepted-cdr", SessionId.Codec, Codecs.Bool, Indexes.AcceptedCdrs);
 
@@ -258,12 +273,15 @@ public static class Tables
     public static Table<CompanyId, int> LatePayments { get; } = Index(
         "late-payments", CompanyId.Codec, Codecs.Int(1, int.MaxValue), Indexes.LatePayments);
 
-    /// <summary>What may leave the state, soonest first.</summary>
-    public static Table<Retirement, bool> Retiring { get; } =
-        Index("retiring", Retirement.Codec, Codecs.Bool, Indexes.Retiring);
+    /// <summary>What may leave the state, by the period that nets it; no row is empty.</summary>
+    public static Table<int, ImmutableSortedSet<Retirement>> Retiring { get; } = Index(
+        "retiring",
+        Codecs.Int(0, LedgerLimits.PeriodMax),
+        RetiringQueues.RowCodec,
+        Indexes.Retiring);
 
     /// <summary>
-    /// How many CDRs, penalties and credits of the state a period settled; none is zero.
+    /// How many CDRs, penalties and credits of the state name a period; none is zero.
     /// </summary>
     public static Table<int, int> PeriodClaims { get; } = Index(
         "period-claims",

@@ -8,9 +8,11 @@ public sealed class TripWatch(TripId trip)
 {
     /// <summary>
     /// CDRs and credits that no closed period has netted, with the block time from which on one
-    /// can.
+    /// can, and the period where they name it.
     /// </summary>
-    private readonly SortedDictionary<(ChargeId Charge, bool IsCredit), Timestamp> _waiting = [];
+    private readonly SortedDictionary<(ChargeId Charge, bool IsCredit), (Timestamp At, int? DueIn)>
+        _waiting = [];
+
     private readonly SortedSet<ChargeId> _netted = [];
     private readonly SortedSet<CompanyId> _companies = [];
     private readonly SortedDictionary<int, SortedSet<int>> _payments = [];
@@ -113,7 +115,9 @@ public sealed class TripWatch(TripId trip)
     /// was accepted meanwhile is the next one's.
     /// </summary>
     private IEnumerable<(ChargeId Charge, bool IsCredit)> NettedBy(Period closed) => _waiting
-        .Where(each => closed.Until is not { } until || each.Value <= until)
+        .Where(each => each.Value.DueIn is { } due
+            ? due == closed.Number
+            : closed.Until is not { } until || each.Value.At <= until)
         .Select(each => each.Key);
 
     private void Note(Effect effect, Timestamp time, bool moves)
@@ -121,15 +125,15 @@ public sealed class TripWatch(TripId trip)
         switch (effect)
         {
             case CdrAccepted each when each.Session.Leg.Trip == trip:
-                _waiting[(each.Session, false)] = time;
+                _waiting[(each.Session, false)] = (time, each.DueIn);
                 break;
-            // An accepted CDR goes back into suspense, unless a step of netting was faster.
+            // An accepted CDR goes back into suspense, unless netting was faster.
             case DisputeWaits each when moves:
                 _waiting.Remove((each.Session, false));
                 break;
             case DisputeEnded { End: DisputeState.Credited } each
                 when each.Session.Leg.Trip == trip && (each.Owed.Amount > 0 || IsNetted(each)):
-                _waiting[(each.Session, true)] = time;
+                _waiting[(each.Session, true)] = (time, null);
                 break;
             case PeriodClosed each when NettedBy(each.Period).ToList() is { Count: > 0 } netted:
                 // Netting is multilateral: the trip's money is in the payments of its companies.

@@ -34,7 +34,7 @@ internal static class MoneyMatters
             && state.Cdrs.TryGetValue(session, out Cdr? cdr))
         {
             json.WritePropertyName("cdr");
-            Cdr.Codec.WriteJson(json, cdr);
+            Cdr.Codec.WriteJson(json, state.Standing(cdr));
         }
 
         json.WriteEndObject();

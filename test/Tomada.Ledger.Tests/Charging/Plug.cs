@@ -34,7 +34,7 @@ internal sealed class Plug
 
     public Session Session => _world.State.Sessions[Id];
 
-    public Cdr Cdr => _world.State.Cdrs[Id];
+    public Cdr Cdr => _world.State.Standing(_world.State.Cdrs[Id]);
 
     /// <summary>A confirmed trip of one leg, and block time 2 minutes into its window.</summary>
     public static Plug Confirmed(

@@ -4,8 +4,8 @@ using Tomada.Transparency;
 namespace Tomada.Ledger.Tests.Clearing;
 
 /// <summary>
-/// A state with a session of many trips, each accepted; written past the rules, which would take
-/// thousands of blocks.
+/// A state with a session of many trips, each accepted and naming no period; written past the
+/// rules, which would take thousands of blocks.
 /// </summary>
 internal static class AcceptedCharges
 {

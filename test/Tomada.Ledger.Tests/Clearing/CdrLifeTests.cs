@@ -77,7 +77,7 @@ public class CdrLifeTests
         Assert.Equal(CdrState.Acknowledged, plug.Cdr.State);
         RuleEntry entry = Assert.IsType<RuleEntry>(Assert.Single(_world.AppendAt(silence).Entries));
 
-        Assert.Equal(new CdrAccepted(plug.Id), entry.Effects[0]);
+        Assert.Equal(new CdrAccepted(plug.Id, DueIn: 1), entry.Effects[0]);
         Assert.Equal(CdrState.Accepted, plug.Cdr.State);
     }
 

@@ -67,7 +67,7 @@ public class ClearingHistoryTests
                 Snapshots.AssertComesBack(world);
                 AssertLetsGo(world);
                 Assert.All(
-                    world.State.Cdrs.Values,
+                    Retired(world).SelectMany(x => x.Cdrs),
                     x => Assert.True(x.State is CdrState.Settled or CdrState.Credited));
                 Assert.DoesNotContain(
                     world.State.Of(Tables.BrokenLegs).Values, broken => broken.IsOpen);

@@ -57,13 +57,57 @@ public class ClearingInvariantsTests
     public void I5_a_period_settles_nothing_but_its_CDRs() => Broken("I5", state =>
     {
         state.Cdrs.Put(
-            _accepted.Id, _accepted.Cdr with { State = CdrState.Settled, SettledIn = 1 });
-        state.Of(Tables.AcceptedCdrs).Remove(_accepted.Id);
-    }, alsoInTheBlock: false);
+            _accepted.Id,
+            _accepted.Cdr with { State = CdrState.Settled, SettledIn = 1, DueIn = null });
+        DueCdrs.Take(state);
+    });
+
+    [Fact]
+    public void I5_no_CDR_comes_to_a_period_that_is_over() => Broken("I5", state =>
+    {
+        state.Cdrs.Put(_accepted.Id, _accepted.Cdr with { DueIn = 1 });
+        DueCdrs.Take(state);
+    });
+
+    [Fact]
+    public void I5_no_CDR_is_netted_twice() => Broken("I5", state =>
+    {
+        Cdr row = state.Cdrs.Get(_settled.Id);
+        state.Cdrs.Put(
+            _settled.Id, row with { DueIn = DueCdrs.Add(state, PeriodRules.ClaimOf(row)) });
+    });
+
+    [Fact]
+    public void I5_only_an_accepted_CDR_names_a_period() => Broken("I5", state =>
+        state.Cdrs.Put(_issued.Id, _issued.Cdr with
+        {
+            DueIn = DueCdrs.Add(state, PeriodRules.ClaimOf(_issued.Cdr)),
+        }));
+
+    [Fact]
+    public void I5_a_period_nets_the_sums_of_its_CDRs_and_no_more() => Broken("I5", state =>
+    {
+        DueCdrs.Add(state, new Claim(LedgerWorld.A, LedgerWorld.B, new Money(1, Currency.Brl)));
+        PeriodClosing.Begin(state, state.Periods.Get(2));
+    });
+
+    [Fact]
+    public void I5_a_period_nets_all_its_CDRs() => Broken("I5", state =>
+    {
+        DueCdrs.Take(state);
+        PeriodClosing.Begin(state, state.Periods.Get(2));
+    });
 
     [Fact]
     public void I5_an_accepted_CDR_waits_for_netting() => Broken("I5", state =>
-        state.Of(Tables.AcceptedCdrs).Remove(_accepted.Id), alsoInTheBlock: false);
+        DueCdrs.Remove(state, PeriodRules.ClaimOf(_accepted.Cdr)));
+
+    [Fact]
+    public void I5_so_does_one_that_names_no_period() => Broken("I5", state =>
+    {
+        state.Cdrs.Put(_accepted.Id, _accepted.Cdr with { DueIn = null });
+        DueCdrs.Take(state);
+    });
 
     [Fact]
     public void I6_a_completed_session_has_a_CDR() => Broken("I6", state =>

@@ -28,8 +28,7 @@ public class PeriodScheduleTests
     [Fact]
     public void An_empty_one_goes_on()
     {
-        Working state = End(state => state.Of(Tables.AcceptedCdrs).Remove(
-            state.Of(Tables.AcceptedCdrs).Rows.Keys.Single()));
+        Working state = End(state => DueCdrs.Take(state));
         Assert.Equal(PeriodState.Open, state.Periods.Get(1).State);
         Assert.Null(NextEnd(state));
     }

@@ -33,11 +33,11 @@ public sealed class TripWatchTests
         Assert.Equal(["acceptance"], Next(LedgerWorld.A, new AcceptCdr(_session)));
         Assert.Empty(Next());
         Assert.Equal(PeriodState.Closed, _state.Periods[1].State);
-        Assert.Null(_state.Cdrs[_session].SettledIn);
+        Assert.Null(SettledIn);
         Assert.Empty(Pay(1));
 
         Assert.Equal(["netting"], Next(LedgerWorld.C, new ClosePeriod(2)));
-        Assert.Equal(2, _state.Cdrs[_session].SettledIn);
+        Assert.Equal(2, SettledIn);
         Assert.Equal(["payment"], Pay(2));
     }
 
@@ -49,7 +49,7 @@ public sealed class TripWatchTests
         Assert.Empty(Next());
 
         Assert.Equal(["netting"], Next());
-        Assert.Equal(1, _state.Cdrs[_session].SettledIn);
+        Assert.Equal(1, SettledIn);
         Assert.Equal(["payment"], Pay(1));
     }
 
@@ -65,6 +65,22 @@ public sealed class TripWatchTests
         Assert.Empty(Next());
         Assert.Equal(PeriodState.Closed, _state.Periods[1].State);
     }
+
+    [Fact]
+    public void What_is_accepted_behind_the_cut_off_in_its_block_belongs_to_the_next()
+    {
+        // Those of other companies come before the proposer's own.
+        Assert.Equal(["acceptance"], Next(
+            _world.Transaction(LedgerWorld.C, new ClosePeriod(1)),
+            _world.Transaction(LedgerWorld.A, new AcceptCdr(_session))));
+        Next();
+        Assert.Empty(Next());
+
+        Assert.Equal(["netting"], Next(LedgerWorld.C, new ClosePeriod(2)));
+        Assert.Equal(2, SettledIn);
+    }
+
+    private int? SettledIn => _state.Standing(_state.Cdrs[_session]).SettledIn;
 
     /// <summary>Reports a payment of A or B, whose money the trip's is in.</summary>
     private string[] Pay(int period)

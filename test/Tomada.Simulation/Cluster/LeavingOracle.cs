@@ -45,7 +45,7 @@ internal sealed class LeavingOracle(LedgerState founded, FaultTable faults)
                 each.State == PeriodState.Final
                     && each.Payments.All(payment => !payment.IsOpen)
                     && IsLongAgo(each.Until!.Value, after)
-                    && !after.Cdrs.Values.Any(cdr => cdr.SettledIn == each.Number),
+                    && !after.Cdrs.Values.Any(cdr => cdr.NettedBy == each.Number),
                 $"period {each.Number} left while somebody needs it");
             Require(
                 each.Positions.GroupBy(position => position.Net.Currency)

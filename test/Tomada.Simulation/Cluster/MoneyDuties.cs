@@ -9,6 +9,7 @@ internal static class DisputeDuties
     private static readonly Digest s_shown = Digest.Of("what they show each other"u8);
 
     public static IEnumerable<Duty> Of(DeskView view, MoneyPlan money) => view.State.Cdrs.Values
+        .Select(view.State.Standing)
         .Select(cdr => view.State.Of(Tables.Disputes).TryGetValue(cdr.Session, out Dispute? known)
             ? Answer(view, money, known)
             : cdr.Home == view.Self && Disputes(money, cdr) && IsInTime(view, cdr)

@@ -1462,11 +1462,15 @@ export interface components {
             idlePermille?: number;
             /** @description Block time from which on it can be netted; absent before, and in edition 1. */
             acceptedAt?: components["schemas"]["Time"];
+            /** @description The period that was open when it was accepted, and nets it. Its row is not written again: it is settled once that period is no longer open, although it says accepted. Absent in edition 1, and when that period had no room. An integer from 1 to 1000000. */
+            dueIn?: number;
         };
         /** @description A CDR was accepted, by word or by silence. */
         LedgerCdrAccepted: {
-            /** @description Trip/number/attempt. */
+            /** @description Whose. Trip/number/attempt. */
             session: string;
+            /** @description The period that nets it; absent in edition 1, and when the open one has no room. An integer from 1 to 1000000. */
+            dueIn?: number;
         };
         /** @description A session ended and the rules priced it. */
         LedgerCdrIssued: {

@@ -23,8 +23,20 @@ interface SessionRow {
 
 const ownerOf = (id: string) => id.split('/')[0];
 
+/** A row that names its period is not written again: the period's row proves that it is settled. */
+async function standingCdr(rows: Rows, id: string): Promise<CdrRow | null> {
+  const cdr = await rows('cdr', id) as CdrRow | null;
+  if (cdr?.dueIn === undefined) {
+    return cdr;
+  }
+  const period = await rows('period', cdr.dueIn) as Contract['LedgerPeriod'] | null;
+  return period === null || period.state === 'OPEN'
+    ? cdr
+    : { ...cdr, state: 'SETTLED', settledIn: cdr.dueIn };
+}
+
 async function chargeOf(rows: Rows, id: string): Promise<object> {
-  const [session, cdr] = await Promise.all([rows('session', id), rows('cdr', id)]) as
+  const [session, cdr] = await Promise.all([rows('session', id), standingCdr(rows, id)]) as
     [SessionRow | null, CdrRow | null];
   return {
     session: session && {
@@ -81,7 +93,7 @@ export const billClaim: Claim<WholeBill> = {
   }),
   async truth(rows, { cdr: { id }, prices, leg, idlePermille }) {
     const [trip = '', number] = id.split('/');
-    const [cdr, whole] = await Promise.all([rows('cdr', id), rows('trip', trip)]) as
+    const [cdr, whole] = await Promise.all([standingCdr(rows, id), rows('trip', trip)]) as
       [CdrRow | null, TripRow | null];
     if (cdr === null || leg === null) {
       return null;

@@ -84,7 +84,7 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
         return new RetiredTrip(
             trip,
             Rows(Tables.Sessions, sessions),
-            Rows(Tables.Cdrs, sessions),
+            [.. Rows(Tables.Cdrs, sessions).Select(State.Standing)],
             Rows(Tables.CdrPrices, sessions),
             Rows(Tables.BrokenLegs, trip.Legs.Select(leg => new LegId(trip.Id, leg.Number))),
             Rows(Tables.Disputes, charges) is { IsEmpty: false } disputes ? disputes : null);
