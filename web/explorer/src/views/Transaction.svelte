@@ -14,6 +14,7 @@
   import Time from '../parts/Time.svelte';
   import { link } from '../route';
   import { sentenceOf } from '../sentences/sentence';
+  import { tripsOf } from '../tripsOf';
   import { api, language, reader, t } from '../world';
 
   interface Props {
@@ -33,20 +34,6 @@
     const session = (body as { session?: unknown } | null)?.session;
     return typeof session === 'string' && session.split('/').length === 3 ? session : null;
   }
-
-  /** The trip that a body speaks of: a trip's id is that of its ProposeTrip. */
-  function tripOf(kind: string, own: string, body: unknown): string | null {
-    if (kind === 'ProposeTrip') {
-      return own;
-    }
-    if (typeof body !== 'object' || body === null) {
-      return null;
-    }
-    const { trip, leg, session } = body as Record<string, unknown>;
-    const named = [trip, leg, session].find((value) => typeof value === 'string');
-    const digits = typeof named === 'string' ? named.split('/')[0] : undefined;
-    return digits && /^[0-9a-f]{64}$/.test(digits) ? digits : null;
-  }
 </script>
 
 <div class="stack">
@@ -56,7 +43,7 @@
   <Shell from={loaded}>
     {#snippet children(transaction)}
       {@const refused = isRefused(transaction)}
-      {@const trip = tripOf(transaction.kind, transaction.id, transaction.body)}
+      {@const trips = tripsOf(transaction)}
       {@const bill = refused ? null : billOf(transaction.body)}
       <section class="card" class:refused>
         <dl class="facts">
@@ -80,8 +67,13 @@
               >{$t('block.title', { height: integer(transaction.height, $language) })}</a
             >
           </dd>
-          {#if trip}<dt>{$t('trip.title')}</dt>
-            <dd><a href={link(['trips', trip])}>{$t('transaction.trip')}</a></dd>{/if}
+          {#each trips as trip (trip)}
+            <dt>{$t('trip.title')}</dt>
+            <dd>
+              {#if trips.length === 1}<a href={link(['trips', trip])}>{$t('transaction.trip')}</a>
+              {:else}<Hash value={trip} what={$t('trip.title')} href={link(['trips', trip])} />{/if}
+            </dd>
+          {/each}
           {#if bill}<dt>{$t('bill.title')}</dt>
             <dd><a href={link(['bills', bill])}>{$t('transaction.bill')}</a></dd>{/if}
         </dl>

@@ -1,0 +1,15 @@
+import type { Transaction } from './api';
+
+/** The trips that a transaction speaks of, each once: a trip's id is that of its ProposeTrip. */
+export function tripsOf({ kind, id, body }: Pick<Transaction, 'kind' | 'id' | 'body'>): string[] {
+  if (kind === 'ProposeTrip') {
+    return [id];
+  }
+  if (typeof body !== 'object' || body === null) {
+    return [];
+  }
+  const { trip, leg, session, legs } = body as Record<string, unknown>;
+  const named = [trip, leg, session, legs].flat().filter((value) => typeof value === 'string');
+  const trips = named.map((value) => value.split('/')[0] ?? '');
+  return [...new Set(trips.filter((digits) => /^[0-9a-f]{64}$/.test(digits)))];
+}
