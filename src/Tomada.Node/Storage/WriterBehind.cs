@@ -169,7 +169,8 @@ internal sealed class WriterBehind(
                 Monitor.Wait(_resting, rest);
             }
 
-            _isHurried = false;
+            // Who waits, waits for what is still to be written.
+            _isHurried &= _items.Reader.Count > 0;
         }
     }
 

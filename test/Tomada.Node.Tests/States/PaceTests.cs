@@ -53,4 +53,19 @@ public sealed class PaceTests
         }));
         Assert.Equal(mayRest, await said.Task.WaitAsync(TestContext.Current.CancellationToken));
     }
+
+    [Fact]
+    public async Task Who_ends_a_writers_rest_is_not_forgotten_when_it_wakes()
+    {
+        TaskCompletionSource rests = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        using WriterBehind writer = new(
+            "test", 100, 1_000, Timeout.InfiniteTimeSpan, () => rests.TrySetResult());
+        writer.Offer(0, () => { });
+        await rests.Task.WaitAsync(TestContext.Current.CancellationToken);
+
+        bool? mayTakeItsTime = null;
+        writer.Offer(0, () => mayTakeItsTime = writer.MayTakeItsTime);
+        writer.Finish(() => { });
+        Assert.False(mayTakeItsTime);
+    }
 }
