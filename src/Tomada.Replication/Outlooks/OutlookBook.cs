@@ -77,7 +77,7 @@ public sealed class OutlookBook
             if (evses.ContainsKey(each.Evse) && !(content.At < held?.At))
             {
                 Kept said = new(each, content.Slots, content.At, nowMs + content.ValidMs);
-                isChanged |= held is null || !said.SaysTheSame(held);
+                isChanged = isChanged || held is null || !said.SaysTheSame(held);
                 kept[each.Evse] = said;
             }
         }
