@@ -67,7 +67,7 @@ public sealed class LegAnswersTests : IDisposable
     }
 
     [Fact]
-    public async Task What_got_into_no_block_rests_and_is_said_again()
+    public async Task What_got_into_no_block_is_said_again_and_holds_up_no_other()
     {
         LegId[] legs = Hold(Alone + 1);
         for (int round = 0; round <= Alone; round++)
@@ -75,8 +75,10 @@ public sealed class LegAnswersTests : IDisposable
             Accept(legs);
             Assert.Equal([legs.Length], Sizes);
             await EndFirstAsync(isLost: true);
-            Accept(legs);
-            Assert.Empty(_onTheirWay);
+            LegId[] fresh = Hold(Alone + 1);
+            Accept([legs[0], .. fresh]);
+            Assert.Equal(fresh, Acceptances.LegsOf(Assert.Single(_onTheirWay).Body));
+            await EndAllAsync();
             for (int tick = 0; tick < DeskLimits.RestTicks; tick++)
             {
                 _submitter.Tick();

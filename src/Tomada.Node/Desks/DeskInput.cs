@@ -72,6 +72,9 @@ internal sealed class Submitter(
     /// <summary>Whether something is on its way under the key.</summary>
     public bool IsRunning(string key) => _running.Contains(key);
 
+    /// <summary>Whether nothing is submitted under the key for a while.</summary>
+    public bool Rests(string key) => _resting.ContainsKey(key);
+
     /// <summary>Whether a rule refused what was last submitted under the key.</summary>
     public bool WasRefused(string key) => _refused.ContainsKey(key);
 

@@ -18,7 +18,9 @@ internal sealed class LegAnswers(Submitter submitter)
     /// <param name="ct">Stops the node.</param>
     public void Add(LedgerState state, LegId leg, RefusalReason? refused, CancellationToken ct)
     {
-        if (_acceptances.Has(leg) || submitter.IsRunning(KeyOf(leg)))
+        // One that rests would hold up all that go together with it.
+        string key = KeyOf(leg);
+        if (_acceptances.Has(leg) || submitter.IsRunning(key) || submitter.Rests(key))
         {
             return;
         }
@@ -30,7 +32,7 @@ internal sealed class LegAnswers(Submitter submitter)
         }
         else
         {
-            submitter.Submit(KeyOf(leg), new AnswerLeg(leg, refused), ct);
+            submitter.Submit(key, new AnswerLeg(leg, refused), ct);
         }
     }
 
@@ -47,7 +49,7 @@ internal sealed class LegAnswers(Submitter submitter)
             }
             else
             {
-                // It rests; held trips are looked at again as time passes.
+                // It was refused lately; held trips are looked at again as time passes.
                 _acceptances.Ended(body);
             }
         }
