@@ -16,6 +16,7 @@ namespace Tomada.Node.PublicApi;
 internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProvider wall)
 {
     private readonly ConcurrentDictionary<long, BlockEvent> _events = [];
+    private readonly MarksOfRows _marks = new();
 
     /// <summary>Completes when the chain grows; take it before looking.</summary>
     public Task Moved => desk.Moved;
@@ -122,7 +123,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     /// <summary>Looks downwards for entries that may be meant; reads no block.</summary>
     public EntrySearch Search(EntryFilter filter, long below, long lowest, int max) =>
         store.History.Read(
-            connection => EntryMarks.Find(connection, filter, below, lowest, max));
+            connection => EntryMarks.Find(connection, _marks, filter, below, lowest, max));
 
     /// <summary>The entry of a transaction with its block; null when no block holds it.</summary>
     public (BlockView Block, EntryView Entry)? Transaction(TransactionId id)

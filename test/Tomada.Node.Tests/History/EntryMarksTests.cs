@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -19,6 +20,7 @@ public sealed class EntryMarksTests : IDisposable
     private readonly TempDirectory _directory = new();
     private readonly HistoryIndex _index;
     private readonly List<EntryView> _log = [];
+    private MarksOfRows _known = new();
 
     public EntryMarksTests()
     {
@@ -74,6 +76,42 @@ public sealed class EntryMarksTests : IDisposable
     }
 
     [Fact]
+    public void A_row_that_was_read_without_what_is_meant_is_not_read_again()
+    {
+        EntryFilter absent = new(nameof(SetRules), null, null);
+        Assert.Empty(Walk(absent, 100));
+        // Whoever read it now would take all of its entries as meant.
+        _index.Read(connection => connection.Execute("DELETE FROM marks WHERE row = 1"));
+        Assert.Empty(Walk(absent, 100));
+    }
+
+    [Fact]
+    public void A_row_that_was_read_before_it_was_full_is_read_again()
+    {
+        EntryFilter any = new(null, null, null);
+        EntryFilter late = new(null, null, CompanyId.Parse("br-zzz"));
+        Walk(any, 100);
+        Assert.Empty(Walk(late, 100));
+        _log.Add(Transaction(_log.Count, late.Company!.Value));
+        _index.Read(connection =>
+        {
+            EntryMarks.Write(connection, new BlockView(Digest.Zero, null!, [_log[^1]]));
+            return true;
+        });
+        Assert.Equal([_log.Count - 1], Walk(late, 100));
+    }
+
+    [Fact]
+    public void What_has_no_room_in_memory_is_read_again()
+    {
+        EntryFilter filter = new(nameof(Leave), true, s_companies[0]);
+        long[] meant = Walk(filter, 100);
+        _known = new MarksOfRows(bytesMax: 1);
+        Assert.Equal(meant, Walk(filter, 100));
+        Assert.Single(Enumerable.Range(0, 5), row => _known.Of(row) is not null);
+    }
+
+    [Fact]
     public void Every_kind_has_a_mark_of_its_own() =>
         Assert.All(Body.Kinds, kind => Assert.InRange(Body.NumberOf(kind.Name), 1, 254));
 
@@ -90,7 +128,7 @@ public sealed class EntryMarksTests : IDisposable
         while (below > 0)
         {
             EntrySearch search = _index.Read(connection =>
-                EntryMarks.Find(connection, filter, below, lowest: 0, max));
+                EntryMarks.Find(connection, _known, filter, below, lowest: 0, max));
             Assert.InRange(search.Indexes.Count, 0, max);
             Assert.InRange(search.Reached, 0, below - 1);
             found.AddRange(search.Indexes);
@@ -100,9 +138,11 @@ public sealed class EntryMarksTests : IDisposable
         return [.. found];
     }
 
-    private EntryView Transaction(int index)
+    private EntryView Transaction(int index) =>
+        Transaction(index, s_companies[_random.Next(s_companies.Length)]);
+
+    private EntryView Transaction(int index, CompanyId company)
     {
-        CompanyId company = s_companies[_random.Next(s_companies.Length)];
         SignedTransaction transaction = SignedTransaction.Sign(
             new Transaction(
                 Digest.Zero, company, 0, index + 1, new Timestamp(1),

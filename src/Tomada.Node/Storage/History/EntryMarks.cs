@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -21,7 +22,7 @@ internal static class EntryMarks
     /// <summary>Entries that share a row.</summary>
     public const int PerRow = 1_024;
 
-    /// <summary>Rows that one search goes through.</summary>
+    /// <summary>Rows that one search reads.</summary>
     public const int RowsPerSearch = 64;
 
     public const string Tables =
@@ -40,16 +41,13 @@ internal static class EntryMarks
     private const ushort CompanyMask = 0x00fe;
     private const ushort AppliedMask = 0x0001;
 
-    private static readonly byte[] s_unmarked = new byte[PerRow * MarkBytes];
-
     /// <summary>Marks the entries of blocks.</summary>
     public static void Write(SqliteConnection connection, params IEnumerable<BlockView> blocks)
     {
         foreach (IGrouping<long, EntryView> entries in
             blocks.SelectMany(block => block.Entries).GroupBy(each => each.Index / PerRow))
         {
-            byte[] bytes = Read(connection, entries.Key, entries.Key).SingleOrDefault().Bytes
-                ?? new byte[PerRow * MarkBytes];
+            byte[] bytes = Read(connection, entries.Key);
             foreach (EntryView entry in entries)
             {
                 BinaryPrimitives.WriteUInt16BigEndian(
@@ -64,32 +62,45 @@ internal static class EntryMarks
 
     /// <summary>Looks downwards for entries that may be meant.</summary>
     /// <param name="connection">The index.</param>
+    /// <param name="known">What earlier searches have read; this one adds to it.</param>
     /// <param name="filter">Which are meant.</param>
     /// <param name="below">Log index that they stay below.</param>
     /// <param name="lowest">The lowest log index that is looked at.</param>
     /// <param name="max">How many are wanted.</param>
     public static EntrySearch Find(
-        SqliteConnection connection, EntryFilter filter, long below, long lowest, int max)
+        SqliteConnection connection,
+        MarksOfRows known,
+        EntryFilter filter,
+        long below,
+        long lowest,
+        int max)
     {
         (ushort mask, ushort wanted) = MarkOf(filter);
-        long newest = (below - 1) / PerRow;
-        long oldest = Math.Max(lowest / PerRow, newest - RowsPerSearch + 1);
-        Dictionary<long, byte[]> rows =
-            Read(connection, oldest, newest).ToDictionary(row => row.Row, row => row.Bytes);
+        Predicate<ushort> mayBeMeant =
+            mark => mark == Unknown || (mark != NoTransaction && (mark & mask) == wanted);
+        Span<ushort> marks = stackalloc ushort[PerRow];
         List<long> found = [];
         long index = below;
-        long end = Math.Max(lowest, oldest * PerRow);
-        while (index > end && found.Count < max)
+        for (int read = 0; index > lowest && found.Count < max && read < RowsPerSearch;)
         {
-            long first = (index - 1) / PerRow * PerRow;
-            ReadOnlySpan<byte> marks = rows.GetValueOrDefault(first / PerRow) ?? s_unmarked;
-            long last = Math.Max(first, end);
+            long row = (index - 1) / PerRow;
+            long last = Math.Max(row * PerRow, lowest);
+            ushort[]? occurring = known.Of(row);
+            if (occurring is null || Array.Exists(occurring, mayBeMeant))
+            {
+                read++;
+                ReadMarks(connection, row, marks);
+                occurring ??= marks.Contains(Unknown) ? null : known.Add(row, marks);
+            }
+
+            if (occurring is not null && !Array.Exists(occurring, mayBeMeant))
+            {
+                index = last;
+            }
+
             while (index > last && found.Count < max)
             {
-                index--;
-                ushort mark = BinaryPrimitives.ReadUInt16BigEndian(
-                    marks[((int)(index - first) * MarkBytes)..]);
-                if (mark == Unknown || (mark != NoTransaction && (mark & mask) == wanted))
+                if (mayBeMeant(marks[(int)(--index % PerRow)]))
                 {
                     found.Add(index);
                 }
@@ -147,13 +158,20 @@ internal static class EntryMarks
         return bits << 1;
     }
 
-    private static List<(long Row, byte[] Bytes)> Read(
-        SqliteConnection connection, long first, long last) => connection.Select(
-        "SELECT row, bytes, sha256 FROM marks WHERE row BETWEEN ?1 AND ?2",
-        row => (row.GetInt64(0), RowHash.Check(
-            Marks, Key(row.GetInt64(0)), row.Blob(1), row.Blob(2))),
-        first,
-        last);
+    private static void ReadMarks(SqliteConnection connection, long row, Span<ushort> marks)
+    {
+        MemoryMarshal.Cast<byte, ushort>(Read(connection, row).AsSpan()).CopyTo(marks);
+        if (BitConverter.IsLittleEndian)
+        {
+            BinaryPrimitives.ReverseEndianness(marks, marks);
+        }
+    }
+
+    /// <summary>A row that is not there has no entry marked.</summary>
+    private static byte[] Read(SqliteConnection connection, long row) => connection.Select(
+        "SELECT bytes, sha256 FROM marks WHERE row = ?1",
+        found => RowHash.Check(Marks, Key(row), found.Blob(0), found.Blob(1)),
+        row).SingleOrDefault() ?? new byte[PerRow * MarkBytes];
 
     private static string Key(long row) => row.ToString(CultureInfo.InvariantCulture);
 }

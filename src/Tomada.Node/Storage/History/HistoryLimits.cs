@@ -16,6 +16,12 @@ public static class HistoryLimits
     /// it.</summary>
     public const int GatheredEntriesMax = 512;
 
+    /// <summary>
+    /// Bytes of memory for which marks occur in each row of them: enough for some ten million
+    /// entries. When full it starts again from empty.
+    /// </summary>
+    public const long MarksKeptBytesMax = 4L * 1024 * 1024;
+
     /// <summary>How long the writer rests between what it writes, unless somebody waits.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
 
