@@ -32,6 +32,31 @@ public sealed class KeptAnswerTests(OneCompany company)
     }
 
     [Fact]
+    public async Task Only_a_whole_answer_of_the_newest_block_is_there_at_once()
+    {
+        KeptAnswers kept = new(() => _height);
+        TaskCompletionSource<byte[]> making = new();
+        Task<byte[]> first = kept.GetAsync("a", () => making.Task, Stop);
+        Assert.Null(kept.Find("a"));
+        making.SetResult([7]);
+        Assert.Equal(await first, kept.Find("a"));
+        Assert.Null(kept.Find("b"));
+        _height++;
+        Assert.Null(kept.Find("a"));
+    }
+
+    [Fact]
+    public async Task A_block_that_was_kept_may_be_kept_by_its_readers_too()
+    {
+        for (int i = 0; i < 2; i++)
+        {
+            Assert.Equal(
+                ApiJson.Immutable,
+                (await company.Client.GetAsync("/v1/blocks/1")).Header("Cache-Control"));
+        }
+    }
+
+    [Fact]
     public async Task Who_asks_while_it_is_made_gets_the_same()
     {
         KeptAnswers kept = new(() => _height);

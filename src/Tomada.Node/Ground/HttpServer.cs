@@ -49,8 +49,8 @@ internal static class HttpServer
     }
 
     /// <summary>
-    /// For few connections that say much: each keeps a buffer, so that a message is one call to the
-    /// system, and is sent by the thread that has it.
+    /// For connections that say much: each keeps a buffer of 4 KiB, so that a message is one call
+    /// to the system, and is sent by the thread that has it.
     /// </summary>
     public static void ExpectBusyConnections(this WebApplicationBuilder builder) =>
         builder.WebHost.UseSockets(sockets =>

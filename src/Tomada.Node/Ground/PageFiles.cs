@@ -53,8 +53,10 @@ internal static class PageFiles
             OnPrepareResponse = prepared => prepared.Context.Response.Headers.CacheControl =
                 prepared.Context.Request.Path.StartsWithSegments(AssetsPath) ? Immutable : NoCache,
         };
+        // To look for a file is slow beside a small answer, and no route is one.
         application.UseWhen(
-            context => !HttpMethods.IsPost(context.Request.Method)
+            context => context.GetEndpoint() is null
+                && !HttpMethods.IsPost(context.Request.Method)
                 && s_files.GetFileInfo(context.Request.Path).Exists,
             found => found.UseResponseCompression().UseStaticFiles(options));
     }

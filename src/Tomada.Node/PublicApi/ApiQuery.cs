@@ -31,6 +31,11 @@ internal sealed class ApiQuery
     public ApiQuery(HttpContext context)
     {
         _query = context.Request.Query;
+        if (_query.Count == 0)
+        {
+            return;
+        }
+
         string[] known =
         [
             .. context.GetEndpoint()!.Metadata.GetRequiredMetadata<ApiRoute>().Parameters

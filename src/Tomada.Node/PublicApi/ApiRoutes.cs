@@ -37,16 +37,12 @@ internal sealed class ApiRoutes(
 
     /// <summary>A read whose answer follows from the newest block alone.</summary>
     public void JsonOfBlock<T>(ApiRoute route, Func<HttpContext, Task<Answer<T>>> answer)
-        where T : class => Record<T>(route, async context =>
-        {
-            HttpRequest request = context.Request;
-            byte[] bytes = await kept.GetAsync(
-                $"{request.Path}{request.QueryString}",
-                async () => ApiJson.Bytes((await answer(context)).Body!),
-                context.RequestAborted);
-            context.Response.Headers.CacheControl = ApiJson.NoCache;
-            await ApiJson.SendAsync(context, ApiJson.ContentType, bytes);
-        });
+        where T : class => Kept(route, ApiJson.NoCache, answer);
+
+    /// <summary>A read whose answer never changes once it is there, and that many ask for.</summary>
+    public void JsonForEver<T>(ApiRoute route, Func<HttpContext, Answer<T>> answer)
+        where T : class =>
+        Kept(route, ApiJson.Immutable, context => Task.FromResult(answer(context)));
 
     /// <summary>A read that is answered in another form.</summary>
     /// <param name="route">What is said of it.</param>
@@ -62,6 +58,18 @@ internal sealed class ApiRoutes(
     /// <summary>A request with a body.</summary>
     public void Post(ApiRoute route, string mediaType, RequestDelegate answer) =>
         Map(s_ask, route, typeof(string), mediaType, answer);
+
+    private void Kept<T>(ApiRoute route, string caching, Func<HttpContext, Task<Answer<T>>> answer)
+        where T : class => Record<T>(route, async context =>
+        {
+            string request = context.Request.Path.Add(context.Request.QueryString);
+            byte[] bytes = kept.Find(request) ?? await kept.GetAsync(
+                request,
+                async () => ApiJson.Bytes((await answer(context)).Body!),
+                context.RequestAborted);
+            context.Response.Headers.CacheControl = caching;
+            await ApiJson.SendAsync(context, ApiJson.ContentType, bytes);
+        });
 
     private void Record<T>(ApiRoute route, RequestDelegate answer) =>
         Map(s_read, route, typeof(T), ApiJson.MediaType, answer);

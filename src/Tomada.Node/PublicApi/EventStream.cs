@@ -74,11 +74,16 @@ internal sealed class EventStream(
             }
 
             Task moved = chronicle.Moved;
-            if (known == chronicle.Height)
+            if (!rest.IsCompleted)
+            {
+                // No block wakes it: in that moment the processors have its answers to send.
+                await Task.WhenAny(rest, alive);
+            }
+            else if (known == chronicle.Height)
             {
                 await Task.WhenAny(moved, alive);
             }
-            else if (rest.IsCompleted)
+            else
             {
                 known = await SendAsync(response, known, stop);
                 // The next block may be there in a moment, and each write costs as much as a block.
@@ -89,10 +94,6 @@ internal sealed class EventStream(
                         PublicApiLimits.EventsRest * (0.5 + (Random.Shared.NextDouble() / 2)),
                         wall,
                         stop);
-            }
-            else
-            {
-                await Task.WhenAny(rest, alive);
             }
 
             stop.ThrowIfCancellationRequested();

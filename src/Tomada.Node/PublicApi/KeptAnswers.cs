@@ -15,6 +15,12 @@ internal sealed class KeptAnswers(
 {
     private Block _newest = new(-1);
 
+    /// <summary>The answer to a request, if it is there at once.</summary>
+    public byte[]? Find(string request) =>
+        Newest().Answers.TryGetValue(request, out Task<Made>? made) && made.IsCompletedSuccessfully
+            ? made.Result.Answer
+            : null;
+
     /// <summary>The answer to a request.</summary>
     /// <param name="request">All that the answer depends on beside the block.</param>
     /// <param name="make">Makes it, when nobody has asked before.</param>

@@ -4,6 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.PublicApi.Answers;
 using Tomada.Node.Storage;
+using Tomada.Replication;
 using Tomada.Transparency;
 
 namespace Tomada.Node.PublicApi;
@@ -19,11 +20,14 @@ internal sealed class LogPages(LedgerClient desk, PublicLog log, NodeStore store
 
     private const string Text = TextType + "; charset=utf-8";
 
+    // Every reader asks for the same one, and each of its lines takes a hash.
+    private Note? _note;
+
     /// <summary>The newest head that a quorum cosigned, as a signed note; null before the
     /// first.</summary>
     // After a start the tree may be a moment behind what was cosigned before.
     public byte[]? Newest =>
-        log.Newest is { } head && head.Head.Size <= log.View.Size ? head.ToNote().Encode() : null;
+        log.Newest is { } head && head.Head.Size <= log.View.Size ? NoteOf(head) : null;
 
     /// <summary>That note.</summary>
     public Task CheckpointAsync(HttpContext context)
@@ -130,6 +134,17 @@ internal sealed class LogPages(LedgerClient desk, PublicLog log, NodeStore store
         await SendAsync(context, Text, ApiJson.NoCache, bytes);
     }
 
+    private byte[] NoteOf(CosignedHead head)
+    {
+        Note? note = _note;
+        if (note is null || !ReferenceEquals(note.Head, head))
+        {
+            _note = note = new Note(head, head.ToNote().Encode());
+        }
+
+        return note.Bytes;
+    }
+
     private static ApiProblemException NoHead() => new(ApiProblem.Busy(
         "No head of the log has a quorum of cosignatures yet."));
 
@@ -151,4 +166,6 @@ internal sealed class LogPages(LedgerClient desk, PublicLog log, NodeStore store
             ? Task.CompletedTask
             : context.Response.Body.WriteAsync(bytes, context.RequestAborted).AsTask();
     }
+
+    private sealed record Note(CosignedHead Head, byte[] Bytes);
 }

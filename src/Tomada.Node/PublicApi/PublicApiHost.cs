@@ -142,6 +142,7 @@ public sealed class PublicApiHost : IAsyncDisposable
                 connection.Features.Set(new ReaderPlace(place));
                 await next(connection);
             }));
+        builder.ExpectBusyConnections();
         builder.Services.AddConnections();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {

@@ -115,7 +115,7 @@ internal sealed class PublicRoutes(
         routes.JsonOfBlock(
             new("/v1/blocks", "listBlocks", "Blocks, newest first.", Limit, Before),
             blocks.ListAsync);
-        routes.Json(
+        routes.JsonForEver(
             new("/v1/blocks/{height}", "getBlock", "One block with its entries.", Number("height")),
             blocks.One);
         routes.Json(
