@@ -50,11 +50,11 @@ internal sealed class ApiBench(ApiBenchOptions options)
         Measured before = await DecideAsync(decisions, "without readers", stop);
 
         IPEndPoint endPoint = IPEndPoint.Parse(network.Companies[0].Endpoints.Http!);
-        using ApiReaders readers = await ApiReaders.StartAsync(
-            endPoint, options.Viewers, options.Requests, stop);
-        (long At, long Answered, double Cpu) first = Count(network, readers);
+        using ApiReaders readers = new();
+        readers.Start(endPoint, options.Viewers, options.Requests);
+        Counts first = Count(network, readers);
         Measured beside = await DecideAsync(decisions, "beside readers", stop);
-        (long At, long Answered, double Cpu) last = Count(network, readers);
+        Counts last = Count(network, readers);
         int watching = readers.Watching;
         double seconds = Stopwatch.GetElapsedTime(first.At, last.At).TotalSeconds;
         double answered = (last.Answered - first.Answered) / seconds;
@@ -63,14 +63,15 @@ internal sealed class ApiBench(ApiBenchOptions options)
             $"{watching} viewers and {BenchReport.Number(answered)} requests/s: answers p50 "
             + $"{BenchReport.Number(Measured.Quantile(answers, 0.5))} ms, p99 "
             + $"{BenchReport.Number(Measured.Quantile(answers, 0.99))} ms; the node took "
-            + $"{BenchReport.Number((last.Cpu - first.Cpu) / seconds)} processors, "
+            + $"{BenchReport.Number((last.Cpu - first.Cpu) / seconds)} processors, the readers "
+            + $"{BenchReport.Number((last.OwnCpu - first.OwnCpu) / seconds)}; "
             + $"{readers.Failed} failed {readers.FirstFailure}");
         return
         [
             new("requests", Math.Round(answered), options.Requests, "1/s",
                 answered >= options.Requests * 0.99, "answered by one node"),
             Criterion.Exactly(
-                "viewers", watching, options.Viewers, "streams", "open at the same node"),
+                "viewers", watching, options.Viewers, "streams", "sent blocks by the same node"),
             Slower("decision-p50", beside.P50, before.P50),
             Slower("decision-p95", beside.P95, before.P95),
         ];
@@ -83,11 +84,11 @@ internal sealed class ApiBench(ApiBenchOptions options)
         return BenchRun.Told(measured with { Load = $"{measured.Load} {when}" });
     }
 
-    private static (long At, long Answered, double Cpu) Count(
-        TomadaSystem network, ApiReaders readers) => (
+    private static Counts Count(TomadaSystem network, ApiReaders readers) => new(
         Stopwatch.GetTimestamp(),
         readers.Answered,
-        ProcessUse.CpuSeconds(network.ProcessId(0)));
+        ProcessUse.CpuSeconds(network.ProcessId(0)),
+        ProcessUse.CpuSeconds(Environment.ProcessId));
 
     private static Criterion Slower(string id, double besideMs, double aloneMs) => new(
         id,
@@ -111,4 +112,6 @@ internal sealed class ApiBench(ApiBenchOptions options)
 
         return passed ? ExitCodes.Passed : ExitCodes.Failed;
     }
+
+    private readonly record struct Counts(long At, long Answered, double Cpu, double OwnCpu);
 }

@@ -87,7 +87,7 @@ internal sealed class HttpConnection : IDisposable
     /// <summary>
     /// Whether the response is all there, by its length or by its last chunk (RFC 9112, 6 and 7).
     /// </summary>
-    private static bool IsWhole(ReadOnlySpan<byte> response)
+    public static bool IsWhole(ReadOnlySpan<byte> response)
     {
         int end = response.IndexOf("\r\n\r\n"u8);
         if (end < 0)

@@ -35,11 +35,17 @@ internal static class PreciseTimer
         await woken.Task.WaitAsync(stop);
     }
 
+    /// <summary>Sleeps on this thread, and always a little.</summary>
+    /// <param name="due">In ticks of <see cref="Stopwatch"/>.</param>
+    /// <param name="sleepUsMax">Longest sleep, in µs.</param>
+    public static void SleepUntil(long due, long sleepUsMax) => _ = Sleep((uint)Math.Clamp(
+        (due - Stopwatch.GetTimestamp()) * 1_000_000 / Stopwatch.Frequency, 1, sleepUsMax));
+
     private static void Run()
     {
         while (true)
         {
-            long waitUs;
+            long earliest;
             lock (s_gate)
             {
                 long now = Stopwatch.GetTimestamp();
@@ -50,16 +56,14 @@ internal static class PreciseTimer
                     next.SetResult();
                 }
 
-                if (!s_waiting.TryPeek(out _, out long earliest))
+                if (!s_waiting.TryPeek(out _, out earliest))
                 {
                     s_isRunning = false;
                     return;
                 }
-
-                waitUs = (earliest - now) * 1_000_000 / Stopwatch.Frequency;
             }
 
-            _ = Sleep((uint)Math.Clamp(waitUs, 1, SleepUsMax));
+            SleepUntil(earliest, SleepUsMax);
         }
     }
 
