@@ -5,6 +5,9 @@ import type { Plugin } from 'vite';
 /** What every worker keeps beside the built files. */
 const files = ['/favicon.svg', '/icon-192.png'];
 
+const reads = ['/v1/*', '/tile/*', '/checkpoint'].map((pathname) =>
+  ({ condition: { urlPattern: { pathname } }, source: 'network' }));
+
 /** How long the node may take to answer for the page before the kept one is shown. */
 const patienceMs = 5_000;
 
@@ -16,6 +19,8 @@ const page = '${addressOf(page)}';
 const names = ${JSON.stringify([addressOf(page), ...files, ...names])};
 addEventListener('install', (event) => {
   skipWaiting();
+  // What the page reads need not pass through here, in browsers that can be told so.
+  event.addRoutes?.(${JSON.stringify(reads)})?.catch(() => {});
   event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(names)));
 });
 addEventListener('activate', (event) => event.waitUntil((async () => {

@@ -86,11 +86,14 @@ test('the first load is small, and a transaction is explained down to its bytes'
     await page.goto(`${address}/#/transactions/${id}`);
     await expect(page.getByText(id, { exact: true })).toBeVisible();
     await expect(page.getByText('checked in your browser')).toBeVisible();
-    // The first needs the checker's script, the head and its signatures as well.
+    // The first is checked while the page starts, and needs the head and its signatures as well.
     annotate(
       i === 0 ? 'first row verified after it is shown' : 'next row verified after it is shown',
       await markOf(page, 'checked') - await markOf(page, 'row'), 'ms',
     );
+    if (i === 0) {
+      annotate('first row verified after its page is asked for', await markOf(page, 'checked'), 'ms');
+    }
     await page.goto(`${address}/#/nowhere`);
     await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
     await page.evaluate(() => performance.clearMarks());

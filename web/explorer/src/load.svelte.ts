@@ -14,6 +14,7 @@ import {
 } from './lists';
 import { recall, remember } from './memory';
 import { namesOf } from './names';
+import { afterChecks } from './trust';
 import { api, live, names, nodes } from './world';
 
 function rememberRows<T>(list: List<T>, rows: readonly T[]): void {
@@ -52,6 +53,7 @@ async function learnNames(): Promise<void> {
 /** Reads the first page of every section, so that each can be opened once the node is away. */
 export async function readAhead(): Promise<void> {
   const list = async <T>(each: List<T>) => {
+    await afterChecks();
     const page = await each.request(null);
     rememberRows(each, page.items);
     remember(each.key, page);

@@ -1,6 +1,8 @@
-// What this browser checks by itself. It comes after the page: nothing that is shown waits for it.
+// What this browser checks by itself. Nothing that is shown waits for a verdict.
 import { get, writable } from 'svelte/store';
-import type { Checker, Difference, Shown, SplitView, Verdict } from '../../shared/proof/checker';
+import {
+  Checker, type Difference, type Shown, type SplitView, type Verdict,
+} from '../../shared/proof/checker';
 import { weigh, type Claim, type Finding } from './claims';
 import { Limits } from './limits';
 import { api, nodes } from './world';
@@ -35,47 +37,44 @@ const kept = {
   removeItem: (key: string) => localStorage.removeItem(key),
 };
 
-let loaded: Promise<Checker> | undefined;
+const checker = new Checker({ read, kept, nowMs: () => performance.now() });
+const looks = new Set<Promise<Verdict>>();
 
-async function ask(look: (checker: Checker) => Promise<Verdict>): Promise<[Verdict, Checker?]> {
-  loaded ??= import('../../shared/proof/checker').then(({ Checker }) =>
-    new Checker({ read, kept, nowMs: () => performance.now() }));
-  let checker: Checker;
-  try {
-    checker = await loaded;
-  } catch {
-    // Its script was not to be had; the next look asks again.
-    loaded = undefined;
-    return [{ state: 'away' }];
-  }
-  return [await look(checker), checker];
-}
-
-async function judge(look: (checker: Checker) => Promise<Verdict>): Promise<Verdict> {
-  const [verdict, checker] = await ask(look);
-  if (checker !== undefined) {
-    trust.update((before) => ({
-      ...before,
-      size: checker.newest?.size ?? 0,
-      difference: before.difference ?? (verdict.state === 'lie' ? verdict.difference : null),
-      split: checker.split,
-    }));
-  }
+async function judge(look: () => Promise<Verdict>): Promise<Verdict> {
+  const looking = look();
+  looks.add(looking);
+  const verdict = await looking;
+  looks.delete(looking);
+  trust.update((before) => ({
+    ...before,
+    size: checker.newest?.size ?? 0,
+    difference: before.difference ?? (verdict.state === 'lie' ? verdict.difference : null),
+    split: checker.split,
+  }));
   return verdict;
 }
+
+/** When what is being checked now has its verdict: for work that nobody waits for. */
+export const afterChecks = (): Promise<unknown> => Promise.all(looks);
 
 /** Something on the page differs from a transaction that was checked. */
 export const differs = () =>
   trust.update((before) => ({ ...before, difference: before.difference ?? 'record' }));
 
 /** Whether a transaction is shown as the companies signed it. */
-export const check = (shown: Shown) => judge((checker) => checker.check(shown));
+export const check = (shown: Shown) => judge(() => checker.check(shown));
+
+/** Sends for a transaction's proof before it is drawn, which takes as long as the way to the node. */
+export function prepare<T extends Shown>(shown: T): T {
+  checker.prepare(shown.index);
+  return shown;
+}
 
 /** Whether a thing that changes is shown as the state has it; `read` asks the node for it again. */
 export async function prove<T>(claim: Claim<T>, shown: T, read: () => Promise<T>): Promise<Finding> {
   const height = async () => (await api.network()).height;
   let finding: Finding | undefined;
-  const { state } = await judge((checker) => checker.judge<Verdict>(async () => {
+  const { state } = await judge(() => checker.judge<Verdict>(async () => {
     finding = await weigh(claim, shown, { height, read, rowsAt: (at) => checker.rowsAt(at) });
     return finding.state === 'lie' ? { state: 'lie', difference: 'record' } : { state: 'checked' };
   }));
@@ -85,7 +84,7 @@ export async function prove<T>(claim: Claim<T>, shown: T, read: () => Promise<T>
 /** An entry under a cosigned head, in hexadecimal; null where it was not to be had. */
 export async function entryAt(index: number): Promise<string | null> {
   let digits: string | null = null;
-  await judge((checker) => checker.judge<Verdict>(async () => {
+  await judge(() => checker.judge<Verdict>(async () => {
     digits = await checker.digitsAt(index);
     return { state: digits === null ? 'waiting' : 'checked' };
   }));
@@ -94,24 +93,24 @@ export async function entryAt(index: number): Promise<string | null> {
 
 /** The reader says that other members sign by right. */
 export async function trustNewKeys(): Promise<void> {
-  (await loaded)?.forget();
+  checker.forget();
   trust.set(nothing);
   await follow();
 }
 
 /** Whether the node's newest head goes on from what this browser saw before. */
-export const follow = () => judge((checker) => checker.follow());
+export const follow = () => judge(() => checker.follow());
 
 /**
  * Whether another company's node shows the same log. What is wrong with that node alone is no
  * reason to doubt this page; two signed logs are.
  */
 export async function compare(head: string, company: string): Promise<Verdict> {
-  const [verdict, checker] = await ask((each) => each.compare(head));
+  const verdict = await checker.compare(head);
   if (verdict.state === 'lie' && verdict.difference === 'fork') {
     const { own, from } = get(nodes);
     trust.update((before) => before.difference === null ? {
-      ...before, difference: 'fork', split: checker?.split ?? null,
+      ...before, difference: 'fork', split: checker.split,
       between: [from?.company ?? own, company],
     } : before);
   }

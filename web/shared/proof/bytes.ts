@@ -17,7 +17,7 @@ export function joined(...parts: Uint8Array[]): Bytes {
   return whole;
 }
 
-export const hashOf = (...parts: Uint8Array[]): Bytes => Uint8Array.from(sha256(joined(...parts)));
+export const hashOf = (...parts: Uint8Array[]): Bytes => sha256(joined(...parts));
 
 export const hex = (bytes: Uint8Array) =>
   Array.from(bytes, (each) => each.toString(16).padStart(2, '0')).join('');

@@ -6,7 +6,7 @@ import { readEntry, Unknown, type Json, type ProvenEntry, type ProvenTransaction
 import { equal } from './equal';
 import { cosignersOf, parseHead, parsePolicy, type Policy, type SignedHead } from './note';
 import { keyText, readRow, type Rows } from './state';
-import { Lie, Tree } from './tree';
+import { Lie, Tree, type Bundle } from './tree';
 
 /** What a page says of a transaction. */
 export interface Shown {
@@ -61,15 +61,21 @@ const text = new TextDecoder();
 const rootThen = (tree: Tree, size: number) =>
   size === tree.size ? tree.root : tree.rootAt(size);
 
+const isSamePolicy = (one: Policy, other: Policy) =>
+  one.needed === other.needed && one.keys.size === other.keys.size
+  && [...one.keys].every(([company, key]) => same(key, other.keys.get(company) ?? new Uint8Array()));
+
 export class Checker {
   private tree: Tree | null = null;
   private head: SignedHead | null = null;
   private reading: Promise<Tree | null> | null = null;
+  /** Of the head that is being checked. Its tiles are asked for meanwhile, and count only with it. */
+  private unchecked: { tree: Tree; bundles: Map<number, Promise<Bundle>> } | null = null;
   private readMs = -Infinity;
   private origin = '';
   private policy: Policy | null = null;
   /** Entries once proven stay so: every later head continues the earlier ones. */
-  private readonly bundles = new Map<number, Promise<Bytes[]>>();
+  private readonly bundles = new Map<number, Promise<Bundle>>();
   private readonly counts = new Map<number, number>();
   private readonly decoded = new WeakMap<Bytes, ProvenEntry>();
 
@@ -94,6 +100,19 @@ export class Checker {
     });
   }
 
+  /** Asks for what the check of an entry will need, and judges nothing. */
+  prepare(index: number): void {
+    const tile = Math.floor(index / tileWidth);
+    if (this.tree !== null && index < this.tree.size) {
+      this.bytesAt(index).catch(() => {});
+    } else if (this.unchecked !== null && index < this.unchecked.tree.size) {
+      const { tree, bundles } = this.unchecked;
+      const bundle = bundles.get(tile) ?? tree.entries(tile);
+      bundles.set(tile, bundle);
+      bundle.catch(() => {});
+    }
+  }
+
   /** The entry at an index in hexadecimal; null while no cosigned head holds it. */
   async digitsAt(index: number): Promise<string | null> {
     const bytes = await this.bytesAt(index);
@@ -102,15 +121,19 @@ export class Checker {
 
   private async bytesAt(index: number): Promise<Bytes | null> {
     const tile = Math.floor(index / tileWidth);
-    if (index >= tile * tileWidth + (this.counts.get(tile) ?? 0)) {
+    const isKept = () => index < tile * tileWidth + (this.counts.get(tile) ?? 0);
+    if (!isKept()) {
       const tree = this.tree !== null && index < this.tree.size
         ? this.tree : await this.current(false);
       if (tree === null || index >= tree.size) {
         return null;
       }
-      this.keep(tile, tree);
+      // It may have come with the head.
+      if (!isKept()) {
+        this.keep(tile, tree);
+      }
     }
-    return (await this.bundles.get(tile))?.[index % tileWidth] ?? null;
+    return (await this.bundles.get(tile))?.(index % tileWidth) ?? null;
   }
 
   /** Rows of the state after a block. They throw what `judge` makes a verdict of. */
@@ -215,8 +238,7 @@ export class Checker {
     return entry;
   }
 
-  private keep(tile: number, tree: Tree): void {
-    const bundle = tree.entries(tile);
+  private keep(tile: number, tree: Tree, bundle = tree.entries(tile)): void {
     this.bundles.delete(tile);
     this.bundles.set(tile, bundle);
     this.counts.set(tile, Math.min(tileWidth, tree.size - tile * tileWidth));
@@ -240,6 +262,7 @@ export class Checker {
       this.readMs = this.world.nowMs();
       this.reading = this.readHead().finally(() => {
         this.reading = null;
+        this.unchecked = null;
       });
     }
     return this.reading ?? this.tree;
@@ -252,20 +275,32 @@ export class Checker {
     );
     const head = parseHead(note ?? '');
     const policy = parsePolicy(rules ?? '');
-    if ((await cosignersOf(head, policy.keys)).length < policy.needed) {
+    const kept = this.recall(head.origin);
+    const tree = new Tree(head.size, head.root, (path) => this.world.read(path));
+    const before = kept?.head ?? null;
+    const bundles = new Map<number, Promise<Bundle>>();
+    this.unchecked = { tree, bundles };
+    if (this.tree === null) {
+      // Ready for the first row; if something is wrong with it, whoever needs it is told.
+      tree.checkEdge().catch(() => {});
+    }
+    // Its tiles come while the signatures are checked; it is heard only after them.
+    const continued = before && this.requireOneLog(before, head, tree);
+    continued?.catch(() => {});
+    const isSigned = async ({ keys, needed }: Policy) =>
+      (await cosignersOf(head, keys)).length >= needed;
+    const [byPolicy, byKept] = await Promise.all([
+      isSigned(policy), kept === null || isSamePolicy(kept.policy, policy) || isSigned(kept.policy),
+    ]);
+    if (!byPolicy) {
       throw new Doubt('signatures');
     }
     this.origin = head.origin;
     this.policy = policy;
-    const kept = this.recall(head.origin);
-    if (kept !== null && (await cosignersOf(head, kept.policy.keys)).length < kept.policy.needed) {
+    if (!byKept) {
       throw new Doubt('keys');
     }
-    const tree = new Tree(head.size, head.root, (path) => this.world.read(path));
-    const before = kept?.head ?? null;
-    if (before !== null) {
-      await this.requireOneLog(before, head, tree);
-    }
+    await continued;
     // A node that is behind shows less, which is no lie, and is no reason to forget.
     if (before === null || head.size >= before.size) {
       this.remember(head, policy);
@@ -273,6 +308,7 @@ export class Checker {
     if (this.head === null || head.size > this.head.size) {
       this.head = head;
       this.tree = tree;
+      bundles.forEach((bundle, tile) => this.keep(tile, tree, bundle));
     }
     return this.tree;
   }

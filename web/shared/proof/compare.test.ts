@@ -42,7 +42,9 @@ class Log {
   read = (path: string): Promise<Bytes> => Promise.resolve(
     path === '/checkpoint' ? bytesOf(this.head())
       : path === '/v1/network/policy' ? bytesOf(policy)
-        : Uint8Array.from(this.leaves.flatMap((leaf) => [...leaf])));
+        : Uint8Array.from(path.startsWith('/tile/entries/')
+          ? this.entries.flatMap((entry) => [0, 1, entry])
+          : this.leaves.flatMap((leaf) => [...leaf])));
 
   private get leaves(): Bytes[] {
     return this.entries.map((entry) => leafHash(Uint8Array.of(entry)));
@@ -90,4 +92,56 @@ test('a head that too few companies signed says nothing about the log', async ()
   expect(await checker.compare(new Log([9]).head(companies.slice(1, 2))))
     .toEqual({ state: 'lie', difference: 'signatures' });
   expect(checker.split).toBeNull();
+});
+
+/** A row comes when the head is there, and its signatures are not checked yet. */
+async function hurried(note: string): Promise<{ checker: Checker; asked: string[] }> {
+  const log = new Log([1, 2, 3]);
+  const asked: string[] = [];
+  const checker: Checker = new Checker({
+    read: (path) => {
+      asked.push(path);
+      if (path.startsWith('/tile/0/')) {
+        queueMicrotask(() => checker.prepare(1));
+      }
+      return path === '/checkpoint' ? Promise.resolve(bytesOf(note)) : log.read(path);
+    },
+    kept: { getItem: () => null, setItem: () => {}, removeItem: () => {} },
+    nowMs: () => 0,
+  });
+  await checker.follow();
+  expect(asked).toContain('/tile/entries/000.p/3');
+  asked.length = 0;
+  return { checker, asked };
+}
+
+test('an entry that was sent for beside its head needs nothing more', async () => {
+  const { checker, asked } = await hurried(new Log([1, 2, 3]).head());
+  expect(await checker.digitsAt(1)).toBe('02');
+  expect(asked).toEqual([]);
+});
+
+test('an entry that was sent for beside a head that too few signed does not count', async () => {
+  const { checker } = await hurried(new Log([1, 2, 3]).head(companies.slice(2)));
+  checker.prepare(1);
+  expect(await checker.digitsAt(1)).toBeNull();
+});
+
+test('a head that the members of the last visit did not sign is doubted', async () => {
+  const { read } = new Log([1, 2, 3]);
+  const visit = (keyOf: (key: Bytes) => Bytes) => new Checker({
+    read,
+    kept: {
+      getItem: () => JSON.stringify({
+        note: new Log([1, 2]).head(),
+        needed: 2,
+        keys: companies.map(({ id, key }) => [id, base64(keyOf(key.slice(1)))]),
+      }),
+      setItem: () => {},
+      removeItem: () => {},
+    },
+    nowMs: () => 0,
+  }).follow();
+  expect(await visit((key) => key)).toEqual({ state: 'checked' });
+  expect(await visit((key) => hashOf(key))).toEqual({ state: 'lie', difference: 'keys' });
 });

@@ -25,14 +25,14 @@ async function hasBrowser(): Promise<boolean> {
   }
 }
 
-let chosen: Promise<Check> | undefined;
+// Known by the time that the first head comes.
+const chosen: Promise<Check> = hasBrowser().then((has) => (has ? byBrowser : byLibrary));
 
 /** Whether the signature is of this key. A key or signature of another form is of nobody. */
 export async function isSignedBy(
   key: Bytes, message: Bytes, signature: Bytes, check?: Check,
 ): Promise<boolean> {
   try {
-    chosen ??= hasBrowser().then((has) => (has ? byBrowser : byLibrary));
     return await (check ?? await chosen)(key, message, signature);
   } catch {
     return false;

@@ -89,8 +89,8 @@ describe('a log of tiles', () => {
   test.each([1, 255, 256, 257, 65_536, 65_537, 65_800])('of %i entries', async (size) => {
     const tree = new Tree(size, rootFrom(0, size), serve());
     const last = Math.floor((size - 1) / 256);
-    expect((await tree.entries(last)).at(-1)).toEqual(entryOf(size - 1));
-    expect((await tree.entries(0))[0]).toEqual(entryOf(0));
+    expect((await tree.entries(last))((size - 1) % 256)).toEqual(entryOf(size - 1));
+    expect((await tree.entries(0))(0)).toEqual(entryOf(0));
     const before = Math.ceil(size / 3);
     expect(await tree.rootAt(before)).toEqual(rootFrom(0, before));
   });
@@ -102,7 +102,28 @@ describe('a log of tiles', () => {
       }
       return bytes;
     }));
-    await expect(tree.entries(0)).rejects.toBeInstanceOf(Lie);
+    await expect(tree.entries(0).then((bundle) => bundle(0))).rejects.toBeInstanceOf(Lie);
+  });
+
+  test('asks for all tiles of an entry at once', () => {
+    const asked: string[] = [];
+    void new Tree(65_800, rootFrom(0, 65_800), (path) => {
+      asked.push(path);
+      return new Promise(() => {});
+    }).entries(0);
+    expect(asked.sort()).toEqual([
+      '/tile/0/000', '/tile/0/257.p/8', '/tile/1/000', '/tile/1/001.p/1', '/tile/2/000.p/1',
+      '/tile/entries/000',
+    ]);
+  });
+
+  test('asks again for a tile that did not come', async () => {
+    let isAway = true;
+    const tree = new Tree(257, rootFrom(0, 257), (path) =>
+      isAway ? Promise.reject(new Error('away')) : serve()(path));
+    await expect(tree.checkEdge()).rejects.toThrow('away');
+    isAway = false;
+    expect((await tree.entries(0))(7)).toEqual(entryOf(7));
   });
 
   test('has the paths of C2SP', () => {

@@ -9,6 +9,9 @@ const levelsMax = 6;
 
 export type ReadTile = (path: string) => Promise<Bytes>;
 
+/** An entry by its place in a tile. It is proven when it is asked for: a row needs few of 256. */
+export type Bundle = (place: number) => Bytes | null;
+
 /** What was served is not what the companies signed. */
 export class Lie extends Error {
   constructor(readonly what: string) {
@@ -47,7 +50,7 @@ function hashesOf(bytes: Bytes, count: number): Bytes[] {
   if (bytes.length !== count * hashSize) {
     throw new Lie('tile');
   }
-  return Array.from({ length: count }, (_, i) => bytes.slice(i * hashSize, (i + 1) * hashSize));
+  return Array.from({ length: count }, (_, i) => bytes.subarray(i * hashSize, (i + 1) * hashSize));
 }
 
 /** A bundle has each entry behind its length in two bytes. */
@@ -57,7 +60,7 @@ function entriesOf(bytes: Bytes, count: number): Bytes[] {
   let at = 0;
   while (at + 2 <= bytes.length && entries.length < count) {
     const end = at + 2 + view.getUint16(at);
-    entries.push(bytes.slice(at + 2, end));
+    entries.push(bytes.subarray(at + 2, end));
     at = end;
   }
   if (entries.length !== count || at !== bytes.length) {
@@ -72,15 +75,39 @@ export class Tree {
 
   constructor(readonly size: number, readonly root: Bytes, private readonly read: ReadTile) {}
 
-  /** Entries of a tile, proven; as many as stand below the head. */
-  async entries(tile: number): Promise<Bytes[]> {
+  /** Entries of a tile; as many as stand below the head. */
+  async entries(tile: number): Promise<Bundle> {
     const count = this.widthOf(0, tile);
-    const entries = entriesOf(await this.read(tilePath('entries', tile, count)), count);
-    const hashes = await this.hashes(0, tile);
-    if (!entries.every((entry, i) => same(leafHash(entry), hashes[i] ?? entry))) {
-      throw new Lie('entries');
-    }
-    return entries;
+    const [bytes, hashes] = await Promise.all([
+      this.read(tilePath('entries', tile, count)), this.hashes(0, tile),
+    ]);
+    const entries = entriesOf(bytes, count);
+    const proven = new Map<number, Bytes>();
+    return (place) => {
+      const entry = proven.get(place) ?? entries[place]?.slice() ?? null;
+      if (entry !== null && !proven.has(place)) {
+        if (!same(leafHash(entry), hashes[place] ?? new Uint8Array())) {
+          throw new Lie('entries');
+        }
+        proven.set(place, entry);
+      }
+      return entry;
+    };
+  }
+
+  /** Checks the tiles at the edge against the root: every proof needs them. */
+  checkEdge(): Promise<void> {
+    this.edge ??= this.rootBy(this.size, (level, index, count) => this.told(level, index, count))
+      .then((root) => {
+        if (!same(root, this.root)) {
+          throw new Lie('root');
+        }
+      })
+      .catch((cause: unknown) => {
+        this.edge = undefined;
+        throw cause;
+      });
+    return this.edge;
   }
 
   /** The root that this log had at a smaller size. */
@@ -92,39 +119,35 @@ export class Tree {
   /** Hashes of a tile, proven: by the tile above it, or at the edge by the root itself. */
   private async hashes(level: number, index: number): Promise<Bytes[]> {
     const count = this.widthOf(level, index);
-    const hashes = await this.told(level, index, count);
+    // All levels are asked for at once: each question is a way to the node and back.
+    const told = this.told(level, index, count);
     if (count < width) {
-      this.edge ??= this.checkEdge();
-      await this.edge;
-      return hashes;
+      return (await Promise.all([told, this.checkEdge()]))[0];
     }
-    const above = level + 1 < levelsMax
-      ? (await this.hashes(level + 1, Math.floor(index / width)))[index % width]
-      : undefined;
+    const [hashes, upper] = await Promise.all([
+      told, level + 1 < levelsMax ? this.hashes(level + 1, Math.floor(index / width)) : undefined,
+    ]);
+    const above = upper?.[index % width];
     if (above === undefined || !same(above, rootOf(hashes))) {
       throw new Lie('tile');
     }
     return hashes;
   }
 
-  private async checkEdge(): Promise<void> {
-    const root = await this.rootBy(this.size, (level, index, count) =>
-      this.told(level, index, count));
-    if (!same(root, this.root)) {
-      throw new Lie('root');
-    }
-  }
-
   /** Each level adds what is left of its last tile to the smaller tree of the level below. */
   private async rootBy(
     size: number, read: (level: number, index: number, count: number) => Promise<Bytes[]>,
   ): Promise<Bytes> {
-    let below: Bytes[] = [];
+    const tiles: Promise<Bytes[]>[] = [];
     for (let level = 0, rest = size; rest > 0; level++, rest = Math.floor(rest / width)) {
       const count = rest % width;
       if (count > 0) {
-        below = [rootOf([...await read(level, Math.floor(rest / width), count), ...below])];
+        tiles.push(read(level, Math.floor(rest / width), count));
       }
+    }
+    let below: Bytes[] = [];
+    for (const hashes of await Promise.all(tiles)) {
+      below = [rootOf([...hashes, ...below])];
     }
     return below[0] ?? hashOf();
   }
@@ -133,6 +156,8 @@ export class Tree {
     const path = tilePath(level, index, count);
     const known = this.tiles.get(path) ?? this.read(path).then((bytes) => hashesOf(bytes, count));
     this.tiles.set(path, known);
+    // What failed is asked for again.
+    known.catch(() => this.tiles.get(path) === known && this.tiles.delete(path));
     return known;
   }
 

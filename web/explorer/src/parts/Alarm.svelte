@@ -15,12 +15,14 @@
     fork: 'trust.fork',
   };
 
-
   const height = $derived($live.network?.height ?? 0);
-  let lastMs = -Infinity;
+  const hasHead = $derived($trust.size > 0);
+  // The page has begun with a look at the head (main.ts).
+  let lastMs = performance.now();
   $effect(() => {
     if (height > 0) {
-      const delayMs = Math.max(0, lastMs + Limits.headEveryMs - performance.now());
+      const restMs = hasHead ? Limits.headEveryMs : Limits.proofRetryMs;
+      const delayMs = Math.max(0, lastMs + restMs - performance.now());
       const timer = setTimeout(() => {
         lastMs = performance.now();
         void follow();

@@ -14,6 +14,7 @@
   import Time from '../parts/Time.svelte';
   import { link } from '../route';
   import { sentenceOf } from '../sentences/sentence';
+  import { prepare } from '../trust';
   import { api, language, reader, t } from '../world';
 
   interface Props {
@@ -23,7 +24,7 @@
 
   const loaded = load(
     () => keys.transaction(id),
-    (signal) => api.transaction(id, signal),
+    (signal) => api.transaction(id, signal).then(prepare),
   );
 
   const terms = import('../parts/Terms.svelte').then((script) => script.default, () => null);
