@@ -143,6 +143,7 @@ public static partial class NodeHost
                 devices.ShownAsync, () => loop.Outlooks.View, TimeProvider.System),
             drivers: new DriverSide(devices.Roads, devices.ServeOn),
             heardOf: member.Peers.ProgramOf,
+            isDeciding: () => loop.PendingCount > 0,
             stop: ending.Token);
         status.DevicesRun(devices.ForOperator);
         NodeEndpoints bound = endpoints with

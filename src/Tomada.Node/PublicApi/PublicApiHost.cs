@@ -54,6 +54,8 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// and no cars.</param>
     /// <param name="heardOf">What was heard of other companies' nodes; null when there are
     /// none.</param>
+    /// <param name="isDeciding">Whether transactions wait for their block; null when readers
+    /// need not give way.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<PublicApiHost> StartAsync(
         IPEndPoint listen,
@@ -67,11 +69,14 @@ public sealed class PublicApiHost : IAsyncDisposable
         LiveSources? live = null,
         DriverSide? drivers = null,
         Func<CompanyId, HeardProgram?>? heardOf = null,
+        Func<bool>? isDeciding = null,
         CancellationToken stop = default)
     {
         WebApplication application = Build(listen, metrics);
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
+        RightOfWay way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
+        application.Use(way.PassAsync);
         application.Use((context, next) =>
         {
             if (context.Request.Path.Value is "/" or "/index.html")

@@ -116,6 +116,17 @@ public static class PublicApiLimits
     /// <summary>Requests of one address in a second; further ones are answered with 429.</summary>
     public const int RatePerSecond = 100;
 
+    /// <summary>
+    /// Requests that pass when a decision begins; further ones wait until <see cref="GiveWay"/> is
+    /// over.
+    /// </summary>
+    public const int BesideDecisionMax = 8;
+
+    /// <summary>
+    /// Longest wait of a request for a decision, in wall time: what one takes on a small machine.
+    /// </summary>
+    public static readonly TimeSpan GiveWay = TimeSpan.FromMilliseconds(12);
+
     /// <summary>Places that match a name; further ones are not told.</summary>
     public const int PlacesFoundMax = 10;
 
