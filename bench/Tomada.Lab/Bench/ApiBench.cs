@@ -55,6 +55,8 @@ internal sealed class ApiBench(ApiBenchOptions options)
         Counts first = Count(network, readers);
         Measured beside = await DecideAsync(decisions, "beside readers", stop);
         Counts last = Count(network, readers);
+        // The first window has the moments in which the node compiles what readers need.
+        Measured later = await DecideAsync(decisions, "beside readers, later", stop);
         int watching = readers.Watching;
         double seconds = Stopwatch.GetElapsedTime(first.At, last.At).TotalSeconds;
         double answered = (last.Answered - first.Answered) / seconds;
@@ -74,6 +76,8 @@ internal sealed class ApiBench(ApiBenchOptions options)
                 "viewers", watching, options.Viewers, "streams", "sent blocks by the same node"),
             Slower("decision-p50", beside.P50, before.P50),
             Slower("decision-p95", beside.P95, before.P95),
+            Slower("decision-p50-later", later.P50, before.P50),
+            Slower("decision-p95-later", later.P95, before.P95),
         ];
     }
 

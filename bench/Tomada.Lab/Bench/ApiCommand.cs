@@ -18,7 +18,7 @@ internal static class ApiCommand
             "Viewers who watch the blocks of the same node");
         Option<int> seconds = BenchCommand.Number(
             "--seconds", 15, 1, BenchOptions.SecondsMax,
-            "Seconds that decisions are measured without readers, and again beside them");
+            "Seconds that decisions are measured without readers, and twice beside them");
         Option<FileInfo?> json =
             new("--json") { Description = "Also write the results to this file as JSON." };
         Command command = new(
