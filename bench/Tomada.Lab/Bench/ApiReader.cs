@@ -29,7 +29,7 @@ internal sealed class ApiReader : IDisposable
 
     /// <param name="endPoint">The node's public API.</param>
     /// <param name="from">An address of this machine.</param>
-    /// <param name="stream">The request of a stream, whose beginning is waited for; or null.</param>
+    /// <param name="stream">Asks for a stream, whose beginning is waited for; or null.</param>
     public void Open(IPEndPoint endPoint, IPAddress from, byte[]? stream = null)
     {
         _socket.ReceiveTimeout = (int)TimeSpan.FromSeconds(30).TotalMilliseconds;

@@ -98,7 +98,7 @@ internal sealed class ApiReaders : IDisposable
         }
     }
 
-    /// <summary>Ends the requests; how long each took from when it was due, in ms, sorted.</summary>
+    /// <summary>Ends the requests; how long each took since it was due, in ms, sorted.</summary>
     public async Task<double[]> EndAsync()
     {
         _isEnded = true;

@@ -39,7 +39,7 @@ internal sealed class ApiRoutes(
     public void JsonOfBlock<T>(ApiRoute route, Func<HttpContext, Task<Answer<T>>> answer)
         where T : class => Kept(route, ApiJson.NoCache, answer);
 
-    /// <summary>A read whose answer never changes once it is there, and that many ask for.</summary>
+    /// <summary>A read that many ask for, and whose answer never changes.</summary>
     public void JsonForEver<T>(ApiRoute route, Func<HttpContext, Answer<T>> answer)
         where T : class =>
         Kept(route, ApiJson.Immutable, context => Task.FromResult(answer(context)));

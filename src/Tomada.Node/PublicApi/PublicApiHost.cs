@@ -106,15 +106,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new PlacePages(desk, drivers?.Roads),
             new ConsensusPages(desk, log, heardOf),
             live).Map(application);
-        application.Use(next => context =>
-        {
-            if (context.Request.Path == BrokerSocket.Path)
-            {
-                ReaderPlace.GiveBackOf(context);
-            }
-
-            return next(context);
-        });
+        application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application);
         await application.ListenAsync("http.listen", stop);
         return new PublicApiHost(application, guard, HttpServer.EndPointOf(application, listen));
@@ -126,6 +118,16 @@ public sealed class PublicApiHost : IAsyncDisposable
         await _application.StopAsync();
         await _application.DisposeAsync();
         _guard.Dispose();
+    }
+
+    private static Task GiveBackPlaceOfCar(HttpContext context, RequestDelegate next)
+    {
+        if (context.Request.Path == BrokerSocket.Path)
+        {
+            ReaderPlace.GiveBackOf(context);
+        }
+
+        return next(context);
     }
 
     private static WebApplication Build(IPEndPoint listen, NodeMetrics metrics)
