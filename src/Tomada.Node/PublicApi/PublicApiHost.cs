@@ -54,6 +54,8 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// and no cars.</param>
     /// <param name="heardOf">What was heard of other companies' nodes; null when there are
     /// none.</param>
+    /// <param name="isDeciding">Whether transactions wait for their block; null when readers
+    /// need not give way.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<PublicApiHost> StartAsync(
         IPEndPoint listen,
@@ -67,11 +69,14 @@ public sealed class PublicApiHost : IAsyncDisposable
         LiveSources? live = null,
         DriverSide? drivers = null,
         Func<CompanyId, HeardProgram?>? heardOf = null,
+        Func<bool>? isDeciding = null,
         CancellationToken stop = default)
     {
         WebApplication application = Build(listen, metrics);
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
+        RightOfWay way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
+        application.Use(way.PassAsync);
         application.Use((context, next) =>
         {
             if (context.Request.Path.Value is "/" or "/index.html")
@@ -101,15 +106,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new PlacePages(desk, drivers?.Roads),
             new ConsensusPages(desk, log, heardOf),
             live).Map(application);
-        application.Use(next => context =>
-        {
-            if (context.Request.Path == BrokerSocket.Path)
-            {
-                ReaderPlace.GiveBackOf(context);
-            }
-
-            return next(context);
-        });
+        application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application);
         await application.ListenAsync("http.listen", stop);
         return new PublicApiHost(application, guard, HttpServer.EndPointOf(application, listen));
@@ -121,6 +118,16 @@ public sealed class PublicApiHost : IAsyncDisposable
         await _application.StopAsync();
         await _application.DisposeAsync();
         _guard.Dispose();
+    }
+
+    private static Task GiveBackPlaceOfCar(HttpContext context, RequestDelegate next)
+    {
+        if (context.Request.Path == BrokerSocket.Path)
+        {
+            ReaderPlace.GiveBackOf(context);
+        }
+
+        return next(context);
     }
 
     private static WebApplication Build(IPEndPoint listen, NodeMetrics metrics)
@@ -142,6 +149,7 @@ public sealed class PublicApiHost : IAsyncDisposable
                 connection.Features.Set(new ReaderPlace(place));
                 await next(connection);
             }));
+        builder.ExpectBusyConnections();
         builder.Services.AddConnections();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {

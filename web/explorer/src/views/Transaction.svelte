@@ -15,6 +15,7 @@
   import { link } from '../route';
   import { sentenceOf } from '../sentences/sentence';
   import { tripsOf } from '../tripsOf';
+  import { prepare } from '../trust';
   import { api, language, reader, t } from '../world';
 
   interface Props {
@@ -24,7 +25,7 @@
 
   const loaded = load(
     () => keys.transaction(id),
-    (signal) => api.transaction(id, signal),
+    (signal) => api.transaction(id, signal).then(prepare),
   );
 
   const terms = import('../parts/Terms.svelte').then((script) => script.default, () => null);
