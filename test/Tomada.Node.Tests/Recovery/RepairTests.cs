@@ -195,6 +195,9 @@ public sealed class RepairTests
             Assert.Equal(HttpStatusCode.OK, await StatusAsync(http, path));
         }
 
+        // Until the next block, a block's answer is the sound one that was made of it.
+        await node.GrowAsync(node.Desk.State.Height + 1);
+        await node.CosignedAsync(node.Desk.State.Size);
         node.Store.Write(
             connection => connection.Execute("UPDATE blocks SET bytes = x'00' WHERE height = 4"));
         foreach (string path in paths)
