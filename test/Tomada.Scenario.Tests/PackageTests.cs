@@ -39,12 +39,23 @@ public sealed partial class PackageTests(OutsideNetwork network)
     }
 
     [Fact(Timeout = TestMs)]
-    public async Task A_single_file_plays_the_demo()
+    public async Task A_single_file_plays_the_demo_and_has_what_opens_evidence()
     {
         Packages.OnlyInLongCheck();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string folder = network.NewFolder();
-        await PlaysTheDemoAsync(folder, await Packages.MakeAsync("single", folder, stop), stop);
+        string program = await Packages.MakeAsync("single", folder, stop);
+        await PlaysTheDemoAsync(folder, program, stop);
+
+        // The demo seals nothing, and only native code can say that this is no sealed file.
+        string work = network.NewFolder();
+        string[] tomada = ["env", "-C", work, $"HOME={network.NewFolder()}", program];
+        await File.WriteAllBytesAsync(Path.Combine(work, "box"), new byte[100], stop);
+        await Packages.PassAsync(stop, [.. tomada, "init", "--data", "a",
+            "--company", "br-aaa", "--name", "A", "--network", "n", "--interface", "lo"]);
+        Ended opened = await Packages.RunAsync(stop, [.. tomada, "company", "open-evidence", "box",
+            "--session", $"{new string('0', 64)}/1/1", "--out", "opened", "--data", "a"]);
+        Assert.Contains("is not sealed for this company", opened.Errors, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = TestMs)]
