@@ -25,6 +25,7 @@ internal sealed class ConsensusRunner
     private readonly VotingKeys _votingKeys;
     private readonly EquivocationWatch _guilt;
     private readonly AmnesiaCheck _awakening;
+    private readonly EarlyAcceptances _early;
     private Replica? _replica;
     private bool? _saidWork;
 
@@ -52,6 +53,7 @@ internal sealed class ConsensusRunner
         _pending = pending;
         _intake = intake;
         _catchUp = catchUp;
+        _early = new EarlyAcceptances(pending, clock);
         _complaints = new Complaints(options.Self);
         _votingKeys = new VotingKeys(options, signatures);
         _values = new LedgerValues(pending, options.Self, signatures.Verify);
@@ -75,7 +77,8 @@ internal sealed class ConsensusRunner
 
     /// <summary>When a tick is wanted at the latest; monotonic milliseconds.</summary>
     public long WakeAtMs => Math.Min(
-        Math.Min(Started.WakeAtMs, _awakening.WakeAtMs), _clock.DeadlineWakeAtMs(State));
+        Math.Min(Started.WakeAtMs, _awakening.WakeAtMs),
+        Math.Min(_clock.DeadlineWakeAtMs(State), _early.WakeAtMs));
 
     private LedgerState State => Tip.State;
 
@@ -240,7 +243,8 @@ internal sealed class ConsensusRunner
     /// A transaction waits that may be in a block, or a deadline has been due for a while.
     /// </summary>
     private bool HasWork() =>
-        _intake.HasWork(State, _clock.NextBlock(State)) || _clock.IsDeadlineDue(State);
+        (_intake.HasWork(State, _clock.NextBlock(State)) && !_early.MayWait(State))
+        || _clock.IsDeadlineDue(State);
 
     /// <summary>Gives consensus an input, and every decision its next height.</summary>
     private void Drive(Input input, OutputBuilder effects)
@@ -263,6 +267,7 @@ internal sealed class ConsensusRunner
             StandAt(Tip.After(value.Applied, decision.Proof), Tip.Members);
             effects.Append.Add(new AppendedBlock(value.Applied, decision.Proof));
             _intake.Forget(value.Applied, effects);
+            _early.OnBlock();
             if (StandsStill)
             {
                 // What waits stays on the disk for a program that knows the rules.

@@ -18,6 +18,12 @@ public static class ReplicationLimits
     /// </summary>
     public const int EmergencyShare = 4;
 
+    /// <summary>
+    /// How long acceptances that confirm no trip wait for those of the other owners, in monotonic
+    /// milliseconds; then they get a block of their own.
+    /// </summary>
+    public const long EarlyAcceptanceMs = 40;
+
     /// <summary>Bytes of transactions in one block; the rest waits for the next.</summary>
     public const int BatchBytesMax = 512 * 1024;
 
