@@ -2,6 +2,7 @@ using System.Text.Json;
 using Tomada.Api.Tests.Contract;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -28,7 +29,7 @@ public sealed class AcceptedTogetherTests
         Assert.Equal([$"{accepted.Id}", $"{accepted.Id}"], await AnswersAsync(company, two));
         Assert.Empty(await AnswersAsync(company, canceled));
         HistoryView history = new(company.Desk.State, company.Store.History);
-        Assert.Equal(accepted.Index, history.Steps(two).ConfirmedAt);
+        Assert.Equal(accepted.Index, history.Steps(history.State.Trips[two]).ConfirmedAt);
         // With the one of the company's first trip.
         Assert.Equal(
             new AnswerCounts(3, 1),
@@ -37,6 +38,38 @@ public sealed class AcceptedTogetherTests
         JsonElement listed = await company.Client.ReadAsync("/v1/transactions?kind=AcceptLegs");
         Assert.Single(listed.GetProperty("items").EnumerateArray());
         Assert.Null(check.FaultOf("/v1/transactions", listed));
+    }
+
+    [Fact]
+    public async Task Steps_are_the_same_and_in_order_whichever_blocks_were_only_read_again()
+    {
+        await using OneCompany company = new();
+        await company.InitializeAsync();
+        await company.Store.History.ReachAsync(
+            company.Desk.State.Height, TestContext.Current.CancellationToken);
+        HistoryView live = new(company.Desk.State, company.Store.History);
+        Trip trip = live.Trip(company.Driven)!.Trip;
+        TripStep[] steps = [.. live.Steps(trip).All];
+        Assert.InRange(steps.Length, 3, int.MaxValue);
+
+        string directory = Directory.CreateTempSubdirectory().FullName;
+        using (HistoryIndex mixed = HistoryIndex.Open(directory))
+        {
+            // Every other step as of a block that was executed.
+            long[] executed = [.. steps.Where((_, i) => i % 2 == 0).Select(each => each.Index)];
+            for (long height = live.State.Height; height >= 1; height--)
+            {
+                BlockView read = BlockView.Of(company.Store.Chain.ReadBlock(height)!);
+                bool isExecuted = read.Entries.Any(each => executed.Contains(each.Index));
+                mixed.Fill([read with { After = isExecuted ? live.State : null }]);
+            }
+
+            Assert.Equal(steps, new HistoryView(live.State, mixed).Steps(trip).All);
+            Assert.All((string[])["steps", "timed_steps"], table => Assert.NotEmpty(mixed.Read(
+                each => each.Select($"SELECT leg FROM {table}", row => row.GetInt32(0)))));
+        }
+
+        Directory.Delete(directory, recursive: true);
     }
 
     private static async Task<TripId> AskAsync(OneCompany company, ProposeTrip trip) =>

@@ -57,7 +57,7 @@ public sealed class StatementPageTests(OneCompany company)
         HistoryView history = await HistoryAsync();
         Cdr cdr = Assert.Single(history.Trip(company.Driven)!.Cdrs);
         MoneyProofs proofs = new(company.Log, company.Store.Chain);
-        long? known = proofs.IndexOf(cdr, history.Steps(company.Driven));
+        long? known = proofs.IndexOf(cdr, history.Steps(history.Trip(company.Driven)!.Trip));
         Assert.NotNull(known);
         Assert.Equal(known, proofs.IndexOf(cdr, new TripSteps([])));
         Assert.Null(proofs.IndexOf(

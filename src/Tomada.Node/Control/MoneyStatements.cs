@@ -106,7 +106,7 @@ internal static class MoneyStatements
         CompanyId party,
         Period period)
     {
-        Lazy<TripSteps> steps = new(() => history.Steps(trip.Trip.Id));
+        Lazy<TripSteps> steps = new(() => history.Steps(trip.Trip));
         foreach (Cdr cdr in trip.Cdrs.Where(each =>
             (each.Home == party || each.Owner == party)
             && IsIn(period, each.SettledIn, each.State == CdrState.Accepted)))

@@ -41,13 +41,13 @@ internal sealed class ReceiptPages(PublicHistory chronicle, LogPages log)
 
     private long ConfirmedAt(HistoryView history, TripId id)
     {
-        if (history.Trip(id) is null)
+        if (history.Trip(id) is not { } whole)
         {
             chronicle.Require(HistoryPart.Retired, 1);
             throw chronicle.Unknown($"Trip {id}");
         }
 
-        if (history.Steps(id).ConfirmedAt is not { } at)
+        if (history.Steps(whole.Trip).ConfirmedAt is not { } at)
         {
             chronicle.Require(HistoryPart.Entries, 1);
             throw new ApiProblemException(ApiProblem.NotFound($"The confirmation of trip {id}"));

@@ -19,7 +19,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
     {
         if (history.Trip(id) is { } whole)
         {
-            return Trip(whole, history.Steps(id));
+            return Trip(whole, history.Steps(whole.Trip));
         }
 
         if (chronicle.Transaction(new TransactionId(id.Digest)) is not { } found)
@@ -47,7 +47,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
     }
 
     public SessionAnswer Session(RetiredTrip whole, Session session) =>
-        new(Short(session, history.Steps(whole.Trip.Id)))
+        new(Short(session, history.Steps(whole.Trip)))
         {
             Leg = session.Id.Leg,
             Home = session.Home,
@@ -62,7 +62,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         };
 
     public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) =>
-        new(Short(cdr, history.Steps(whole.Trip.Id)))
+        new(Short(cdr, history.Steps(whole.Trip)))
         {
             Session = cdr.Session,
             Home = cdr.Home,

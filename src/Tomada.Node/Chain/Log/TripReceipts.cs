@@ -41,7 +41,7 @@ internal sealed class TripReceipts(LedgerClient desk, PublicLog log, NodeStore s
         try
         {
             await history.Index.ReachAsync(history.State.Height, limit.Token);
-            return history.Steps(id).ConfirmedAt;
+            return history.Trip(id) is { } whole ? history.Steps(whole.Trip).ConfirmedAt : null;
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {

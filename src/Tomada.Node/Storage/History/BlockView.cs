@@ -55,7 +55,9 @@ internal sealed class EntryView
 /// <param name="Digest">Of its seal.</param>
 /// <param name="Seal">Its last entry.</param>
 /// <param name="Entries">All, the seal last.</param>
-internal sealed record BlockView(Digest Digest, Seal Seal, ImmutableArray<EntryView> Entries)
+/// <param name="After">The state after it; null when it was only read.</param>
+internal sealed record BlockView(
+    Digest Digest, Seal Seal, ImmutableArray<EntryView> Entries, LedgerState? After = null)
 {
     /// <summary>Reads a block that the store has checked.</summary>
     public static BlockView Of(StoredBlock stored)
@@ -79,6 +81,7 @@ internal sealed record BlockView(Digest Digest, Seal Seal, ImmutableArray<EntryV
                 .. applied.Entries.Select((entry, i) =>
                     new EntryView(first + i, entry, applied.Transactions[i])),
                 new EntryView(first + applied.Entries.Length, applied.Seal, null),
-            ]);
+            ],
+            applied.After);
     }
 }

@@ -46,7 +46,7 @@ public sealed class HistoryIndex : IDisposable
         dataDirectory,
         FileName,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
-        + EntryMarks.Tables + SealRows.Tables +
+        + EntryMarks.Tables + SealRows.Tables + StepRows.Tables +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
@@ -59,6 +59,8 @@ public sealed class HistoryIndex : IDisposable
     public void Offer(AppliedBlock block, bool isPatient = false)
     {
         long bytes = block.Block.Entries.Sum(each => (long)each.Length);
+        // The rows' bytes are not needed here, and would outlive a collection while they wait.
+        block = block with { Written = [] };
         _ = isPatient
             ? _writer.OfferPatiently(bytes, () => Gather(block))
             : _writer.Offer(bytes, () => Gather(block));

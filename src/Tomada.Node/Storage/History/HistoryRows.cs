@@ -33,10 +33,6 @@ internal static class HistoryRows
         """
         CREATE TABLE IF NOT EXISTS trips (
             log_index INTEGER PRIMARY KEY, id BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
-        CREATE TABLE IF NOT EXISTS steps (
-            trip BLOB NOT NULL, log_index INTEGER NOT NULL, leg INTEGER NOT NULL,
-            kind INTEGER NOT NULL, id BLOB NOT NULL, sha256 BLOB NOT NULL,
-            PRIMARY KEY (trip, log_index, leg)) WITHOUT ROWID, STRICT;
         CREATE TABLE IF NOT EXISTS answers (
             company TEXT PRIMARY KEY, accepted INTEGER NOT NULL, refused INTEGER NOT NULL,
             sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
@@ -51,7 +47,6 @@ internal static class HistoryRows
         """;
 
     private const string Trips = "trips";
-    private const string Steps = "steps";
     private const string Answers = "answers";
     private const string Closings = "closings";
     private const string Retired = "retired";
@@ -75,7 +70,7 @@ internal static class HistoryRows
         {
             if (entry.Transaction is { } transaction)
             {
-                Write(connection, entry, transaction);
+                Write(connection, entry, transaction, block.After);
                 if (AnswersOf(entry, transaction.Content.Body) is { } more)
                 {
                     CompanyId company = transaction.Content.Company;
@@ -135,27 +130,6 @@ internal static class HistoryRows
             below,
             max);
 
-    /// <summary>What concerned a trip below a log index, oldest first.</summary>
-    public static List<TripStep> ReadSteps(SqliteConnection connection, TripId trip, long below) =>
-        connection.Select(
-            """
-            SELECT log_index, leg, kind, id, sha256 FROM steps WHERE trip = ?1 AND log_index < ?2
-            ORDER BY log_index
-            """,
-            row =>
-            {
-                byte[] id = row.Blob(3);
-                TripStep step = new(
-                    row.GetInt64(0),
-                    row.GetInt32(1),
-                    (StepKind)row.GetInt32(2),
-                    new TransactionId(new Digest(id)));
-                RowHash.Check(Steps, StepKey(trip, step), id, row.Blob(4));
-                return step;
-            },
-            trip.Digest.ToArray(),
-            below);
-
     /// <summary>How often a company answered.</summary>
     public static AnswerCounts ReadAnswers(SqliteConnection connection, CompanyId company) =>
         connection.Select(
@@ -188,7 +162,8 @@ internal static class HistoryRows
         evse.ToString()).SingleOrDefault();
 
     private static void Write(
-        SqliteConnection connection, EntryView entry, SignedTransaction transaction)
+        SqliteConnection connection, EntryView entry, SignedTransaction transaction,
+        LedgerState? after)
     {
         byte[] id = transaction.Id.Digest.ToArray();
         Body body = transaction.Content.Body;
@@ -205,14 +180,7 @@ internal static class HistoryRows
             return;
         }
 
-        foreach ((TripId trip, TripStep step) in TripStep.Of(entry, transaction))
-        {
-            connection.Execute(
-                "INSERT OR REPLACE INTO steps VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-                trip.Digest.ToArray(), step.Index, step.Leg, (int)step.Kind, id,
-                RowHash.Of(Steps, StepKey(trip, step), id));
-        }
-
+        StepRows.Write(connection, entry, after);
         if (body is PutEvse put)
         {
             string location = put.Location.ToString();
@@ -257,9 +225,6 @@ internal static class HistoryRows
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
-
-    private static string StepKey(TripId trip, TripStep step) => string.Create(
-        CultureInfo.InvariantCulture, $"{trip}/{step.Index}/{step.Leg}/{(int)step.Kind}");
 
     private static string AnswersKey(CompanyId company, AnswerCounts counts) => string.Create(
         CultureInfo.InvariantCulture, $"{company}/{counts.Accepted}/{counts.Refused}");

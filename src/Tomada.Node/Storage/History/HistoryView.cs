@@ -53,8 +53,8 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
         : Index.Read(connection => HistoryRows.ReadSite(connection, id));
 
     /// <summary>What concerned a trip so far.</summary>
-    public TripSteps Steps(TripId id) => new(
-        [.. Index.Read(connection => HistoryRows.ReadSteps(connection, id, State.Size))]);
+    public TripSteps Steps(Trip trip) => new(
+        [.. Index.Read(connection => StepRows.Read(connection, trip, State.Size))]);
 
     /// <summary>Trips below a log index, newest first, refused ones too.</summary>
     public IReadOnlyList<TripPlace> Trips(long below, int max) => Index.Read(
