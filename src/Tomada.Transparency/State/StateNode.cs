@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Tomada.Primitives;
 
 namespace Tomada.Transparency;
@@ -54,4 +55,12 @@ public sealed class StateBranch : StateNode
 
     /// <summary>Rows whose path has a 1 at this depth; null when there is none.</summary>
     public StateNode? Right { get; }
+
+    /// <summary>
+    /// Has the processor fetch both subtrees' nodes at once. Who goes down one side needs the
+    /// other's hash on the way back, and would wait for memory twice.
+    /// </summary>
+    /// <returns>A number without meaning, so that no compiler leaves the reads out.</returns>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public long ReadAhead() => (Left?.Place ?? 0) ^ (Right?.Place ?? 0);
 }

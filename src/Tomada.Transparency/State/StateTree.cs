@@ -190,6 +190,7 @@ public sealed class StateTree
             case StateLeaf leaf:
                 return Build(depth, LeavesAfter(leaf, changes, ref hashed), ref hashed);
             case StateBranch branch:
+                branch.ReadAhead();
                 int middle = Middle(changes, depth);
                 StateNode? left =
                     Apply(branch.Left, depth + 1, changes[..middle], ref hashed);

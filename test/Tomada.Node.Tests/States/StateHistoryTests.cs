@@ -186,6 +186,20 @@ public sealed class StateHistoryTests
         Assert.False(history.Has(1));
     }
 
+    [Theory]
+    [InlineData(1, 0, 256)]
+    [InlineData(40, 5, 640)]
+    [InlineData(40, 6, 256)]
+    [InlineData(100, 0, 924)]
+    [InlineData(700, 0, 700)]
+    [InlineData(5_000, 0, 5_000)]
+    public void A_copy_is_rare_while_four_parts_fit_and_never_more_than_half_of_what_is_written(
+        long copiedMiB, long hours, long changesMiB) => Assert.Equal(
+        changesMiB << 20,
+        StateHistoryLimits.ChangesOfPart(
+            copiedMiB << 20, hours * 3_600_000, StateHistoryLimits.PartBytesMin,
+            StateHistoryLimits.BytesMax));
+
     [Fact]
     public void A_history_of_another_chain_is_thrown_away()
     {

@@ -136,7 +136,7 @@ internal sealed class StateHistoryFiles : IDisposable
         }
 
         if (Parts is [.., var last] && state.Height == last.Last.Height + 1
-            && written is { } values && !_isDamaged && !IsFull(last))
+            && written is { } values && !_isDamaged && !IsFull(last, WallTimeOf(state)))
         {
             AppendTo(last, state, values);
         }
@@ -268,11 +268,9 @@ internal sealed class StateHistoryFiles : IDisposable
             end == path ? value : null);
     }
 
-    private bool IsFull(StateFile part)
-    {
-        long copied = part.First.End;
-        return part.Bytes - copied >= Math.Max(_partBytesMin, copied);
-    }
+    private bool IsFull(StateFile part, Timestamp now) =>
+        part.Bytes - part.First.End >= StateHistoryLimits.ChangesOfPart(
+            part.First.End, now.UnixMs - part.First.At.UnixMs, _partBytesMin, _bytesMax);
 
     private void BeginPart(LedgerState state, Pace pace)
     {

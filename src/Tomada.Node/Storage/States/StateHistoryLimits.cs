@@ -16,8 +16,7 @@ public static class StateHistoryLimits
     public const long BytesMax = 4L * 1024 * 1024 * 1024;
 
     /// <summary>
-    /// Fewest bytes of changes before a new part begins with a copy of the whole state. A larger
-    /// state waits for as many bytes as its copy had, so copies at most double what is written.
+    /// Fewest bytes of changes before a new part begins with a copy of the whole state.
     /// </summary>
     public const long PartBytesMin = 256L * 1024 * 1024;
 
@@ -41,4 +40,26 @@ public static class StateHistoryLimits
 
     /// <summary>Bytes gathered before they are handed to the system.</summary>
     internal const int WriteBytes = 1024 * 1024;
+
+    /// <summary>A copy encodes every row again: its bytes cost far more than a change's.</summary>
+    private const int ChangesPerCopy = 16;
+
+    /// <summary>A part goes as a whole, so several share the room and the time.</summary>
+    private const int PartsMin = 4;
+
+    /// <summary>
+    /// Bytes of changes after which the next part begins: as many as the copy had, so that copies
+    /// at most double what is written, and more while blocks come so fast that the part is young.
+    /// </summary>
+    /// <param name="copied">Bytes of the copy that this part began with.</param>
+    /// <param name="ageMs">Since then, in wall time of the blocks.</param>
+    /// <param name="partBytesMin">As <see cref="PartBytesMin"/>.</param>
+    /// <param name="bytesMax">As <see cref="BytesMax"/>.</param>
+    internal static long ChangesOfPart(long copied, long ageMs, long partBytesMin, long bytesMax)
+    {
+        long fewest = Math.Max(partBytesMin, copied);
+        return TimeSpan.FromMilliseconds(ageMs) >= Kept / PartsMin
+            ? fewest
+            : Math.Max(fewest, Math.Min(ChangesPerCopy * copied, (bytesMax / PartsMin) - copied));
+    }
 }
