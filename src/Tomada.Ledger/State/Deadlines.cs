@@ -47,15 +47,22 @@ public enum DeadlineKind
 public readonly record struct DeadlineSubject(DeadlineKind Kind, string Id)
     : IComparable<DeadlineSubject>
 {
+    private const int HeadChars = TextHead.CharsMax - 1;
+    private const int HeadBits = HeadChars * TextHead.BitsOfChar;
+
+    // The kind above the beginning of the id: it nearly always decides the order.
+    private readonly ulong _head = ((ulong)Kind << HeadBits) | TextHead.Of(Id, HeadChars);
+
     public static Codec<DeadlineSubject> Codec { get; } = RecordCodec<DeadlineSubject>.Part()
         .Field(1, "kind", x => x.Kind, Codecs.Enum<DeadlineKind>())
         .Field(2, "id", x => x.Id, Codecs.Text(1, LedgerLimits.TextMax));
 
-    public int CompareTo(DeadlineSubject other)
-    {
-        int order = ((int)Kind).CompareTo((int)other.Kind);
-        return order != 0 ? order : string.CompareOrdinal(Id, other.Id);
-    }
+    public DeadlineKind Kind => (DeadlineKind)(_head >> HeadBits);
+
+    public string Id { get; } = Id;
+
+    public int CompareTo(DeadlineSubject other) =>
+        _head != other._head ? _head.CompareTo(other._head) : string.CompareOrdinal(Id, other.Id);
 
     public static bool operator <(DeadlineSubject left, DeadlineSubject right) =>
         left.CompareTo(right) < 0;

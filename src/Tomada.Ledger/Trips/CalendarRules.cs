@@ -138,7 +138,7 @@ internal static class CalendarRules
     /// <summary>
     /// Ends ascend like starts, so the first that can overlap is found by halving.
     /// </summary>
-    private static int FirstEndingAfter(ImmutableArray<Booking> row, Timestamp from)
+    public static int FirstEndingAfter(ImmutableArray<Booking> row, Timestamp from)
     {
         int low = 0;
         int high = row.Length;

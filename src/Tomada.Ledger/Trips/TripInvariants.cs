@@ -117,15 +117,9 @@ internal static class TripInvariants
 
     private static bool Has(ImmutableArray<Booking> row, LegId leg, TimeWindow window)
     {
-        foreach (Booking each in row)
-        {
-            if (each.Window == window && each.Leg == leg)
-            {
-                return true;
-            }
-        }
-
-        return false;
+        // By halving, as the rules do: the calendar's own check finds one that is out of order.
+        int at = CalendarRules.FirstEndingAfter(row, window.From);
+        return at < row.Length && row[at].Window == window && row[at].Leg == leg;
     }
 
     // A booking that was there before is checked with its trip, when that changes.

@@ -7,6 +7,10 @@ namespace Tomada.Primitives;
 /// </summary>
 public readonly record struct EvseId(CompanyId Company, string Name) : IComparable<EvseId>
 {
+    private readonly ulong _head = TextHead.Of(Name);
+
+    public string Name { get; } = Name;
+
     public static Codec<EvseId> Codec { get; } =
         IdRules.OwnedCodec(Parse, id => id.ToString());
 
@@ -17,8 +21,9 @@ public readonly record struct EvseId(CompanyId Company, string Name) : IComparab
         return new EvseId(company, name);
     }
 
-    public int CompareTo(EvseId other) =>
-        IdRules.CompareOwned(Company, Name, other.Company, other.Name);
+    public int CompareTo(EvseId other) => Company == other.Company && _head != other._head
+        ? _head.CompareTo(other._head)
+        : IdRules.CompareOwned(Company, Name, other.Company, other.Name);
 
     public override string ToString() => $"{Company}/{Name}";
 
