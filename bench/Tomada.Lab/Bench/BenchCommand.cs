@@ -231,7 +231,7 @@ internal static class BenchCommand
             "--seconds", 10, 1, TripsBench.SecondsMax, "Seconds that each load is measured");
         Option<int> warmup = Number(
             "--warmup", 15, 1, TripsBench.SecondsMax,
-            "Seconds of load before the first is measured");
+            "Seconds of load before the first is measured, and more while the nodes compile");
         Option<FileInfo?> json =
             new("--json") { Description = "Also write the results to this file as JSON." };
         Option<bool> keep =

@@ -9,16 +9,36 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
     public const string OneClient = "1 client";
     public const string ManyClients = "256 clients";
 
+    /// <summary>Of a core, for a node's compiler: below it is done.</summary>
+    private const double CompilingMin = 0.02;
+
+    private static readonly TimeSpan s_compilerLook = TimeSpan.FromSeconds(3);
+
     private IReadOnlyList<int> AllNodes => [.. Enumerable.Range(0, system.Nodes)];
 
     /// <summary>
     /// Load that nobody looks at, until code is compiled and files have their size.
     /// </summary>
-    public async Task WarmAsync(CancellationToken stop)
+    public Task WarmAsync(CancellationToken stop) => WarmAsync(TimeSpan.Zero, stop);
+
+    /// <summary>
+    /// The same, and on while Tomada's nodes still compile: how long they do follows the machine's
+    /// speed, and meanwhile the compiler has up to two fifths of their time.
+    /// </summary>
+    /// <param name="longerMax">Then it is measured all the same.</param>
+    /// <param name="stop">Ends it.</param>
+    public async Task WarmAsync(TimeSpan longerMax, CancellationToken stop)
     {
         using Load load = await Load.StartAsync(
             system, AllNodes, BenchOptions.WarmupSubmitters, null, stop);
         await Task.Delay(options.Warmup, stop);
+        for (TimeSpan longer = TimeSpan.Zero;
+            longer < longerMax && await CompilesAsync(stop);
+            longer += s_compilerLook)
+        {
+            BenchRun.Say($"{system.Name}: the nodes still compile");
+        }
+
         Sample[] samples = await load.EndAsync();
         if (samples.Length == 0)
         {
@@ -66,6 +86,15 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         Sample[] samples = await load.EndAsync();
         Measured steady = Of($"{down} down", samples, before, after, load);
         return steady with { FailoverMs = LongestSilence(samples, killedAt, before.At) };
+    }
+
+    private async Task<bool> CompilesAsync(CancellationToken stop)
+    {
+        int[] processes = [.. AllNodes.Select(system.ProcessId)];
+        double[] before = Array.ConvertAll(processes, ProcessUse.CompilerSeconds);
+        await Task.Delay(s_compilerLook, stop);
+        return processes.Where((process, i) => ProcessUse.CompilerSeconds(process) - before[i]
+            >= CompilingMin * s_compilerLook.TotalSeconds).Any();
     }
 
     private async Task<Measured> WindowAsync(

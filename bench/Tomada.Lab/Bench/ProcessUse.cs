@@ -6,19 +6,28 @@ namespace Tomada.Lab.Bench;
 internal static class ProcessUse
 {
     private const double TicksPerSecond = 100;
+    private const string CompilerName = "(.NET Tiered Com)";
 
     /// <summary>User and system time since its start, in seconds; 0 when it is gone.</summary>
-    public static double CpuSeconds(int processId)
+    public static double CpuSeconds(int processId) => SecondsIn(Read($"/proc/{processId}/stat"));
+
+    /// <summary>
+    /// The same of the thread in which .NET compiles often used methods again, for speed. It ends
+    /// when it has had nothing to do for seconds, and the next one counts from 0.
+    /// </summary>
+    public static double CompilerSeconds(int processId)
     {
-        string? stat = Read($"/proc/{processId}/stat");
-        if (stat is null)
+        try
+        {
+            return Directory.GetDirectories($"/proc/{processId}/task")
+                .Select(thread => Read(Path.Combine(thread, "stat")))
+                .Where(stat => stat?.Contains(CompilerName, StringComparison.Ordinal) == true)
+                .Sum(SecondsIn);
+        }
+        catch (IOException)
         {
             return 0;
         }
-
-        // The name in parentheses may hold spaces; fields are counted from behind it.
-        string[] fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
-        return (Number(fields[11]) + Number(fields[12])) / TicksPerSecond;
     }
 
     /// <summary>Resident memory in MB (10^6 bytes); 0 when it is gone.</summary>
@@ -29,6 +38,18 @@ internal static class ProcessUse
 
     /// <summary>Of it, what belongs to no file: heaps, stacks and compiled code.</summary>
     public static double OwnMb(int processId) => StatusMb(processId, "RssAnon:");
+
+    private static double SecondsIn(string? stat)
+    {
+        if (stat is null)
+        {
+            return 0;
+        }
+
+        // The name in parentheses may hold spaces; fields are counted from behind it.
+        string[] fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
+        return (Number(fields[11]) + Number(fields[12])) / TicksPerSecond;
+    }
 
     private static double StatusMb(int processId, string name)
     {

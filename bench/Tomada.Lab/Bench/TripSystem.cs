@@ -34,10 +34,9 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
 
     public int Nodes => network.Nodes;
 
-    /// <summary>
-    /// How many journeys all drivers want at the same time, in the last load; null: each his own.
+    /// <summary>What the drivers of the next load ask for; null: each a journey of his own.
     /// </summary>
-    public int? Wanted { get; set; }
+    public SharedWish? Wanted { get; set; }
 
     /// <summary>The drivers of the newest load.</summary>
     public IReadOnlyList<TripDriver> Drivers => _drivers;
@@ -71,6 +70,8 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         if (slot == 0)
         {
             _drivers.Clear();
+            // Those of the load before are taken.
+            _journeys += Wanted?.Journeys ?? 0;
         }
 
         List<ControlConnection> companies = [];
@@ -135,11 +136,21 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
                 Interlocked.Increment(ref _journeys) - 1, Interlocked.Increment(ref _asked));
         }
 
-        // Each wants one of the same journeys, and when he is answered, one of the next ones.
-        long first = Interlocked.Read(ref _journeys);
         long round = 0;
         return () => _offer.Ask(
-            first + (round * wanted) + ((slot + round++) % wanted),
-            Interlocked.Increment(ref _asked));
+            _journeys + wanted.JourneyOf(slot, round++), Interlocked.Increment(ref _asked));
     }
+}
+
+/// <summary>Journeys that all drivers want at the same time.</summary>
+/// <param name="Journeys">How many.</param>
+/// <param name="MovesOn">
+/// Whether who is answered asks for one of so many new ones: then somebody wins each, all the time,
+/// where else all but the first answers are refusals.
+/// </param>
+internal sealed record SharedWish(int Journeys, bool MovesOn)
+{
+    /// <summary>Which a driver asks for when he has been answered so often, from 0.</summary>
+    public long JourneyOf(int driver, long answers) =>
+        (MovesOn ? answers * Journeys : 0) + ((driver + answers) % Journeys);
 }

@@ -28,6 +28,8 @@ internal static class TripsBench
     private const double ContentionMax = 3;
     private const double RefusalMsMax = 200;
 
+    private static readonly TimeSpan s_compilingMax = TimeSpan.FromMinutes(1);
+
     /// <param name="window">How long each load is measured.</param>
     /// <param name="warmup">Load before the first measurement.</param>
     /// <param name="json">Where the results go for programs.</param>
@@ -51,25 +53,29 @@ internal static class TripsBench
         BenchRun.Say("trips: publishing sites, prices and EVSEs");
         await trips.StartAsync(stop);
         Measurement measurement = new(trips, options);
-        await measurement.WarmAsync(stop);
+        await measurement.WarmAsync(s_compilingMax, stop);
         Measured one = await LoadAsync(trips, measurement, 1, "1 driver", stop);
         Measured plain = BenchRun.Told(
             await new Measurement(network, options).ClosedAsync(Drivers, stop));
         Measured free = await LoadAsync(trips, measurement, Drivers, $"{Drivers} drivers", stop);
-        trips.Wanted = WantedJourneys;
+        trips.Wanted = new(WantedJourneys, MovesOn: false);
         Measured same = await LoadAsync(
-            trips, measurement, Drivers, $"{WantedJourneys} journeys for {Drivers}", stop);
+            trips, measurement, Drivers, $"the same {WantedJourneys} for {Drivers}", stop);
         double[] refusals = RefusalsOf(trips);
+        trips.Wanted = new(WantedJourneys, MovesOn: true);
+        Measured rush = await LoadAsync(
+            trips, measurement, Drivers, $"ever new {WantedJourneys} for {Drivers}", stop);
 
-        Measured[] all = [one, plain, free, same];
+        Measured[] all = [one, plain, free, same, rush];
         Criterion[] criteria =
         [
             .. all.SelectMany(each => BenchReport.CriteriaOf(Companies, each)),
             .. OfOne(one),
             OfMany(free, plain),
-            .. OfSame(same, free, refusals),
+            .. OfShared("-when-taken", same, free, refusals),
+            .. OfShared("", rush, free, RefusalsOf(trips)),
             Criterion.Exactly(
-                "trips-failed", one.Failed + free.Failed + same.Failed, 0, "trips",
+                "trips-failed", one.Failed + free.Failed + same.Failed + rush.Failed, 0, "trips",
                 "neither confirmed nor refused because of taken time"),
         ];
         return Tell(options, all, criteria);
@@ -123,11 +129,12 @@ internal static class TripsBench
             Math.Round(free.PerSecond / possible, 3));
     }
 
-    private static IEnumerable<Criterion> OfSame(Measured same, Measured free, double[] refusals)
+    private static IEnumerable<Criterion> OfShared(
+        string when, Measured same, Measured free, double[] refusals)
     {
         double limit = free.PerSecond / ContentionMax;
         yield return new Criterion(
-            "answers-beside-free-windows",
+            "answers-beside-free-windows" + when,
             Math.Round(same.PerSecond, 1),
             Math.Round(limit, 1),
             "1/s",
@@ -136,7 +143,7 @@ internal static class TripsBench
             free.Load,
             Math.Round(same.PerSecond / free.PerSecond, 3));
         yield return Within(
-            "refusal-p99", Measured.Quantile(refusals, 0.99), RefusalMsMax, refusals.Length);
+            "refusal-p99" + when, Measured.Quantile(refusals, 0.99), RefusalMsMax, refusals.Length);
     }
 
     private static int Tell(BenchOptions options, Measured[] all, Criterion[] criteria)
