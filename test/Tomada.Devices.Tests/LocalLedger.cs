@@ -8,31 +8,48 @@ using Tomada.Primitives;
 namespace Tomada.Devices.Tests;
 
 /// <summary>
-/// The real rules with one member, who makes a block of each transaction at once.
+/// The real rules with one member, who makes a block of each transaction at once; a test may speak
+/// for a second one.
 /// </summary>
 internal sealed class LocalLedger : IDisposable
 {
     private readonly Lock _gate = new();
     private readonly TimeProvider _wall;
     private readonly Ed25519Key _identity = new(Digest.Of([1]).ToArray());
+    private readonly Ed25519Key _otherIdentity = new(Digest.Of([4]).ToArray());
     private readonly List<AppliedBlock> _blocks = [];
     private readonly List<Body> _applied = [];
     private TaskCompletionSource _moved = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _number;
     private long _aheadMs;
 
-    /// <param name="company">The only member.</param>
+    /// <param name="company">The member that makes the blocks.</param>
     /// <param name="rules">The first rules.</param>
     /// <param name="wall">The wall clock; default: the machine's.</param>
-    public LocalLedger(CompanyId company, Rules rules, TimeProvider? wall = null)
+    /// <param name="other">A second member, later in the alphabet.</param>
+    public LocalLedger(
+        CompanyId company, Rules rules, TimeProvider? wall = null, CompanyId? other = null)
     {
         _wall = wall ?? TimeProvider.System;
         using Ed25519Key voting = new(Digest.Of([2]).ToArray());
         MemberRecord member = new(company, "One", _identity.Public, voting.Public, Digest.Of([3]));
-        SignedMember founder = new(member, _identity.Sign(member.SignedMessage()));
-        GenesisDraft draft = new("test", [founder], rules, WallNow, Simulated: true);
-        State =
-            LedgerState.FromGenesis(new Genesis(draft, [_identity.Sign(draft.SignedMessage())]));
+        List<(MemberRecord Member, Ed25519Key Key)> founders = [(member, _identity)];
+        if (other is { } second)
+        {
+            founders.Add((
+                new(second, "Two", _otherIdentity.Public, new(Digest.Of([5])), Digest.Of([6])),
+                _otherIdentity));
+        }
+
+        GenesisDraft draft = new(
+            "test",
+            [
+                .. founders.Select(each =>
+                    new SignedMember(each.Member, each.Key.Sign(each.Member.SignedMessage()))),
+            ],
+            rules, WallNow, Simulated: true);
+        State = LedgerState.FromGenesis(
+            new Genesis(draft, [.. founders.Select(each => each.Key.Sign(draft.SignedMessage()))]));
         Desk = new DeskLedger(
             company, () => State, Now, (body, _) => Task.FromResult(Submit(body)), FollowAsync);
     }
@@ -79,7 +96,9 @@ internal sealed class LocalLedger : IDisposable
 
     public Timestamp Now() => State.Clock.ToLedger(WallNow);
 
-    public Submission Submit(Body body)
+    public Submission Submit(Body body) => Submit(Desk.Self, body);
+
+    public Submission Submit(CompanyId sender, Body body)
     {
         TaskCompletionSource moved;
         TransactionEntry entry;
@@ -88,8 +107,9 @@ internal sealed class LocalLedger : IDisposable
         {
             Timestamp time = Now() > State.Time ? Now() : new Timestamp(State.Time.UnixMs + 1);
             Transaction content = new(
-                State.Network, Desk.Self, 0, ++_number, time.Plus(TimeSpan.FromMinutes(1)), body);
-            signed = SignedTransaction.Sign(content, _identity.Sign);
+                State.Network, sender, 0, ++_number, time.Plus(TimeSpan.FromMinutes(1)), body);
+            signed = SignedTransaction.Sign(
+                content, (sender == Desk.Self ? _identity : _otherIdentity).Sign);
             AppliedBlock block = BlockExecution.Build(
                 State, [signed], time, Desk.Self, State.Height == 0 ? null : [1], Ed25519.Verify);
             entry = block.Entries.OfType<TransactionEntry>().Single();
@@ -126,10 +146,15 @@ internal sealed class LocalLedger : IDisposable
                 [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 60_000)], day),
             new SetEvseAvailability(evse, Availability.Available, until),
         ];
-        Assert.All(bodies, body => Assert.Equal(Outcome.Applied, Submit(body).Outcome));
+        Assert.All(
+            bodies, body => Assert.Equal(Outcome.Applied, Submit(evse.Company, body).Outcome));
     }
 
-    public void Dispose() => _identity.Dispose();
+    public void Dispose()
+    {
+        _identity.Dispose();
+        _otherIdentity.Dispose();
+    }
 
     /// <summary>Waits for a state that has what the caller looks for.</summary>
     public async Task<T> WaitForAsync<T>(Func<LedgerState, T?> look)

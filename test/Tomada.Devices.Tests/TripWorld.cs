@@ -34,17 +34,11 @@ internal sealed class TripWorld : IAsyncDisposable
     private readonly NodeStore _store;
     private DeviceDesks _desks = null!;
 
-    private TripWorld(bool isTooFast, int factor)
+    private TripWorld(bool isTooFast, int factor, CompanyId? other)
     {
         _store = NodeStore.Open(_folder, DeviceStore.Extension);
-        Ledger = new LocalLedger(s_company, Rules.Default with
-        {
-            ClockFactor = factor,
-            DecisionMaxMs = 3_600_000,
-        })
-        {
-            IsTooFast = isTooFast,
-        };
+        Rules rules = Rules.Default with { ClockFactor = factor, DecisionMaxMs = 3_600_000 };
+        Ledger = new LocalLedger(s_company, rules, other: other) { IsTooFast = isTooFast };
     }
 
     /// <summary>The station's only one.</summary>
@@ -62,9 +56,9 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public static async Task<TripWorld> StartAsync(
         bool withStation = true, bool isTooFast = false, int factor = Factor,
-        TripWorld? keysOf = null)
+        TripWorld? keysOf = null, CompanyId? other = null)
     {
-        TripWorld world = new(isTooFast, factor);
+        TripWorld world = new(isTooFast, factor, other);
         foreach (string key in keysOf is null ? [] : Directory.GetFiles(keysOf.Keys))
         {
             Directory.CreateDirectory(world.Keys);
