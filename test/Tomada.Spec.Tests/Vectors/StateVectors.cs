@@ -122,6 +122,12 @@ internal sealed class StateVectors
         file.Record("booking", "Booking", new Booking(Sample.Window, Sample.Leg));
         file.Record("session", "Session", Records.Session);
         file.Record("settled cdr", "Cdr", Records.SettledCdr);
+        file.Record("cdr that names its period", "Cdr", Records.SettledCdr with
+        {
+            State = CdrState.Accepted,
+            SettledIn = null,
+            DueIn = 1,
+        });
         file.Record("hold", "Hold", new Hold(Sample.Leg, Sample.A, Sample.Request.PriceCap));
         file.Record("account id", "AccountId", Records.Owed);
         file.Record("account", "Account", new Account(4_730, 0));
