@@ -56,29 +56,33 @@ public sealed class HostilePeerTests : IAsyncLifetime
     [Fact]
     public async Task A_member_that_floods_valid_frames_waits_for_itself_alone()
     {
-        using CancellationTokenSource enough = new();
+        using CancellationTokenSource enough =
+            CancellationTokenSource.CreateLinkedTokenSource(Stop);
         long flooded = 0;
         TaskCompletionSource pouring = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task flood = DialAsync(_keysOfC, async stream =>
-        {
-            Assert.NotNull(await _impostor.ShakeAsync(stream, Stop));
-            byte[] frame = new byte[200];
-            frame[0] = (byte)FrameKind.Replication;
-            while (!enough.IsCancellationRequested)
-            {
-                await stream.WriteAsync(frame, several: false, Stop);
-                if (++flooded == 2 * PeerLimits.IncomingFramesMax)
-                {
-                    pouring.TrySetResult();
-                }
-            }
-        });
+        Task flood = Impostor.DialAsync(_a.Network.EndPoint, _keysOfC, PourAsync, enough.Token);
 
         // The loop of this node reads nothing yet: only the flood's own queue fills.
         await pouring.Task.WaitAsync(Stop);
         await PingAsync();
         await enough.CancelAsync();
         await flood;
+
+        async Task PourAsync(PeerStream stream)
+        {
+            Assert.NotNull(await _impostor.ShakeAsync(stream, Stop));
+            byte[] frame = new byte[200];
+            frame[0] = (byte)FrameKind.Replication;
+            while (!enough.IsCancellationRequested)
+            {
+                // Once the connection is full, a write waits until it is given up.
+                await stream.WriteAsync(frame, several: false, enough.Token);
+                if (++flooded == 2 * PeerLimits.IncomingFramesMax)
+                {
+                    pouring.TrySetResult();
+                }
+            }
+        }
     }
 
     [Fact]
