@@ -62,5 +62,5 @@ public sealed class StateBranch : StateNode
     /// </summary>
     /// <returns>A number without meaning, so that no compiler leaves the reads out.</returns>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    public long ReadAhead() => (Left?.Place ?? 0) ^ (Right?.Place ?? 0);
+    internal long ReadAhead() => (Left?.Place ?? 0) ^ (Right?.Place ?? 0);
 }

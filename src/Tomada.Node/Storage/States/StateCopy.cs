@@ -50,8 +50,6 @@ internal sealed class StateCopy(
 
     private StateRef Write(StateBranch branch, StateRef older, int depth)
     {
-        branch.ReadAhead();
-
         // What knows no place is new, so there is nothing to look for in the older tree.
         (StateRef left, StateRef right) =
             file.KnowsPlaces ? (StateRef.None, StateRef.None) : Split(older, depth);
