@@ -23,7 +23,7 @@ internal sealed class EarlyAcceptances(PendingQueue pending, ReplicaClock clock)
     /// <summary>Whether nothing else is pending, and their moment is not over.</summary>
     public bool MayWait(LedgerState state)
     {
-        if (pending.Count is 0 or >= LegId.NumberMax || !AreAllEarly(state))
+        if (pending.Count is 0 or > ReplicationLimits.EarlyAcceptancesMax || !AreAllEarly(state))
         {
             return false;
         }

@@ -24,6 +24,12 @@ public static class ReplicationLimits
     /// </summary>
     public const long EarlyAcceptanceMs = 40;
 
+    /// <summary>
+    /// How many of them wait, enough for all legs of the longest trip but one; one more makes a
+    /// block at once.
+    /// </summary>
+    public const int EarlyAcceptancesMax = 15;
+
     /// <summary>Bytes of transactions in one block; the rest waits for the next.</summary>
     public const int BatchBytesMax = 512 * 1024;
 

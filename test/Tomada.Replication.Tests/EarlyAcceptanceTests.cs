@@ -86,6 +86,21 @@ public sealed class EarlyAcceptanceTests
     }
 
     [Fact]
+    public void One_more_than_may_wait_makes_a_block_at_once()
+    {
+        const int Most = ReplicationLimits.EarlyAcceptancesMax;
+        TripId[] trips = [.. Enumerable.Range(0, (Most / 2) + 1).Select(_ => Propose())];
+        long held = State.Height;
+        for (int i = 0; i <= Most; i++)
+        {
+            Assert.Equal(held, State.Height);
+            Accept(trips[i / 2], 2 + (i % 2));
+        }
+
+        Assert.Equal(held + 1, State.Height);
+    }
+
+    [Fact]
     public void Any_other_transaction_takes_it_along()
     {
         TripId trip = Propose();
