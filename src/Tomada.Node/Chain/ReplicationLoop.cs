@@ -93,6 +93,9 @@ public sealed partial class ReplicationLoop
     /// <summary>Votes that were heard, and lies that were found.</summary>
     internal EvidenceStore Evidence { get; }
 
+    /// <summary>Completes when no snapshot is being written.</summary>
+    internal Task SnapshotWriting => _snapshots.Writing;
+
     /// <summary>Where the rest of the node meets the ledger.</summary>
     public LedgerClient Desk { get; }
 
@@ -185,7 +188,7 @@ public sealed partial class ReplicationLoop
         TrustAnchor? anchor = JoinInvitation.ReadFrom(_store)?.Anchor;
         StateSync sync = new(
             _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin);
-        await RunTogetherAsync(stop, _server.RunAsync, sync.RunAsync);
+        await Together.RunAsync(stop, _server.RunAsync, sync.RunAsync);
         Note(_start.Keep(new ReplicatorInput.PeersReachable(sync.Reachable)));
         foreach (PeerEvent.Arrived each in sync.Kept)
         {
@@ -202,27 +205,19 @@ public sealed partial class ReplicationLoop
     /// <summary>
     /// Runs until stopped; a failed write ends it with an exception, and must end the process.
     /// </summary>
-    public Task RunAsync(CancellationToken stop) =>
-        // Each runs until stopped: the first that ends has failed, and the loop with it.
-        RunTogetherAsync(
-            stop, StepAsync, TickAsync, _server.RunAsync, _repair.RunAsync, Log.RunAsync,
-            new HistoryFill(Desk, _store, _wall, _logger).RunAsync);
-
-    /// <summary>Runs all until the first of them ends, and ends as it does.</summary>
-    private static async Task RunTogetherAsync(
-        CancellationToken stop, params Func<CancellationToken, Task>[] all)
+    public async Task RunAsync(CancellationToken stop)
     {
-        using CancellationTokenSource ending =
-            CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task[] work = [.. all.Select(each => each(ending.Token))];
         try
         {
-            await await Task.WhenAny(work);
+            // Each runs until stopped: the first that ends has failed, and the loop with it.
+            await Together.RunAsync(
+                stop, StepAsync, TickAsync, _server.RunAsync, _repair.RunAsync, Log.RunAsync,
+                new HistoryFill(Desk, _store, _wall, _logger).RunAsync);
         }
         finally
         {
-            await ending.CancelAsync();
-            await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // The store is closed next: nothing may write to it any more.
+            await SnapshotWriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -278,7 +273,7 @@ public sealed partial class ReplicationLoop
 
             CarryOut(outputs);
             outputs.Clear();
-            _snapshots.Consider(() => _replicator.StartPoint, _replicator.State);
+            _snapshots.Consider(() => _replicator.StartPoint, _replicator.State, stop);
         }
     }
 

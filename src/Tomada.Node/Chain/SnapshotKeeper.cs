@@ -19,7 +19,7 @@ internal sealed partial class SnapshotKeeper(
     private long _size;
     private long _rows;
 
-    /// <summary>Completes when the snapshot that is being written, if any, is there.</summary>
+    /// <summary>Completes when the snapshot that is being written is there, or given up.</summary>
     public Task Writing => _writing;
 
     /// <summary>
@@ -52,7 +52,8 @@ internal sealed partial class SnapshotKeeper(
     /// </summary>
     /// <param name="standing">Where the loop stands; null before block 1.</param>
     /// <param name="state">The newest state.</param>
-    public void Consider(Func<StartPoint?> standing, LedgerState state)
+    /// <param name="stop">Gives it up after the part at hand.</param>
+    public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
         if (state.Size - _size >= Math.Max(entriesMin, _rows) && _writing.IsCompleted
             && standing() is { } now)
@@ -60,7 +61,7 @@ internal sealed partial class SnapshotKeeper(
             (_size, _rows) = (state.Size, StatePart.RowsOf(state));
             // A thread of its own: work of a busy pool would go first, and again and again.
             _writing = Task.Factory.StartNew(
-                () => Write(now),
+                () => Write(now, stop),
                 CancellationToken.None,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);
@@ -68,7 +69,9 @@ internal sealed partial class SnapshotKeeper(
     }
 
     /// <summary>Writes a snapshot and returns when it is there.</summary>
-    public void Write(StartPoint standing)
+    public void Write(StartPoint standing) => Write(standing, CancellationToken.None);
+
+    private void Write(StartPoint standing, CancellationToken stop)
     {
         long height = standing.State.Height;
         try
@@ -78,6 +81,12 @@ internal sealed partial class SnapshotKeeper(
             Pace pace = Pace.OfThisThread(() => seen != (seen = store.Chain.TipHeight));
             foreach (StatePart part in StatePart.Of(standing.State))
             {
+                if (stop.IsCancellationRequested)
+                {
+                    // Parts without a head go when the file is opened next.
+                    return;
+                }
+
                 if (parts == ReplicationLimits.SnapshotPartsMax)
                 {
                     LogTooLarge(logger, height, parts);

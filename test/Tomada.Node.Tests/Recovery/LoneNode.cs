@@ -32,6 +32,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
         Channel.CreateBounded<(CompanyId? To, PeerMessage Message)>(1_000);
     private readonly CompanyId _self = Self;
     private LoneNode? _other;
+    private ReplicationLoop? _loop;
     private CancellationTokenSource _stop = new();
     private Task _running = Task.CompletedTask;
 
@@ -77,6 +78,9 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     /// <summary>What the node logged, oldest first.</summary>
     public List<string> Lines { get; } = [];
 
+    /// <summary>Hears each line on the thread that logs it.</summary>
+    public Action<string> Hear { get; set; } = _ => { };
+
     /// <summary>What the node sends.</summary>
     public ChannelReader<(CompanyId? To, PeerMessage Message)> Sent => _sent.Reader;
 
@@ -102,6 +106,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
 
     public void Run(ReplicationLoop loop)
     {
+        _loop = loop;
         CancellationToken stop = _stop.Token;
         _running = Task.Run(() => loop.RunAsync(stop), CancellationToken.None);
     }
@@ -121,7 +126,10 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
         _stop.Dispose();
     }
 
-    /// <summary>Publishes locations until the chain has so many blocks.</summary>
+    /// <summary>
+    /// Publishes locations until the chain has so many blocks. Every snapshot that was due before
+    /// the last of them is there then, however slow the disk is.
+    /// </summary>
     public async Task GrowAsync(long height)
     {
         while (Desk.State.Height < height)
@@ -140,6 +148,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
             // Busy: the node still fetches what it misses.
             Assert.True(
                 result.IsApplied || result.End == TransactionEnd.Busy, result.Explain());
+            await _loop!.SnapshotWriting.WaitAsync(_stop.Token);
         }
     }
 
@@ -234,10 +243,13 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
         Exception? exception,
         Func<TState, Exception?, string> formatter)
     {
+        string line = formatter(state, exception);
         lock (Lines)
         {
-            Lines.Add(formatter(state, exception));
+            Lines.Add(line);
         }
+
+        Hear(line);
     }
 
     public async ValueTask DisposeAsync()

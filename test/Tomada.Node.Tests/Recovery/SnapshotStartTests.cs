@@ -1,4 +1,6 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Storage;
 using Tomada.Primitives;
@@ -119,6 +121,67 @@ public sealed class SnapshotStartTests
         {
             await node.GrowAsync(node.Desk.State.Height + 1);
         }
+    }
+
+    [Fact]
+    public async Task A_node_that_stops_gives_its_snapshot_up_without_a_warning()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        await WithSnapshotsAsync(node);
+        node.Open(long.MaxValue);
+        StartPoint standing = new SnapshotKeeper(node.Store, node).Newest(node.Genesis)!;
+        node.Store.Snapshots.Remove(standing.State.Height);
+        node.Lines.Clear();
+
+        SnapshotKeeper stopped = new(node.Store, node, entriesMin: 1);
+        stopped.Consider(() => standing, standing.State, new CancellationToken(canceled: true));
+        await stopped.Writing;
+        Assert.Single(node.Store.Snapshots.ReadHeads());
+        Assert.Empty(node.Lines);
+
+        SnapshotKeeper running = new(node.Store, node, entriesMin: 1);
+        running.Consider(() => standing, standing.State, TestContext.Current.CancellationToken);
+        await running.Writing;
+        Assert.Equal(standing.State.Height, node.Store.Snapshots.ReadHeads()[0].Height);
+    }
+
+    [Fact]
+    public async Task A_node_has_not_stopped_while_its_snapshot_is_at_work()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        using TempDirectory directory = new();
+        using TempDirectory beside = new();
+        using ManualResetEventSlim released = new();
+        TaskCompletionSource held = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using LoneNode node = new(directory.Path);
+        node.Hear = line =>
+        {
+            if (line.StartsWith("Snapshot of block", StringComparison.Ordinal))
+            {
+                held.SetResult();
+                released.Wait(stop);
+            }
+        };
+        node.Start(snapshotEntriesMin: 1);
+        Rules rules = node.Desk.State.Rules;
+        await node.Desk.SubmitAsync(new SetRules(rules with { Version = 2 }), stop);
+        await held.Task.WaitAsync(stop);
+
+        Task stopping = node.StopAsync();
+        // Another node lives a whole life meanwhile.
+        await using (LoneNode other = new(beside.Path))
+        {
+            other.Start(long.MaxValue);
+            await other.GrowAsync(10);
+        }
+
+        bool hasStopped = stopping.IsCompleted;
+        released.Set();
+        await stopping;
+        node.Open(long.MaxValue);
+        Assert.False(hasStopped);
+        Assert.Single(node.Store.Snapshots.ReadHeads());
     }
 
     private static void Damage(string directory, string sql)
