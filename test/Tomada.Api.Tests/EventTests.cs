@@ -79,7 +79,12 @@ public sealed class EventTests(OneCompany company)
         await using Reader reader = await Reader.OpenAsync(client, string.Empty, null);
         await reader.NextAsync();
         await host.DisposeAsync();
-        Assert.False(await reader.HasNextAsync());
+        long stoppedAt = company.Desk.State.Height;
+        await company.AddBlockAsync();
+
+        // Blocks of other tests may have come before; the end does come.
+        List<SseItem<string>> rest = await reader.RestAsync();
+        Assert.DoesNotContain(rest, each => each.EventType == "block" && Height(each) > stoppedAt);
     }
 
     private static long Height(SseItem<string> block) =>
@@ -122,7 +127,17 @@ public sealed class EventTests(OneCompany company)
             return _items.Current;
         }
 
-        public async Task<bool> HasNextAsync() => await _items.MoveNextAsync();
+        /// <summary>All that comes until the stream ends.</summary>
+        public async Task<List<SseItem<string>>> RestAsync()
+        {
+            List<SseItem<string>> rest = [];
+            while (await _items.MoveNextAsync())
+            {
+                rest.Add(_items.Current);
+            }
+
+            return rest;
+        }
 
         public async Task<List<SseItem<string>>> BlocksAsync(long count)
         {

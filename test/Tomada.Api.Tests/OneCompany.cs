@@ -78,6 +78,8 @@ public sealed class OneCompany : IAsyncLifetime
         _genesis = new Genesis(draft, [_keys.SignIdentity(draft.SignedMessage())]);
         await OpenAsync();
         await LiveAsync();
+        // A mirror has what is cosigned.
+        await Log.CosignedAsync(Desk.State.Size - 1, Timeout.InfiniteTimeSpan, _stop.Token);
     }
 
     public async ValueTask DisposeAsync()

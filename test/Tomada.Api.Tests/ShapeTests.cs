@@ -213,8 +213,19 @@ public sealed class ShapeTests(OneCompany company)
     public async Task The_node_says_that_it_is_well()
     {
         Assert.Equal("UP", Text(await Client.ReadAsync("/healthz"), "status"));
-        await Client.ReadAsync("/v1/network");
-        Assert.Equal(HttpStatusCode.OK, (await Client.GetAsync("/readyz")).Status);
+        Assert.Equal("READY", Text(await Client.ReadAsync("/readyz"), "status"));
+    }
+
+    [Theory]
+    [InlineData("/readyz")]
+    [InlineData("/v1/export/transactions/manifest")]
+    public async Task A_node_that_has_just_decided_a_block_is_not_busy(string path)
+    {
+        for (int block = 0; block < 10; block++)
+        {
+            await company.AddBlockAsync();
+            Assert.Equal(HttpStatusCode.OK, (await Client.GetAsync(path)).Status);
+        }
     }
 
     private static string Text(JsonElement element, string name) =>

@@ -37,6 +37,12 @@ internal sealed class Exports(
     public async Task<Answer<ExportManifestAnswer>> ManifestAsync(HttpContext context)
     {
         (long from, long to) = RangeOf(context);
+        if (to > log.View.Size)
+        {
+            // The tree is a moment behind every new block.
+            await log.CosignedAsync(to - 1, PublicApiLimits.HistoryWait, context.RequestAborted);
+        }
+
         LogView view = log.View;
         if (to > view.Size)
         {

@@ -60,9 +60,15 @@ internal sealed class NetworkPages(
     public static Answer<StatusAnswer> Health(HttpContext context) =>
         new(new StatusAnswer("UP"), ApiJson.NoStore);
 
-    public Answer<StatusAnswer> Readiness(HttpContext context) => chronicle.IsCurrent
-        ? new(new StatusAnswer("READY"), ApiJson.NoStore)
-        : throw new ApiProblemException(chronicle.StillReading());
+    /// <summary>
+    /// Ready when a reader is answered. The history is a moment behind every new block, so a node
+    /// that is merely busy is ready too.
+    /// </summary>
+    public async Task<Answer<StatusAnswer>> ReadinessAsync(HttpContext context)
+    {
+        await chronicle.CurrentAsync(context.RequestAborted);
+        return new(new StatusAnswer("READY"), ApiJson.NoStore);
+    }
 
     /// <summary>The contract of this API for programs.</summary>
     public static async Task OpenApiAsync(HttpContext context)

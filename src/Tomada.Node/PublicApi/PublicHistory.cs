@@ -27,9 +27,6 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     /// <summary>Height of the newest block.</summary>
     public long Height => State.Height;
 
-    /// <summary>Whether the index reaches the newest block.</summary>
-    public bool IsCurrent => store.History.Newest >= Height;
-
     /// <summary>The ledger with its past at the newest block.</summary>
     public Task<HistoryView> CurrentAsync(CancellationToken stop) => ReadAsync(each => each, stop);
 
@@ -66,7 +63,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     }
 
     /// <summary>What a request is told while the index is behind the chain.</summary>
-    public ApiProblem StillReading() =>
+    private ApiProblem StillReading() =>
         ApiProblem.Busy(store.History.Failure ?? "The node still reads its chain.");
 
     /// <summary>The first block that this node keeps.</summary>

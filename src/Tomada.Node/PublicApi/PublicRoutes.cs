@@ -87,7 +87,7 @@ internal sealed class PublicRoutes(
             new("/healthz", "getHealth", "Whether the process answers."), NetworkPages.Health);
         routes.Json(
             new("/readyz", "getReadiness", "Whether the node has read its chain; 503 until then."),
-            network.Readiness);
+            network.ReadinessAsync);
         routes.Text(
             new("/openapi/v1.json", "getOpenApi", "This document."),
             ApiJson.MediaType,
