@@ -91,13 +91,14 @@ public class BrokerGuardTests
         await car.SubscribeAsync(BrokerWorld.Car.DownPrefix + "#");
         Assert.Equal(1, await world.Broker.CountSessionsAsync());
         await car.DisconnectAsync();
-        while (await world.Broker.CountSessionsAsync() > 0)
+        while (world.Broker.IsConnected(BrokerWorld.Car)
+            || await world.Broker.CountSessionsAsync() > 0)
         {
             Stop.ThrowIfCancellationRequested();
             await Task.Yield();
         }
 
-        Assert.False(world.Broker.IsConnected(BrokerWorld.Car));
+        Assert.Equal(0, await world.Broker.CountSessionsAsync());
     }
 
     [Fact]
@@ -199,6 +200,25 @@ public class BrokerGuardTests
         await car.Disconnected.WaitAsync(Stop);
         using TestClient again = await world.ConnectAsync(BrokerWorld.Car);
         Assert.Equal(MqttClientConnectResultCode.BadUserNameOrPassword, again.Connected);
+    }
+
+    [Theory]
+    [InlineData(MQTTnet.Formatter.MqttProtocolVersion.V311)]
+    [InlineData(MQTTnet.Formatter.MqttProtocolVersion.V500)]
+    public async Task A_device_that_is_revoked_while_it_logs_in_is_cut_off(
+        MQTTnet.Formatter.MqttProtocolVersion version)
+    {
+        ActingClock clock = new();
+        await using BrokerWorld world = await BrokerWorld.StartAsync(ofRegistry: clock);
+        string token = world.Registry.IssueToken(DeviceKind.Car, "one");
+
+        // The clock is read when the token has been found, to see whether it is still good.
+        clock.AtNextReading(() => world.Registry.Revoke(DeviceKind.Car, "one"));
+        using TestClient car = await world.ConnectAsync(
+            BrokerWorld.Car, token, change: each => each.WithProtocolVersion(version));
+
+        Assert.Equal(MqttClientConnectResultCode.Success, car.Connected);
+        await car.Disconnected.WaitAsync(Stop);
     }
 
     /// <summary>MQTT 3.1.1 CONNECT with a clean session and no keep-alive.</summary>

@@ -56,13 +56,14 @@ internal sealed class BrokerWorld : IAsyncDisposable
     /// <summary>Starts it.</summary>
     /// <param name="wall">The broker's clock; null: the machine's.</param>
     /// <param name="moment">Where the ledger is; null: rows do not know it.</param>
+    /// <param name="ofRegistry">The clock by which tokens end; null: the machine's.</param>
     public static async Task<BrokerWorld> StartAsync(
-        TimeProvider? wall = null, Func<LogMoment>? moment = null)
+        TimeProvider? wall = null, Func<LogMoment>? moment = null, TimeProvider? ofRegistry = null)
     {
         string folder = Directory.CreateTempSubdirectory("tomada-").FullName;
         NodeStore store = NodeStore.Open(folder, DeviceStore.Extension);
         DeviceStore devices = new(store) { Moment = moment };
-        DeviceRegistry registry = new(Company, devices, folder, TimeProvider.System);
+        DeviceRegistry registry = new(Company, devices, folder, ofRegistry ?? TimeProvider.System);
         DeviceLog log = new(devices);
         BrokerWorld world = new(folder, store, devices, log, registry);
         foreach (DeviceAddress device in (DeviceAddress[])[Car, Other, Station])

@@ -205,6 +205,11 @@ public sealed class EmbeddedBroker : DeviceBroker
                 session.Device.User,
                 _ => [session],
                 (_, all) => [.. all.Where(each => each.ClientId != args.ClientId), session]);
+            // Who was revoked since its login was checked was not yet here to be cut off.
+            if (_registry.LoginOf(session.Device) is null)
+            {
+                _ = DisconnectAsync(session.Device);
+            }
         }
 
         return Task.CompletedTask;
