@@ -1,6 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Devices.Tests;
 
@@ -74,11 +75,15 @@ public class CarRequestTests
         ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromDays(2));
         LegId leg = reserved.Legs!.Value[0].Leg;
         Assert.Equal(ReplyCode.Conflict, (await world.Car.StopAsync(leg, Stop)).Code);
+        world.Hear = heard =>
+        {
+            if (heard is StationEvent.SessionStarted)
+            {
+                // Without power it would stand there for two days.
+                world.Station.HoldBack(TripWorld.Evse, true);
+            }
+        };
         Task driving = world.DriveAsync(reserved);
-        await world.StationEventAsync<StationEvent.SessionStarted>();
-
-        // Without power it would stand there for two days.
-        world.Station.HoldBack(TripWorld.Evse, true);
         await world.Ledger.WaitForAsync(state =>
             state.Trips[leg.Trip].Legs[0].State == LegState.Charging ? state : null);
         Reply stopped = await world.Car.StopAsync(leg, Stop);
@@ -136,10 +141,15 @@ public class CarRequestTests
         await using TripWorld world = await TripWorld.StartAsync();
         ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromDays(2));
         using CancellationTokenSource off = CancellationTokenSource.CreateLinkedTokenSource(Stop);
-        Task driving = world.DriveAsync(reserved, off.Token);
-        await world.CarEventAsync<CarEvent.Charging>();
-        await off.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => driving);
+        world.Hear = heard =>
+        {
+            if (heard is CarEvent.Charging)
+            {
+                off.Cancel();
+            }
+        };
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => world.DriveAsync(reserved, off.Token));
 
         CarEvent.CutOff cut = await world.CarEventAsync<CarEvent.CutOff>();
         Assert.Equal((TripWorld.Evse, world.Car.SocPermille), (cut.Evse, cut.SocPermille));
@@ -184,6 +194,7 @@ public class CarRequestTests
         ReservedLegBody next = (await world.ConfirmedAsync(slot: 40)).Legs!.Value[0];
         await world.StationEventAsync<StationEvent.Reserved>();
 
+        world.Hurry();
         await world.Car.WalkInAsync(TripWorld.Evse, 1_000, Stop);
 
         Timestamp lead = new(next.Window.From.UnixMs - Rules.Default.LeadMs);
@@ -209,7 +220,19 @@ public class CarRequestTests
         Assert.True(reply.TryRead(out ReserveReply? charged, out _));
         TimeWindow window = Assert.Single(charged.Legs!.Value).Window;
         Assert.True(window.Until > world.Ledger.Now(), $"{window} is over already");
-        await world.Car.StepAsync(world.Car.Trip!, Stop);
+        world.Hear = heard =>
+        {
+            if (heard is StationEvent.SessionStarted)
+            {
+                world.Hurry();
+            }
+        };
+        Timestamp wished = world.Car.Clock.Now;
+        await world.Car.StepAsync(world.Car.Trip!, Stop, wished);
+
+        // He stands at the plug: no time goes by for parking, as it does at a stop of a plan.
+        Timestamp begun = (await world.StationEventAsync<StationEvent.SessionStarted>()).At;
+        Assert.True(begun < wished.Plus(RoutingLimits.PlugIn), $"{wished}, and {begun}");
         SessionId session =
             (await world.StationEventAsync<StationEvent.SessionEnded>()).Session;
         Cdr cdr = await world.Ledger.WaitForAsync(

@@ -37,8 +37,15 @@ public class LeftTripTests
         Assert.Empty(world.Ledger.State.Trips);
         Assert.Empty(world.Ledger.State.Sessions);
 
-        Reply history = await world.Car.HistoryAsync(Stop);
-        Assert.True(history.TryRead(out HistoryReply? trips, out string? why), why);
+        HistoryReply? trips;
+        do
+        {
+            // Desks that have yet to come to that block still know both trips.
+            Reply history = await world.Car.HistoryAsync(Stop);
+            Assert.True(history.TryRead(out trips, out string? why), why);
+        }
+        while (isTooFast && trips.Trips[0].State == ReservationState.Completed);
+
         Assert.Equal(
             isTooFast
                 ? [ReservationState.Unknown, ReservationState.Unknown]
@@ -53,7 +60,8 @@ public class LeftTripTests
         Assert.Equal(!isTooFast, (await world.Car.CancelAsync(taken, null, Stop)).Ok);
         Assert.Equal(
             ReplyCode.Conflict, (await world.Car.StopAsync(new LegId(driven, 1), Stop)).Code);
-        Assert.Equal(ReplyCode.Conflict, (await world.ReserveAsync(30, replaces: driven)).Code);
-        await world.ConfirmedAsync(slot: 30);
+        int later = (int)(s_long / TimeSpan.FromMinutes(30)) + 400;
+        Assert.Equal(ReplyCode.Conflict, (await world.ReserveAsync(later, replaces: driven)).Code);
+        await world.ConfirmedAsync(later);
     }
 }

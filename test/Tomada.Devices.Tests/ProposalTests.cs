@@ -15,7 +15,7 @@ public class ProposalTests
     public async Task An_emergency_goes_first_and_is_an_ordinary_trip_once_the_quota_is_spent()
     {
         // The ledger's clock keeps the wall's pace, at noon: no new day brings a new quota.
-        await using TripWorld world = await TripWorld.StartAsync(factor: 1);
+        await using TripWorld world = await TripWorld.StartAsync();
         TimeSpan day = TimeSpan.FromDays(1);
         world.Ledger.Pass((1.5 * day) - world.Ledger.Now().ToDateTimeOffset().TimeOfDay);
         foreach (int slot in (int[])[100, 102])

@@ -58,6 +58,7 @@ public class ReplacedStopTests
         Break(world, old.Legs[0].Leg);
         LegId instead = await TakeAsync(world, old.Legs[0].Leg, 1, TimeSpan.FromHours(12));
 
+        world.Hurry();
         await world.Car.DriveAsync(world.Car.Journey!, Stop);
 
         StationEvent.SessionEnded ended =

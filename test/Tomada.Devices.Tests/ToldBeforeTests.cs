@@ -37,7 +37,7 @@ public sealed class ToldBeforeTests
     public async Task A_late_change_names_its_fee_and_happens_only_after_a_yes(
         bool isInstead, string told, string declined)
     {
-        await using TripWorld world = await TripWorld.StartAsync(factor: 60, other: s_evse.Company);
+        await using TripWorld world = await TripWorld.StartAsync(other: s_evse.Company);
         ReservedLegBody leg = await ReserveAsync(world);
         world.Ledger.Pass(leg.Window.From.Since(world.Ledger.Now()));
 
@@ -60,7 +60,7 @@ public sealed class ToldBeforeTests
     [InlineData(true, LegState.Replaced)]
     public async Task A_change_in_time_is_free_and_asks_nothing(bool isInstead, LegState end)
     {
-        await using TripWorld world = await TripWorld.StartAsync(factor: 60, other: s_evse.Company);
+        await using TripWorld world = await TripWorld.StartAsync(other: s_evse.Company);
         ReservedLegBody leg = await ReserveAsync(world);
 
         CarResult result = await RunAsync(world, isInstead, "no");

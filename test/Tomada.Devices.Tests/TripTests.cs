@@ -16,6 +16,7 @@ public class TripTests
         Assert.True(reply.TryRead(out ReserveReply? reserved, out string? why), why);
         Assert.Equal(ReservationState.Confirmed, reserved.State);
         await world.StationEventAsync<StationEvent.Reserved>();
+        world.Hurry();
         await world.StationEventAsync<StationEvent.StatusChanged>(
             each => each.Status == EvseStatus.Reserved);
         await world.DriveAsync(reserved);

@@ -12,11 +12,12 @@ namespace Tomada.Devices.Tests;
 
 /// <summary>
 /// A company of one: its real desks, a broker, a ledger, a station and a car that meet at a plug.
+/// Its clock is the world's until a car is on its way, so no window passes while a test is slow.
 /// </summary>
 internal sealed class TripWorld : IAsyncDisposable
 {
     public const long EnergyWh = 5_000;
-    private const int Factor = 300;
+    private const int DriveFactor = 300;
 
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
 
@@ -32,13 +33,15 @@ internal sealed class TripWorld : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly List<Task> _running = [];
     private readonly NodeStore _store;
+    private readonly Timestamp _begun;
     private DeviceDesks _desks = null!;
 
-    private TripWorld(bool isTooFast, int factor, CompanyId? other)
+    private TripWorld(bool isTooFast, CompanyId? other)
     {
         _store = NodeStore.Open(_folder, DeviceStore.Extension);
-        Rules rules = Rules.Default with { ClockFactor = factor, DecisionMaxMs = 3_600_000 };
+        Rules rules = Rules.Default with { DecisionMaxMs = 3_600_000 };
         Ledger = new LocalLedger(s_company, rules, other: other) { IsTooFast = isTooFast };
+        _begun = Ledger.Now();
     }
 
     /// <summary>The station's only one.</summary>
@@ -50,15 +53,18 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public CarClient Car { get; private set; } = null!;
 
+    /// <summary>Hears each event of the station or the car before its device goes on.</summary>
+    public Action<object> Hear { get; set; } = _ => { };
+
     private string Keys => Path.Combine(_folder, "keys");
 
     private string Cables => Path.Combine(_folder, "cables");
 
     public static async Task<TripWorld> StartAsync(
-        bool withStation = true, bool isTooFast = false, int factor = Factor,
-        TripWorld? keysOf = null, CompanyId? other = null)
+        bool withStation = true, bool isTooFast = false, TripWorld? keysOf = null,
+        CompanyId? other = null)
     {
-        TripWorld world = new(isTooFast, factor, other);
+        TripWorld world = new(isTooFast, other);
         foreach (string key in keysOf is null ? [] : Directory.GetFiles(keysOf.Keys))
         {
             Directory.CreateDirectory(world.Keys);
@@ -82,7 +88,7 @@ internal sealed class TripWorld : IAsyncDisposable
             CableFolder = world.Cables,
         };
         world.Station =
-            new Station(station, new Sink<StationEvent>(world._stationEvents.Writer));
+            new Station(station, new Sink<StationEvent>(world, world._stationEvents.Writer));
         world.Publish(world.Station.PublicKey);
         world.Car = new CarClient(
             new CarOptions
@@ -92,7 +98,7 @@ internal sealed class TripWorld : IAsyncDisposable
                 StartSocPermille = 300,
                 CableFolder = world.Cables,
             },
-            new Sink<CarEvent>(world._carEvents.Writer));
+            new Sink<CarEvent>(world, world._carEvents.Writer));
         world._running.Add(world._desks.RunAsync(world._stop.Token));
         world._running.Add(world.Car.RunAsync(world._stop.Token));
         if (withStation)
@@ -148,10 +154,19 @@ internal sealed class TripWorld : IAsyncDisposable
         return reserved;
     }
 
+    /// <summary>From now on the clock runs so fast that a charge takes a second.</summary>
+    public void Hurry()
+    {
+        Rules rules = Ledger.State.Rules;
+        SetRules fast = new(rules with { Version = rules.Version + 1, ClockFactor = DriveFactor });
+        Assert.Equal(Outcome.Applied, Ledger.Submit(fast).Outcome);
+    }
+
     /// <param name="reserved">What is driven.</param>
     /// <param name="stop">Switches the car off; default: with the test.</param>
     public Task DriveAsync(ReserveReply reserved, CancellationToken? stop = null)
     {
+        Hurry();
         ReservedLegBody leg = reserved.Legs!.Value[0];
         Timestamp now = Car.Clock.Now;
         DriveBody drive = new("here", "there", [new EdgeBody("there", "BR-101", 1_000, 60)]);
@@ -168,12 +183,13 @@ internal sealed class TripWorld : IAsyncDisposable
     /// </summary>
     public Task ChargeElsewhereAsync(ReserveReply reserved)
     {
+        Hurry();
         PlugIn plug = new(
             "one",
             SocketWorld.Battery(300),
             Car.Clock,
             Cables,
-            new Sink<CarEvent>(Channel.CreateUnbounded<CarEvent>().Writer));
+            new Sink<CarEvent>(this, Channel.CreateUnbounded<CarEvent>().Writer));
         return plug.ChargeAsync(
             reserved.Legs!.Value[0],
             PowerType.Dc,
@@ -209,12 +225,12 @@ internal sealed class TripWorld : IAsyncDisposable
     }
 
     /// <summary>
-    /// Half hours of ledger time on the grid, the first at least ten minutes ahead.
+    /// Half hours of ledger time on the grid, the first at least ten minutes after the start.
     /// </summary>
     public TimeWindow Slot(int number)
     {
         long gridMs = Rules.Default.GridMs;
-        long fromMs = ((Ledger.State.Time.UnixMs / gridMs) + (6 * number)) * gridMs;
+        long fromMs = ((_begun.UnixMs / gridMs) + (6 * number)) * gridMs;
         Timestamp from = new(fromMs);
         return new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30)));
     }
@@ -230,8 +246,13 @@ internal sealed class TripWorld : IAsyncDisposable
     private void Publish(PublicKey stationKey) => Ledger.Offer(
         Evse, stationKey, Ledger.Now().Plus(TimeSpan.FromDays(10)));
 
-    private sealed class Sink<T>(ChannelWriter<T> events) : IProgress<T>
+    private sealed class Sink<T>(TripWorld world, ChannelWriter<T> events) : IProgress<T>
+        where T : notnull
     {
-        public void Report(T value) => events.TryWrite(value);
+        public void Report(T value)
+        {
+            world.Hear(value);
+            events.TryWrite(value);
+        }
     }
 }

@@ -380,10 +380,11 @@ public sealed class CarClient : IAsyncDisposable
             // A leg has one session, however it ended.
             CutOff = () => Skip(trip),
         };
-        Timestamp at = await plug.ChargeAsync(
-            leg, type, from.Plus(RoutingLimits.PlugIn), ct).ConfigureAwait(false);
+        // Parking takes its time at a stop of a plan; without one the driver stands at the plug.
+        Timestamp ready = trip.Plan is null ? from : from.Plus(RoutingLimits.PlugIn);
+        Timestamp at = await plug.ChargeAsync(leg, type, ready, ct).ConfigureAwait(false);
         Skip(trip);
-        at = at.Plus(RoutingLimits.PlugOut);
+        at = trip.Plan is null ? at : at.Plus(RoutingLimits.PlugOut);
         await Clock.WaitUntilAsync(at, ct).ConfigureAwait(false);
         return at;
     }

@@ -85,7 +85,13 @@ public sealed class LedgerClock(TimeProvider wall)
             TimeSpan pause = left < TimeSpan.FromDays(1) ? left : TimeSpan.FromDays(1);
             using CancellationTokenSource stop =
                 CancellationTokenSource.CreateLinkedTokenSource(ct);
-            await Task.WhenAny(Task.Delay(pause, wall, stop.Token), changed).ConfigureAwait(false);
+            Task paused = Task.Delay(pause, wall, stop.Token);
+            // The wall clock may have jumped before the timer was set.
+            if (Now < ledger)
+            {
+                await Task.WhenAny(paused, changed).ConfigureAwait(false);
+            }
+
             await stop.CancelAsync().ConfigureAwait(false);
             ct.ThrowIfCancellationRequested();
         }
