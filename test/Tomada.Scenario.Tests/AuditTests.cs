@@ -140,7 +140,7 @@ public sealed class AuditTests(OutsideNetwork network)
     {
         Answer answer = await Waiting.UntilAsync(
             $"{path} to be there",
-            () => network.B.GetAsync(path, stop),
+            () => network.A.GetAsync(path, stop),
             seen => seen.Status == HttpStatusCode.OK,
             stop);
         string file = Path.Combine(folder, name);

@@ -107,6 +107,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         Company other = owner == A ? B : A;
         string before = await KeyAsync(owner, field, other, stop);
+        await Waiting.UntilAsync($"{owner.Id} to name its page", () => Openings(owner) > 0, stop);
         int opened = Openings(owner);
         await RunAsync(owner, ["rotate-key", key], stop);
         await Waiting.UntilAsync(
@@ -120,8 +121,6 @@ public sealed class MembershipTests : IAsyncLifetime
                 $"{owner.Id} to open anew with its {key} key",
                 () => Openings(owner) > opened,
                 stop);
-            await Waiting.UntilAsync(
-                $"{owner.Id} to be closed", () => owner.Endpoints?["http"] is null, stop);
         }
 
         await owner.RunningAsync(stop);
@@ -136,8 +135,9 @@ public sealed class MembershipTests : IAsyncLifetime
             stop);
     }
 
+    /// <summary>A node names its page each time that it has opened and serves.</summary>
     private static int Openings(Company company) =>
-        company.Node.Output.Split("opens anew", StringSplitOptions.None).Length;
+        company.Node.Output.Split("The network's page", StringSplitOptions.None).Length - 1;
 
     private static async Task<string> KeyAsync(
         Company of, string field, Company asked, CancellationToken stop) =>

@@ -33,8 +33,15 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
     {
         get
         {
-            string file = Path.Combine(Data, "endpoints.json");
-            return File.Exists(file) ? JsonNode.Parse(File.ReadAllText(file)) : null;
+            try
+            {
+                return JsonNode.Parse(File.ReadAllText(Path.Combine(Data, "endpoints.json")));
+            }
+            catch (Exception gone) when (
+                gone is FileNotFoundException or DirectoryNotFoundException)
+            {
+                return null;
+            }
         }
     }
 
