@@ -36,7 +36,7 @@ fi
 names=(tomada Tomada.{Audit,Consensus,DeviceApi,Devices,Ledger,Node,Ocpp,Primitives,Replication}
   Tomada.{Routing,Transparency} MQTTnet MQTTnet.{AspNetCore,Server} Microsoft.Data.Sqlite
   NSec.Cryptography SQLitePCLRaw.{core,provider.e_sqlite3} Spectre.Console{,.Ansi}
-  System.CommandLine)
+  System.CommandLine Google.Protobuf Grpc.{AspNetCore.Server,Core.Api,Net.Client} NodaTime)
 
 for name in "${names[@]}"; do
   built=$bin/Tomada.Cli/release/$name.dll
@@ -47,7 +47,7 @@ for name in "${names[@]}"; do
     continue
   fi
   # Only for the same code: a build writes its own again.
-  for tests in Golden Network Scenario; do
+  for tests in Api Audit Contract Devices Golden Network Node Ocpp Scenario; do
     copy=$bin/Tomada.$tests.Tests/release/$name.dll
     cmp -s "$built" "$copy" && cp --remove-destination "$out/$name.dll" "$copy"
   done

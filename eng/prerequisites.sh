@@ -39,6 +39,14 @@ install_test_tools() {
   command -v mmdebstrap > /dev/null || missing+=(mmdebstrap)
   command -v bwrap > /dev/null || missing+=(bubblewrap)
   [ -d /usr/share/gocode/src/golang.org/x/mod/sumdb ] || missing+=(golang-golang-x-mod-dev)
+  install_packages "${missing[@]}"
+  # It only saves time, and not every Linux has it: it must not keep the others from coming.
+  command -v chromium-headless-shell > /dev/null \
+    || install_packages chromium-headless-shell 2> /dev/null
+}
+
+install_packages() { # Debian's names
+  local missing=("$@")
   [ ${#missing[@]} -eq 0 ] && return 0
   if [ "$(id -u)" -ne 0 ] || ! command -v apt-get > /dev/null; then
     echo "check: not installed: ${missing[*]}; the tests that need them will be skipped." >&2

@@ -14,7 +14,8 @@ export interface Company {
 }
 
 export const root = join(import.meta.dirname, '../..');
-export const program = join(root, 'artifacts/bin/Tomada.Cli/release/tomada.dll');
+export const program = process.env.TOMADA_BROWSER_PROGRAM
+  ?? join(root, 'artifacts/bin/Tomada.Cli/release/tomada.dll');
 
 /** How much faster the ledger clock runs: a charge of half an hour takes three seconds. */
 const factor = 600;
