@@ -159,9 +159,20 @@ export function stopsOf(trip: KeptTrip, trips: readonly KeptTrip[]): KeptLeg[] {
   });
 }
 
+/**
+ * Whether nobody came in its time. The ledger keeps it for a day, for a station without network may
+ * still tell of a charge; its code opens nothing any more.
+ */
+export const isMissed = (leg: KeptLeg, nowMs: number) =>
+  leg.state === 'CONFIRMED' && Date.parse(leg.window.until) <= nowMs;
+
+/** The stops that the driver can still use or change, by the ledger's clock. */
+export const openStops = (stops: readonly KeptLeg[], nowMs: number) =>
+  stops.filter((each) => isOpen(each) && !isMissed(each, nowMs));
+
 /** Where the driver is, or goes next. */
-export function nextStop(stops: readonly KeptLeg[]): KeptLeg | undefined {
-  return stops.find((each) => each.state === 'CHARGING') ?? stops.find(isOpen);
+export function nextStop(stops: readonly KeptLeg[], nowMs: number): KeptLeg | undefined {
+  return stops.find((each) => each.state === 'CHARGING') ?? openStops(stops, nowMs)[0];
 }
 
 /** The legs that a plan asks for. */

@@ -5,7 +5,7 @@
   import type { LegCosts, OtherStop, Reply } from '../contract';
   import { driver } from '../driver.svelte';
   import { t } from '../i18n/translate';
-  import { isOpen, tripOf, type KeptLeg, type KeptTrip } from '../trips';
+  import { openStops, tripOf, type KeptLeg, type KeptTrip } from '../trips';
   import Choice from './Choice.svelte';
   import StopChanges from './StopChanges.svelte';
   import type { Told } from './told';
@@ -21,7 +21,7 @@
   let done = $state.raw<Told | null>(null);
   let working = $state(false);
 
-  const open = $derived(stops.filter(isOpen));
+  const open = $derived(openStops(stops, driver.now($wallMs)));
   const trips = $derived([...new Set(open.map(tripOf))]);
   const costOf = (leg: KeptLeg) => costs?.find((each) => each.leg === leg.leg);
 

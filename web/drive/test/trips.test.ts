@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Plan, ReserveReply, Stop } from '../contract';
 import { Limits } from '../limits';
 import {
-  changed, confirmed, grouped, isLive, keep, nextStop, priced, read, stopsOf, swapped,
+  changed, confirmed, grouped, isLive, keep, nextStop, openStops, priced, read, stopsOf, swapped,
   type KeptTrip, type OpenRequest,
 } from '../trips';
 
@@ -35,13 +35,28 @@ const ended = (trip: KeptTrip) => changed([trip], { trip: trip.id, state: 'COMPL
 describe('a trip', () => {
   test('follows the ledger, and what was charged has its price', () => {
     let trips = [made('a')];
-    expect(nextStop(trips[0]!.legs)?.leg).toBe('a/1');
+    expect(nextStop(trips[0]!.legs, 0)?.leg).toBe('a/1');
     trips = changed(trips, { trip: 'a', state: 'CONFIRMED', legs: ['FULFILLED', 'CONFIRMED'] });
     trips = priced(trips, {
       session: 'a/1/1', evse: 'br-bbb/a-1', energyWh: 19_500, price: brl(4_076),
     });
-    expect(nextStop(trips[0]!.legs)?.leg).toBe('a/2');
+    expect(nextStop(trips[0]!.legs, 0)?.leg).toBe('a/2');
     expect(trips[0]!.legs[0]).toMatchObject({ chargedWh: 19_500, price: brl(4_076) });
+  });
+
+  test('goes on with the next stop when nobody came to one in its time', () => {
+    const { legs } = made('a');
+    const over = Date.parse(hour(0).until);
+    expect(nextStop(legs, over - 1)?.leg).toBe('a/1');
+    expect(nextStop(legs, over)?.leg).toBe('a/2');
+    expect(openStops(legs, over).map((each) => each.leg)).toEqual(['a/2']);
+    expect(nextStop(legs, Date.parse(hour(1).until))).toBeUndefined();
+
+    // Who stays too long is still there.
+    const [staying] = changed([made('a')], {
+      trip: 'a', state: 'CONFIRMED', legs: ['CHARGING', 'CONFIRMED'],
+    });
+    expect(nextStop(staying!.legs, over)?.leg).toBe('a/1');
   });
 
   test('keeps its codes when the ledger is read, which has none', () => {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { energy, money, sumsOf, visible } from '../../shared/format';
-  import { during, language } from '../../shared/reader';
+  import { during, language, wallMs } from '../../shared/reader';
   import { driver } from '../driver.svelte';
   import { stateKey, t } from '../i18n/translate';
   import { Limits } from '../limits';
@@ -10,7 +10,7 @@
   import Code from '../parts/Code.svelte';
   import TroubleCard from '../parts/TroubleCard.svelte';
   import { map, passed, sceneOf } from '../scene.svelte';
-  import { isOpen, nextStop, stopsOf, tripOf } from '../trips';
+  import { isMissed, isOpen, nextStop, stopsOf, tripOf } from '../trips';
 
   interface Props {
     id: string;
@@ -20,7 +20,8 @@
   let places = $state.raw<ReadonlyMap<string, Place>>(new Map());
   const trip = $derived(driver.trips.find((each) => each.id === id));
   const stops = $derived(trip ? stopsOf(trip, driver.trips) : []);
-  const next = $derived(nextStop(stops));
+  const now = $derived(driver.now($wallMs));
+  const next = $derived(nextStop(stops, now));
   const paid = $derived(sumsOf(stops.flatMap((each) => each.price ?? [])));
   const troubled = $derived(
     driver.trips.find((each) => each.trouble && stops.some((leg) => tripOf(leg) === each.id)),
@@ -95,12 +96,13 @@
 
     <ol class="rows">
       {#each stops as stop, i (stop.leg)}
-        <li class:ended={!isOpen(stop)}>
+        {@const missed = isMissed(stop, now)}
+        <li class:ended={missed || !isOpen(stop)}>
           <span class="mark" aria-hidden="true">{i + 1}</span>
           <div>
             <p class="row spread">
               <strong>{visible(network.nameOf(stop.evse, stop.location))}</strong>
-              <span>{$t(stateKey(stop.state))}</span>
+              <span>{$t(missed ? 'trip.missed' : stateKey(stop.state))}</span>
             </p>
             <p class="soft">{$during(stop.window.from, stop.window.until)}</p>
             {#if stop.price}
@@ -112,7 +114,7 @@
                 · <a href="/#/bills/{encodeURIComponent(stop.session ?? '')}">{$t('trip.receipt')}</a>
               </p>
             {/if}
-            {#if stop.state === 'CONFIRMED' && stop !== next && stop.plugCode}
+            {#if stop.state === 'CONFIRMED' && !missed && stop !== next && stop.plugCode}
               <details>
                 <summary>{$t('trip.code')}</summary>
                 <Code code={stop.plugCode} />
