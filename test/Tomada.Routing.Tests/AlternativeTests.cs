@@ -38,6 +38,21 @@ public class AlternativeTests
         });
     }
 
+    [Theory]
+    [InlineData(false, 20)]
+    [InlineData(true, 15)]
+    public void The_plug_beside_a_broken_one_opens_as_soon_as_the_rules_let_it_be_taken(
+        bool mayHaveBegun, int minute)
+    {
+        AlternativeQuery late = Query with
+        {
+            Now = s_noon.Plus(TimeSpan.FromMinutes(14)),
+            MayHaveBegun = mayHaveBegun,
+        };
+        Alternative beside = Assert.Single(Find(late, [Evse("beside", 0)]));
+        Assert.Equal(s_noon.Plus(TimeSpan.FromMinutes(minute)), beside.Window.From);
+    }
+
     [Fact]
     public void One_beyond_sixty_kilometres_or_with_another_plug_is_not_offered()
     {

@@ -26,6 +26,12 @@ public sealed record AlternativeQuery
     /// <summary>Nothing begins before this.</summary>
     public required Timestamp Now { get; init; }
 
+    /// <summary>
+    /// Whether a window can still be reserved for a step of the grid after it has begun. If not,
+    /// it begins a step later, which is the driver's time to take it.
+    /// </summary>
+    public bool MayHaveBegun { get; init; }
+
     /// <summary>The new window ends by then, for the next stop waits; default: no end.</summary>
     public Timestamp? Until { get; init; }
 }
@@ -74,8 +80,9 @@ public static class AlternativeFinder
             Math.Ceiling(distanceM / RoutingLimits.AlternativeSpeedMps));
         Timestamp expected = query.Window.From.Plus(RoutingLimits.SlackBefore);
         Timestamp arrival = (expected > query.Now ? expected : query.Now).Plus(drive);
+        Timestamp notBefore = query.MayHaveBegun ? query.Now : query.Now.Plus(RoutingLimits.Grid);
         return SlotFinder.Find(
-            arrival, charging, query.Now.Plus(RoutingLimits.Grid),
+            arrival, charging, notBefore,
             RoutingLimits.AlternativeWaitMax, busy(evse.Evse)) is { } slot
             && (query.Until is not { } until || slot.Window.Until <= until)
                 ? new Alternative(
