@@ -37,6 +37,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public static readonly TimeSpan Lead = TimeSpan.FromHours(1);
     public const string Charger = "CP-1";
     private const long EnergyWh = 20_000;
+    private const int BookingsMax = 5;
 
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
 
@@ -72,6 +73,9 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public LocalLedger Ledger { get; }
 
     public Heard Heard { get; } = new();
+
+    /// <summary>The gateway's.</summary>
+    public SkippingClock Wall { get; } = new();
 
     /// <summary>As the gateway's file has them.</summary>
     public ImmutableArray<ChargerConfig> Chargers { get; private set; }
@@ -144,25 +148,45 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public async Task<BookedLeg> BookAsync(
         EvseId? evse = null, int stepsAhead = 2, int steps = 120, long energyWh = EnergyWh)
     {
+        BookedLeg booked = await ConfirmedAsync(evse, stepsAhead, steps, energyWh);
+        await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == booked.Leg);
+        return booked;
+    }
+
+    /// <summary>
+    /// The same as soon as the ledger has confirmed it. Where this machine is too slow for the
+    /// fast clock it is asked for again.
+    /// </summary>
+    public async Task<BookedLeg> ConfirmedAsync(
+        EvseId? evse = null, int stepsAhead = 2, int steps = 120, long energyWh = EnergyWh)
+    {
         EvseId at = evse ?? Evse;
 
         // Nobody can promise the time of a station that is not there yet.
         await ShownAsync(
             all => all.GetValueOrDefault(at, EvseStatus.Unknown) != EvseStatus.Unknown);
         long gridMs = Ledger.State.Rules.GridMs;
-        Timestamp from = new(((Ledger.Now().UnixMs / gridMs) + stepsAhead) * gridMs);
-        TimeWindow window = new(from, new Timestamp(from.UnixMs + (steps * gridMs)));
-        string code = PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length));
-        LegRequest request = new(
-            at, window, energyWh, Ledger.State.TariffHashes.Values.First(),
-            new Money(100_000, Currency.Brl), LegRequest.HashSecret(PlugCode.SecretOf(code)));
-        Submission proposed = Ledger.Submit(new ProposeTrip(
-            Digest.Of(RandomNumberGenerator.GetBytes(8)), PriorityClass.Normal,
-            Ledger.State.Rules.DecisionMaxMs, [request]));
-        Assert.True(proposed.Outcome == Outcome.Applied, proposed.Why);
-        LegId leg = new(new TripId(proposed.Id.Digest), 1);
-        await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == leg);
-        return new BookedLeg(leg, window, code);
+        for (int tried = 1; ; tried++)
+        {
+            Timestamp from = new(((Ledger.Now().UnixMs / gridMs) + stepsAhead) * gridMs);
+            TimeWindow window = new(from, new Timestamp(from.UnixMs + (steps * gridMs)));
+            string code = PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length));
+            LegRequest request = new(
+                at, window, energyWh, Ledger.State.TariffHashes.Values.First(),
+                new Money(100_000, Currency.Brl), LegRequest.HashSecret(PlugCode.SecretOf(code)));
+            Submission proposed = Ledger.Submit(new ProposeTrip(
+                Digest.Of(RandomNumberGenerator.GetBytes(8)), PriorityClass.Normal,
+                Ledger.State.Rules.DecisionMaxMs, [request]));
+            TripId id = new(proposed.Id.Digest);
+            Trip? decided = proposed.Outcome != Outcome.Applied ? null : await Ledger.WaitForAsync(
+                state => state.Trips[id] is { State: not TripState.Held } trip ? trip : null);
+            if (decided?.State == TripState.Confirmed)
+            {
+                return new BookedLeg(new LegId(id, 1), window, code);
+            }
+
+            Assert.True(tried < BookingsMax, proposed.Why ?? $"the trip is {decided?.State}");
+        }
     }
 
     /// <summary>The company's operator switches the first EVSE off.</summary>
@@ -173,11 +197,12 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public string WallOf(Timestamp time) =>
         QuirkCharger.At(Ledger.Now().Since(time) / Factor);
 
-    /// <summary>Waits for the ledger clock.</summary>
+    /// <summary>Waits for the ledger clock, also as each station knows it.</summary>
     public async Task UntilAsync(Timestamp time)
     {
         using PeriodicTimer look = new(TimeSpan.FromMilliseconds(5));
-        while (Ledger.Now() <= time)
+        while (Ledger.Now() <= time || Chargers.Any(each =>
+            _gateway.Find(each.Id)?.Clock is { Factor: Factor } known && known.Now <= time))
         {
             await look.WaitForNextTickAsync(Ct);
         }
@@ -254,6 +279,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 Listen = _listen,
                 IsTraced = _ => true,
                 Patience = Patience,
+                Wall = Wall,
                 PingInterval = TimeSpan.FromMilliseconds(50),
             },
             Heard);

@@ -125,6 +125,8 @@ public class OfflineTests
         await using GatewayWorld world = await GatewayWorld.StartAsync(
             patience: new Patience { QuietMax = TimeSpan.FromSeconds(1) });
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
+        // Else it is soon asked for a boot, and the later one would be taken for the answer.
+        await charger.BootAsync();
         BookedLeg leg = await world.BookAsync(steps: 120);
         await world.UntilAsync(leg.Window.From);
         Told told = Told.Now(leg.Code);
@@ -140,18 +142,19 @@ public class OfflineTests
     [Fact]
     public async Task A_silent_charger_is_asked_for_a_word_and_then_shown_as_unknown()
     {
-        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: new Patience
-        {
-            SilenceAsked = TimeSpan.FromSeconds(1),
-            SilenceMax = TimeSpan.FromSeconds(4),
-        });
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using TestCharger charger = await TestCharger.ConnectAsync(
             world.AddressOf(GatewayWorld.Charger), answer: (_, _) => null);
         await charger.CallAsync("Heartbeat", "{}");
         await world.ShownAsync(EvseStatus.Available);
-        Assert.Equal(
-            "Heartbeat",
-            (await charger.CalledAsync("TriggerMessage"))["requestedMessage"]!.GetValue<string>());
+        world.Wall.Skip(OcppLimits.SilenceAsked);
+        while ((await charger.CalledAsync("TriggerMessage"))["requestedMessage"]!
+            .GetValue<string>() != "Heartbeat")
+        {
+            // It is asked for a boot too.
+        }
+
+        world.Wall.Skip(OcppLimits.SilenceMax);
         await world.ShownAsync(EvseStatus.Unknown);
     }
 

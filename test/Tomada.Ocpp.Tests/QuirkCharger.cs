@@ -64,7 +64,12 @@ internal sealed class QuirkCharger(GatewayWorld world, int row) : IAsyncDisposab
             {"transactionId":{{transaction}},"meterStop":{{meterStop}},"timestamp":"{{Now}}"}
             """);
         Assert.Empty(answer);
-        return (await LeftAsync()).EnergyWh;
+        long energyWh = (await LeftAsync()).EnergyWh;
+
+        // No driver is as quick as a test: the company has heard of it before the next one comes.
+        await world.ShownAsync(
+            all => all.GetValueOrDefault(Evse) != DeviceApi.EvseStatus.Charging);
+        return energyWh;
     }
 
     /// <summary>Waits until one more has left than this was asked before.</summary>

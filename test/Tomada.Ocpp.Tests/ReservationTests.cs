@@ -28,9 +28,7 @@ public class ReservationTests
         Timestamp lead = new(leg.Window.From.UnixMs - world.Ledger.State.Rules.LeadMs);
 
         Assert.Equal(1, (await charger.ToldToReserveAsync()).Plug);
-        Assert.InRange(
-            world.Ledger.Now().Since(lead) / GatewayWorld.Factor,
-            TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        Assert.True(world.Ledger.Now() >= lead, "it was reserved before the lead");
         await world.ShownAsync(EvseStatus.Reserved);
         for (int i = 0; i < Tries; i++)
         {

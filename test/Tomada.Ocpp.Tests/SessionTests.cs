@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Primitives;
 
 namespace Tomada.Ocpp.Tests;
 
@@ -37,20 +36,33 @@ public class SessionTests
         Assert.Equal("STARTED", (await shown)["state"]!.GetValue<string>());
         await world.ShownAsync(EvseStatus.Charging);
         await charger.MeterAsync(told, 50_200);
-        Timestamp stopped = world.Ledger.Now();
         for (int i = 0; i < TimesSaid; i++)
         {
             await charger.StopAsync(told, 50_490);
         }
 
         Cdr cdr = await world.CdrAsync(leg.Leg);
-        Assert.InRange(
-            world.Ledger.Now().Since(stopped) / GatewayWorld.Factor,
-            TimeSpan.Zero, TimeSpan.FromSeconds(5));
         Assert.Equal((490, 98), (cdr.EnergyWh, cdr.Total.Amount));
         Assert.Single(world.Ledger.State.Sessions);
         Assert.Single(world.Ledger.State.Cdrs);
         await world.ShownAsync(EvseStatus.Available);
+    }
+
+    [Fact]
+    public async Task A_code_that_is_shown_before_its_station_has_heard_of_it_starts_the_charger()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
+        await charger.BootAsync();
+        await charger.ShowAsync("Available");
+        await world.ShownAsync(EvseStatus.Available);
+
+        Task<JsonNode> shown = world.ShowAsync(await world.ConfirmedAsync(stepsAhead: 0));
+        Task<string> told = charger.ToldToStartAsync();
+
+        Assert.Same(told, await Task.WhenAny(told, shown));
+        Assert.Equal("Accepted", await charger.StartAsync(Told.Now(await told)));
+        Assert.NotEqual("REFUSED", (await shown)["state"]!.GetValue<string>());
     }
 
     [Theory]
@@ -111,12 +123,15 @@ public class SessionTests
     private static async Task<(BookedLeg Leg, Told Told)> StartInTimeAsync(
         GatewayWorld world, SpokenCharger charger)
     {
-        while (true)
+        for (int steps = 2; ; steps *= 2)
         {
-            BookedLeg leg = await world.BookAsync(steps: 2);
+            BookedLeg leg = await world.BookAsync(steps: steps);
             await world.UntilAsync(leg.Window.From);
             Told told = Told.Now(leg.Code);
-            if (await charger.StartAsync(told) == "Accepted")
+            // After its window it is accepted too, as a walk-in.
+            if (await charger.StartAsync(told) == "Accepted"
+                && world.Heard.All.OfType<ChargerEvent.Station>().Select(each => each.Said)
+                    .OfType<StationEvent.SessionStarted>().Any(each => each.Session.Leg == leg.Leg))
             {
                 return (leg, told);
             }

@@ -67,6 +67,13 @@ public sealed class Station : IAsyncDisposable
         _sockets[evse].WhyNot(secret, at, isPast);
 
     /// <summary>
+    /// Waits a moment while the company has asked for an EVSE's present time and not said whose it
+    /// is: a driver may hear that before his station does.
+    /// </summary>
+    public Task WaitWhileHeldAsync(EvseId evse, CancellationToken ct) =>
+        HoldWait.RunAsync(_sockets[evse].NextWhileHeld, _link.Clock.Wall, ct);
+
+    /// <summary>
     /// Whether somebody without a reservation may charge; who may is let in when he plugs in.
     /// </summary>
     public Task<WalkInAnswer> AskWalkInAsync(EvseId evse, CancellationToken ct) =>

@@ -327,7 +327,7 @@ internal sealed class StationSocket(SocketParts parts)
     }
 
     /// <summary>Ends when it changes; null when nobody asks for the present time.</summary>
-    private Task? NextWhileHeld()
+    public Task? NextWhileHeld()
     {
         lock (_gate)
         {

@@ -57,6 +57,9 @@ internal sealed class Charger
 
     public ChargerConfig Config => _parts.Config;
 
+    /// <summary>The ledger's, as its station knows it; null until that is there.</summary>
+    public LedgerClock? Clock => _ready.Task.IsCompletedSuccessfully ? _parts.Clock : null;
+
     private TimeProvider Wall => _parts.Wall;
 
     /// <summary>Works until cancelled, with or without a connection.</summary>

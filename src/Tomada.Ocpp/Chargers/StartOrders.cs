@@ -97,6 +97,7 @@ internal sealed class StartOrders(ChargerParts parts)
             return new(PlugState.Unreachable, "The charger has no connection now. Try again.");
         }
 
+        await parts.Station.WaitWhileHeldAsync(evse.Id, parts.Stopping).ConfigureAwait(false);
         if (parts.Station.WhyNot(evse.Id, secret, parts.Clock.Now) is { } why)
         {
             return parts.Station.TurnOf(evse.Id) is { } turn
