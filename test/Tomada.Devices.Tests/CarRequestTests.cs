@@ -220,17 +220,11 @@ public class CarRequestTests
         Assert.True(reply.TryRead(out ReserveReply? charged, out _));
         TimeWindow window = Assert.Single(charged.Legs!.Value).Window;
         Assert.True(window.Until > world.Ledger.Now(), $"{window} is over already");
-        world.Hear = heard =>
-        {
-            if (heard is StationEvent.SessionStarted)
-            {
-                world.Hurry();
-            }
-        };
+        world.HurryOnceCharging();
         Timestamp wished = world.Car.Clock.Now;
-        await world.Car.StepAsync(world.Car.Trip!, Stop, wished);
+        await world.Car.StepAsync(world.Car.Trip!, Stop);
 
-        // He stands at the plug: no time goes by for parking, as it does at a stop of a plan.
+        // He stands at the plug: no time goes by for parking, as it does after a drive.
         Timestamp begun = (await world.StationEventAsync<StationEvent.SessionStarted>()).At;
         Assert.True(begun < wished.Plus(RoutingLimits.PlugIn), $"{wished}, and {begun}");
         SessionId session =

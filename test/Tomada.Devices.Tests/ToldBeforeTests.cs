@@ -1,5 +1,3 @@
-using Spectre.Console;
-using Spectre.Console.Rendering;
 using Tomada.Cli.Cars;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -26,7 +24,7 @@ public sealed class ToldBeforeTests
         null,
         LocalClock.Version);
 
-    private readonly Voice _voice = new();
+    private readonly KeptVoice _voice = new();
     private int _questions;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -105,43 +103,5 @@ public sealed class ToldBeforeTests
                     $"{TripWorld.Evse},{later.From},{later.Until},{TripWorld.EnergyWh}"]
                 : ["cancel"],
             Stop);
-    }
-
-    /// <summary>Keeps what is shown as text.</summary>
-    private sealed class Voice : ICarVoice
-    {
-        public List<string> Shown { get; } = [];
-
-        public void Show(IRenderable what)
-        {
-            using StringWriter text = new();
-            IAnsiConsole console = AnsiConsole.Create(
-                new() { Ansi = AnsiSupport.No, Out = new AnsiConsoleOutput(text) });
-            console.Profile.Width = 200;
-            console.Write(what);
-            Shown.Add(text.ToString().Trim());
-        }
-
-        public Task<T> WorkingAsync<T>(string what, Func<Task<T>> work) => work();
-
-        public void Report(CarEvent value)
-        {
-        }
-
-        public void Ready(string car)
-        {
-        }
-
-        public void Answer(string command, CarResult result)
-        {
-        }
-
-        public void Help(string text)
-        {
-        }
-
-        public void Pending(string command)
-        {
-        }
     }
 }

@@ -155,11 +155,25 @@ internal sealed class TripWorld : IAsyncDisposable
     }
 
     /// <summary>From now on the clock runs so fast that a charge takes a second.</summary>
-    public void Hurry()
+    public void Hurry() => SetClock(DriveFactor);
+
+    /// <summary>The same from when the next session has begun.</summary>
+    public void HurryOnceCharging() => Hear = heard =>
     {
-        Rules rules = Ledger.State.Rules;
-        SetRules fast = new(rules with { Version = rules.Version + 1, ClockFactor = DriveFactor });
-        Assert.Equal(Outcome.Applied, Ledger.Submit(fast).Outcome);
+        if (heard is StationEvent.SessionStarted)
+        {
+            Hurry();
+        }
+    };
+
+    /// <summary>Time passes at once, also for the car and the station.</summary>
+    public Task PassUntilAsync(Timestamp time)
+    {
+        Ledger.Pass(time.Since(Ledger.Now()));
+        SetClock(Ledger.State.Clock.Factor);
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        return Task.WhenAll(
+            Car.Clock.WaitUntilAsync(time, stop), Station.Clock.WaitUntilAsync(time, stop));
     }
 
     /// <param name="reserved">What is driven.</param>
@@ -233,6 +247,14 @@ internal sealed class TripWorld : IAsyncDisposable
         long fromMs = ((_begun.UnixMs / gridMs) + (6 * number)) * gridMs;
         Timestamp from = new(fromMs);
         return new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30)));
+    }
+
+    /// <summary>New rules: with them devices are told the time.</summary>
+    private void SetClock(int factor)
+    {
+        Rules rules = Ledger.State.Rules;
+        SetRules next = new(rules with { Version = rules.Version + 1, ClockFactor = factor });
+        Assert.Equal(Outcome.Applied, Ledger.Submit(next).Outcome);
     }
 
     private LinkOptions Link(DeviceKind kind) => new()

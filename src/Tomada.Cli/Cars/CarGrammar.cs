@@ -263,7 +263,7 @@ internal sealed class CarGrammar
         {
             how, skip,
         };
-        return With(command, (parsed, stop) => Shell.DriveAsync(
+        return With(command, (parsed, stop) => Shell.Moves.DriveAsync(
             parsed.GetValue(how) is not null, parsed.GetValue(skip), stop));
     }
 
@@ -305,9 +305,9 @@ internal sealed class CarGrammar
             evse, energy, plug,
         };
         return With(command, (parsed, stop) => parsed.GetValue(evse) is { } at
-            ? Shell.ChargeNowAsync(
+            ? Shell.Moves.ChargeNowAsync(
                 at, parsed.GetValue(energy) * 1_000L, parsed.GetValue(plug), stop)
-            : Shell.ChargeAsync(stop));
+            : Shell.Moves.ChargeAsync(stop));
     }
 
     private Command Receipt()

@@ -14,9 +14,6 @@ namespace Tomada.Cli.Cars;
 /// <param name="isScript">Whether its driver goes on at once after each drive and charge.</param>
 internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, bool isScript)
 {
-    /// <summary>How long a drive waits to hear what was charged elsewhere, in wall time.</summary>
-    private static readonly TimeSpan s_newsWait = TimeSpan.FromSeconds(5);
-
     public CarConfig Config => config;
 
     public CarClient Car => car;
@@ -43,14 +40,13 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
     /// <summary>Changes of what is reserved.</summary>
     public CarChanges Changes => new(this);
 
+    /// <summary>Drives and charges.</summary>
+    public CarMoves Moves => field ??= new CarMoves(this, isScript);
+
     private JourneyBody? _journey;
     private JourneyBody? _journeyInstead;
     private ReserveWish _wish = new();
     private ReplacedTrip? _replaces;
-
-    // When the last drive or charge of a script ended. The next one begins then: where the clock
-    // is fast, the moment that a busy machine takes between two lines would be an hour.
-    private Timestamp? _goesOnFrom;
 
     public async Task<CarResult> PlanAsync(PlanRequest request, CancellationToken stop)
     {
@@ -125,6 +121,11 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
         wish.Patience,
         stop);
 
+    /// <summary>Asks for the plug where the car stands, from now on.</summary>
+    public Task<CarResult> ReserveNowAsync(
+        EvseId evse, long energyWh, int? plug, CancellationToken stop) => ReserveAsync(
+        limit => car.ChargeNowAsync(evse, energyWh, limit, Pending, plug), default, stop);
+
     /// <summary>The request whose answer never came, by the same id.</summary>
     public Task<CarResult> ReserveAgainAsync(CancellationToken stop) =>
         car.Open is { } open
@@ -133,74 +134,6 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
                 new ReserveWish(open.Request.DecideWithinMs, Wait: open.Request.Wait).Patience,
                 stop)
             : throw Refused("no request is open: each one has its answer");
-
-    /// <summary>The whole rest of the trip, or only its next drive.</summary>
-    public async Task<CarResult> DriveAsync(bool isOne, bool skipCharge, CancellationToken stop)
-    {
-        await HearNewsAsync(stop);
-        KeptTrip trip = RequireTrip();
-        KeptTrip journey = car.Journey ?? trip;
-        if (trip.NextCharge is { } due)
-        {
-            if (skipCharge)
-            {
-                car.Skip(trip);
-                journey = car.FindTrip(journey.Trip) ?? journey;
-                trip = car.FindTrip(trip.Trip) is { } left && left.StepsDone < left.Steps
-                    ? left
-                    : journey;
-            }
-            else if (isOne || (journey.Plan ?? trip.Plan) is null)
-            {
-                throw Refused($"a charge at {due.Evse} is next: 'charge', or drive --skip-charge");
-            }
-        }
-
-        trip = isOne || journey.Plan is null ? trip : journey;
-        if (trip.NextDrive is null && (isOne || trip.Plan is null))
-        {
-            return CarResult.Done;
-        }
-
-        return await MoveAsync(
-            isOne ? "driving" : "driving and charging",
-            async from => isOne
-                ? (await car.StepAsync(trip, stop, from)).At
-                : await car.DriveAsync(trip, stop, from));
-    }
-
-    /// <summary>The charge that is next.</summary>
-    public async Task<CarResult> ChargeAsync(CancellationToken stop)
-    {
-        await HearNewsAsync(stop);
-        KeptTrip trip = RequireTrip();
-        return trip.NextCharge is { } leg
-            ? await MoveAsync(
-                $"charging at {leg.Evse}",
-                async from => (await car.StepAsync(trip, stop, from)).At)
-            : throw Refused(
-                $"a drive to {trip.NextDrive!.To} is next: the car is not at a reserved plug");
-    }
-
-    /// <summary>Charges at the plug where the car stands, reserved for it or not.</summary>
-    /// <param name="evse">Of any company.</param>
-    /// <param name="energyWh">Default: until the battery is full.</param>
-    /// <param name="plug">Its number, where plugs differ in price; default: any.</param>
-    /// <param name="stop">Stops it.</param>
-    public async Task<CarResult> ChargeNowAsync(
-        EvseId evse, long? energyWh, int? plug, CancellationToken stop)
-    {
-        if (car.Trip?.NextCharge?.Evse == evse)
-        {
-            return await ChargeAsync(stop);
-        }
-
-        long wanted = energyWh ?? Math.Max(
-            1_000, (long)config.Vehicle.WhAt(1_000) - car.EnergyWh);
-        CarResult asked = await ReserveAsync(
-            limit => car.ChargeNowAsync(evse, wanted, limit, Pending, plug), default, stop);
-        return asked.Ok ? await ChargeAsync(stop) : asked;
-    }
 
     public async Task<CarResult> HistoryAsync(bool isShown, CancellationToken stop)
     {
@@ -251,9 +184,6 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
             }),
         };
     }
-
-    /// <summary>The driver stands and waits: what he does next begins when he does it.</summary>
-    public void Linger() => _goesOnFrom = null;
 
     public static CarRefusedException Refused(string why) => new(CarResult.Fail(why));
 
@@ -308,29 +238,6 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
 
     private void Pending() => voice.Pending("reserve");
 
-    /// <summary>
-    /// A stop that was charged by its code, or after the car was switched off, is behind it. Who is
-    /// not connected goes on with what he knows.
-    /// </summary>
-    private async Task HearNewsAsync(CancellationToken stop)
-    {
-        if (car.Trip is null || !car.IsConnected)
-        {
-            return;
-        }
-
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_newsWait);
-        try
-        {
-            await car.HistoryAsync(limit.Token);
-        }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
-        {
-            // The plug says no where a stop is used up.
-        }
-    }
-
     private async Task<CarResult> ReserveAsync(
         PlanBody plan, JourneyBody? journey, ReserveWish wish, CancellationToken stop)
     {
@@ -374,26 +281,5 @@ internal sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice,
         }
 
         return CarResult.Of(reply);
-    }
-
-    private async Task<CarResult> MoveAsync(string what, Func<Timestamp?, Task<Timestamp>> move)
-    {
-        try
-        {
-            Timestamp ended = await voice.WorkingAsync(what, () => move(_goesOnFrom));
-            _goesOnFrom = isScript ? ended : null;
-            return CarResult.Done with
-            {
-                Body = JsonSerializer.SerializeToElement(new Dictionary<string, object?>
-                {
-                    ["socPermille"] = car.SocPermille,
-                    ["place"] = car.Place,
-                }),
-            };
-        }
-        catch (DriveFailedException failed)
-        {
-            return CarResult.Fail(failed.Message);
-        }
     }
 }

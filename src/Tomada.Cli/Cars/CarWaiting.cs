@@ -18,7 +18,7 @@ internal static class CarWaiting
         $"waiting for {wanted.Fact} {wanted.Comparison} {wanted.Value}",
         async () =>
         {
-            shell.Linger();
+            shell.Moves.Linger();
             TimeProvider wall = TimeProvider.System;
             CarFacts facts = new(shell);
             long began = wall.GetTimestamp();

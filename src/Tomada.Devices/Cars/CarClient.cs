@@ -326,6 +326,10 @@ public sealed class CarClient : IAsyncDisposable
     }
 
     /// <summary>The next drive of a trip, or the next charge, as of the whole drive.</summary>
+    /// <param name="trip">As it was kept.</param>
+    /// <param name="ct">Stops the car where it is.</param>
+    /// <param name="from">When the step before ended: a charge then takes its time to park and to
+    /// leave. Default: it begins now, and a car that charges stands at its plug.</param>
     /// <returns>The trip with that step behind it, as it is kept, and when that was.</returns>
     public async Task<(KeptTrip Trip, Timestamp At)> StepAsync(
         KeptTrip trip, CancellationToken ct, Timestamp? from = null)
@@ -348,7 +352,7 @@ public sealed class CarClient : IAsyncDisposable
             }
             else if (trip.NextCharge is { } leg)
             {
-                at = await ChargeAsync(trip, leg, at, ct).ConfigureAwait(false);
+                at = await ChargeAsync(trip, leg, from, ct).ConfigureAwait(false);
             }
 
             return (Skip(trip), at);
@@ -369,7 +373,7 @@ public sealed class CarClient : IAsyncDisposable
     public ValueTask DisposeAsync() => _link.DisposeAsync();
 
     private async Task<Timestamp> ChargeAsync(
-        KeptTrip trip, ReservedLegBody leg, Timestamp from, CancellationToken ct)
+        KeptTrip trip, ReservedLegBody leg, Timestamp? arrived, CancellationToken ct)
     {
         // Without a plan nobody has said what the socket is; its own power bounds it in any case.
         PowerType type = trip.Plan is { } plan
@@ -380,11 +384,10 @@ public sealed class CarClient : IAsyncDisposable
             // A leg has one session, however it ended.
             CutOff = () => Skip(trip),
         };
-        // Parking takes its time at a stop of a plan; without one the driver stands at the plug.
-        Timestamp ready = trip.Plan is null ? from : from.Plus(RoutingLimits.PlugIn);
+        Timestamp ready = arrived?.Plus(RoutingLimits.PlugIn) ?? Clock.Now;
         Timestamp at = await plug.ChargeAsync(leg, type, ready, ct).ConfigureAwait(false);
         Skip(trip);
-        at = trip.Plan is null ? at : at.Plus(RoutingLimits.PlugOut);
+        at = arrived is null ? at : at.Plus(RoutingLimits.PlugOut);
         await Clock.WaitUntilAsync(at, ct).ConfigureAwait(false);
         return at;
     }

@@ -165,6 +165,9 @@ public static class DeskLimits
     /// </summary>
     public static TimeSpan SoonDecided { get; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>A plug that is free for less is not given: it would stop as it starts.</summary>
+    public static TimeSpan NowAtLeast { get; } = TimeSpan.FromMinutes(2);
+
     /// <summary>The longest time at a plug that a driver gets without a reservation.</summary>
     public static TimeSpan NowAtMost { get; } = TimeSpan.FromDays(1);
 

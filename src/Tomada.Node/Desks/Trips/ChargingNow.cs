@@ -44,9 +44,9 @@ internal static class ChargingNow
             Ceiling(from.Plus(TimeFor(request, evse)), gridMs),
             Floor(from.Plus(DeskLimits.NowAtMost), gridMs),
             FreeUntil(state, evse, now, from));
-        if (until <= from)
+        if (until <= from || until < now.Plus(DeskLimits.NowAtLeast))
         {
-            no = (ReplyCode.Occupied, WhyNotFree(state, request.Evse, from));
+            no = (ReplyCode.Occupied, WhyNotFree(state, request.Evse, until > from ? until : from));
             return null;
         }
 
