@@ -50,13 +50,15 @@ internal sealed class LocalLedger : IDisposable
             rules, WallNow, Simulated: true);
         State = LedgerState.FromGenesis(
             new Genesis(draft, [.. founders.Select(each => each.Key.Sign(draft.SignedMessage()))]));
-        Desk = new DeskLedger(
-            company, () => State, Now, (body, _) => Task.FromResult(Submit(body)), FollowAsync);
+        Desk = new DeskLedger(company, () => State, Now, SubmitOfDeskAsync, FollowAsync);
     }
 
     public LedgerState State { get; private set; }
 
     public DeskLedger Desk { get; }
+
+    /// <summary>What a transaction of the desks waits for; default: nothing.</summary>
+    public Func<Body, Task> Delay { get; set; } = _ => Task.CompletedTask;
 
     /// <summary>What the rules took, in its order.</summary>
     public IReadOnlyList<Body> Applied
@@ -170,6 +172,12 @@ internal sealed class LocalLedger : IDisposable
 
             await moved.WaitAsync(TestContext.Current.CancellationToken);
         }
+    }
+
+    private async Task<Submission> SubmitOfDeskAsync(Body body, CancellationToken ct)
+    {
+        await Delay(body).WaitAsync(ct);
+        return Submit(body);
     }
 
     private async IAsyncEnumerable<AppliedBlock> FollowAsync(

@@ -148,25 +148,32 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public async Task<BookedLeg> BookAsync(
         EvseId? evse = null, int stepsAhead = 2, int steps = 120, long energyWh = EnergyWh)
     {
-        BookedLeg booked = await ConfirmedAsync(evse, stepsAhead, steps, energyWh);
-        await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == booked.Leg);
-        return booked;
-    }
-
-    /// <summary>
-    /// The same as soon as the ledger has confirmed it. Where this machine is too slow for the
-    /// fast clock it is asked for again.
-    /// </summary>
-    public async Task<BookedLeg> ConfirmedAsync(
-        EvseId? evse = null, int stepsAhead = 2, int steps = 120, long energyWh = EnergyWh)
-    {
         EvseId at = evse ?? Evse;
 
         // Nobody can promise the time of a station that is not there yet.
         await ShownAsync(
             all => all.GetValueOrDefault(at, EvseStatus.Unknown) != EvseStatus.Unknown);
-        long gridMs = Ledger.State.Rules.GridMs;
         for (int tried = 1; ; tried++)
+        {
+            BookedLeg booked = Propose(at, stepsAhead, steps, energyWh);
+            Trip decided = await Ledger.WaitForAsync(state =>
+                state.Trips[booked.Leg.Trip] is { State: not TripState.Held } trip ? trip : null);
+            if (decided.State == TripState.Confirmed)
+            {
+                await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == booked.Leg);
+                return booked;
+            }
+
+            // Where this machine is too slow for the fast clock it is asked for again.
+            Assert.True(tried < BookingsMax, $"the trip is {decided.State}");
+        }
+    }
+
+    /// <summary>The same trip, held on the ledger and not answered yet.</summary>
+    public BookedLeg Propose(EvseId at, int stepsAhead, int steps = 120, long energyWh = EnergyWh)
+    {
+        long gridMs = Ledger.State.Rules.GridMs;
+        while (true)
         {
             Timestamp from = new(((Ledger.Now().UnixMs / gridMs) + stepsAhead) * gridMs);
             TimeWindow window = new(from, new Timestamp(from.UnixMs + (steps * gridMs)));
@@ -177,15 +184,11 @@ internal sealed class GatewayWorld : IAsyncDisposable
             Submission proposed = Ledger.Submit(new ProposeTrip(
                 Digest.Of(RandomNumberGenerator.GetBytes(8)), PriorityClass.Normal,
                 Ledger.State.Rules.DecisionMaxMs, [request]));
-            TripId id = new(proposed.Id.Digest);
-            Trip? decided = proposed.Outcome != Outcome.Applied ? null : await Ledger.WaitForAsync(
-                state => state.Trips[id] is { State: not TripState.Held } trip ? trip : null);
-            if (decided?.State == TripState.Confirmed)
+            if (proposed.Outcome?.Reason?.Code != ReasonCode.WindowBegan)
             {
-                return new BookedLeg(new LegId(id, 1), window, code);
+                Assert.True(proposed.Outcome == Outcome.Applied, proposed.Why);
+                return new BookedLeg(new LegId(new TripId(proposed.Id.Digest), 1), window, code);
             }
-
-            Assert.True(tried < BookingsMax, proposed.Why ?? $"the trip is {decided?.State}");
         }
     }
 

@@ -56,10 +56,24 @@ public class SessionTests
         await charger.BootAsync();
         await charger.ShowAsync("Available");
         await world.ShownAsync(EvseStatus.Available);
+        await world.PostAsync(new JsonObject { ["code"] = "none" });
+        TaskCompletionSource isHeld = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        TaskCompletionSource mayAccept = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        world.Ledger.Delay = _ =>
+        {
+            isHeld.TrySetResult();
+            return mayAccept.Task;
+        };
+        BookedLeg leg = world.Propose(GatewayWorld.Evse, stepsAhead: 0);
+        await isHeld.Task;
 
-        Task<JsonNode> shown = world.ShowAsync(await world.ConfirmedAsync(stepsAhead: 0));
+        Task<JsonNode> shown = world.ShowAsync(leg);
+        // The code has arrived by the time that a later request has its answer.
+        await world.PostAsync(new JsonObject { ["code"] = "none" });
+        await charger.ShowAsync("Available");
+        mayAccept.SetResult();
+
         Task<string> told = charger.ToldToStartAsync();
-
         Assert.Same(told, await Task.WhenAny(told, shown));
         Assert.Equal("Accepted", await charger.StartAsync(Told.Now(await told)));
         Assert.NotEqual("REFUSED", (await shown)["state"]!.GetValue<string>());
