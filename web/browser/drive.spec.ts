@@ -167,7 +167,7 @@ async function changes(page: Page, company: Company, car: string, inHours: strin
   return stop;
 }
 
-test('a driver stays longer at a stop', async ({ page, companies: [company] }) => {
+test('a driver stays longer at a stop, and misses it', async ({ page, companies: [company] }) => {
   const stop = await changes(page, company, 'phone-5', '8');
   const longer = stop.getByRole('button', { name: /^Stay until/ }).first();
   const until = /until ([\d:]+)/.exec(await longer.innerText())?.[1] ?? '';
@@ -178,6 +178,16 @@ test('a driver stays longer at a stop', async ({ page, companies: [company] }) =
   await expect(page.locator('.next')).toContainText(`–${until}`);
   // The next change is where the driver was.
   await expect(stop.getByRole('button', { name: /^Stay until/ }).first()).toBeVisible();
+
+  // Each look is six seconds later for the page: an hour of this network's clock.
+  const typed = await code(page).innerText();
+  const first = page.locator('main ol > li .spread > span').first();
+  let wallMs = Date.now();
+  await expect.poll(async () => {
+    await page.clock.setFixedTime((wallMs += 6_000));
+    return first.innerText();
+  }, { intervals: [500] }).toBe('time is over');
+  await expect(code(page).filter({ hasText: typed })).toHaveCount(0);
 });
 
 test('a driver charges elsewhere instead', async ({ page, companies: [company] }) => {

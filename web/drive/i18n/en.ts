@@ -98,7 +98,7 @@ export const en = {
   'trip.missing': 'This trip is not known here.',
   'trip.next': 'Next stop',
   'trip.here': 'Charging',
-  'trip.missed': 'its time has passed',
+  'trip.missed': 'time is over',
   'trip.over': 'This trip is over.',
   'trip.code': 'Code for the charger',
   'trip.codeHow': 'Plug in and type it at the charger.',

@@ -101,7 +101,7 @@ export const pt: Record<Key, string> = {
   'trip.missing': 'Esta viagem não é conhecida aqui.',
   'trip.next': 'Próxima parada',
   'trip.here': 'Carregando',
-  'trip.missed': 'o horário passou',
+  'trip.missed': 'já passou',
   'trip.over': 'Esta viagem terminou.',
   'trip.code': 'Código para o carregador',
   'trip.codeHow': 'Conecte o plugue e digite-o no carregador.',
