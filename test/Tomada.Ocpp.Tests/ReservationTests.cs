@@ -28,7 +28,7 @@ public class ReservationTests
         Timestamp lead = new(leg.Window.From.UnixMs - world.Ledger.State.Rules.LeadMs);
 
         Assert.Equal(1, (await charger.ToldToReserveAsync()).Plug);
-        Assert.True(world.Ledger.Now() >= lead, "it was reserved before the lead");
+        Assert.InRange(world.Ledger.Now().UnixMs, lead.UnixMs, leg.Window.From.UnixMs - 1);
         await world.ShownAsync(EvseStatus.Reserved);
         for (int i = 0; i < Tries; i++)
         {

@@ -42,6 +42,7 @@ public class SessionTests
         }
 
         Cdr cdr = await world.CdrAsync(leg.Leg);
+        Assert.True(world.Ledger.Now() < leg.Window.Until, "its price waited for the window's end");
         Assert.Equal((490, 98), (cdr.EnergyWh, cdr.Total.Amount));
         Assert.Single(world.Ledger.State.Sessions);
         Assert.Single(world.Ledger.State.Cdrs);
