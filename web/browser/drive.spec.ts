@@ -175,7 +175,8 @@ test('a driver stays longer at a stop, and misses it', async ({ page, companies:
   await looksWellNow(page, 'a stop that is about to be longer');
   await stop.getByRole('button', { name: 'Yes, stay longer' }).click();
   await expect(page.getByText(`It is yours until ${until}.`)).toBeVisible();
-  await expect(page.locator('.next')).toContainText(`–${until}`);
+  // A stop that ends after midnight names that day.
+  await expect(page.locator('.next')).toContainText(new RegExp(`–[^·]*${until}`));
   // The next change is where the driver was.
   await expect(stop.getByRole('button', { name: /^Stay until/ }).first()).toBeVisible();
 
