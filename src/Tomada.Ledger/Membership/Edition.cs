@@ -20,6 +20,8 @@ namespace Tomada.Ledger;
 /// credited; the rules may end periods, and say how long payments may take; what a company does not
 /// pay returns to whom it owed; a period has no bound of CDRs; one signature may stand for several
 /// transactions; an owner may accept many legs at once; companies say where their pages are.</item>
+/// <item>3: no member can fork or halt the ledger, or shift its costs to another member. The
+/// properties that compare with 3 name each change.</item>
 /// </list>
 /// </summary>
 /// <param name="Number">From 1.</param>
@@ -31,7 +33,7 @@ public readonly record struct Edition(int Number)
     public static Edition First { get; } = new(1);
 
     /// <summary>The newest that this program follows.</summary>
-    public static Edition Newest { get; } = new(2);
+    public static Edition Newest { get; } = new(3);
 
     /// <summary>The edition that rules name.</summary>
     public static Edition Of(Rules rules) => new(rules.Edition ?? First.Number);
@@ -87,6 +89,36 @@ public readonly record struct Edition(int Number)
 
     /// <summary>Whether what has ended leaves the state after a while.</summary>
     public bool LetsGoOfWhatEnded => Number >= 2;
+
+    /// <summary>Whether every tariff content that nothing names is removed from the state.</summary>
+    public bool RemovesEveryLooseTariff => Number >= 3;
+
+    /// <summary>Whether the work of a block is limited by counted steps.</summary>
+    public bool BoundsWork => Number >= 3;
+
+    /// <summary>Whether each member has a quota of rows in the state.</summary>
+    public bool HasQuotas => Number >= 3;
+
+    /// <summary>Whether a block may park timer work that fails.</summary>
+    public bool ParksFailedWork => Number >= 3;
+
+    /// <summary>
+    /// Whether a price cap must cover the reserved energy and time, and penalties follow the price
+    /// that the rules compute.
+    /// </summary>
+    public bool ChecksPriceCaps => Number >= 3;
+
+    /// <summary>
+    /// Whether reservations have a maximum length, and end when the driver does not arrive or a
+    /// party leaves the network.
+    /// </summary>
+    public bool FreesBlockedEvses => Number >= 3;
+
+    /// <summary>Whether unknown time zones and currencies are rejected.</summary>
+    public bool ChecksZonesAndCurrencies => Number >= 3;
+
+    /// <summary>Whether an unused reservation is priced as OCPI specifies.</summary>
+    public bool PricesNoShowsByOcpi => Number >= 3;
 
     /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest

@@ -202,8 +202,25 @@ internal static class PortugueseReasons
             "period: {period} ainda está sendo compensado; tente de novo em breve"),
     ];
 
+    private static readonly (ReasonCode, string)[] s_safeguards =
+    [
+        (ReasonCode.TimeZoneUnknown,
+            "timeZone: {zone} não é um fuso horário da IANA; use um nome como America/Sao_Paulo"),
+        (ReasonCode.CurrencyUnknown,
+            "currency: {currency} não é uma moeda da ISO 4217; use um código como BRL ou EUR"),
+        (ReasonCode.QuotaExceeded, "{company} atingiu o limite de {limit} ({kind})"),
+        (ReasonCode.PriceCapTooLow,
+            "trecho {leg}: o teto de preço {cap} é baixo demais; a energia e o tempo reservados "
+                + "podem custar {price}"),
+        (ReasonCode.WindowTooLong, "trecho {leg}: {window} dura mais de {hours} horas"),
+        (ReasonCode.NoShowTooEarly, "trecho {leg}: o motorista ainda pode chegar até {until}"),
+        (ReasonCode.TripTooComplex,
+            "a viagem exige verificações demais; envie menos trechos ou alternativas"),
+    ];
+
     public static FrozenDictionary<ReasonCode, string> Texts { get; } =
         new[] { s_membership, s_evidence, s_stations, s_proposals, s_legs, s_charging, s_clearing }
+            .Append(s_safeguards)
             .SelectMany(group => group)
             .ToFrozenDictionary(each => each.Item1, each => each.Item2);
 }

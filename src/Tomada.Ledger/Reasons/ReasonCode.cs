@@ -99,6 +99,12 @@ public enum ReasonCode
     TariffInUse = 70,
     /// <summary>It leaves with its last EVSE.</summary>
     SiteInUse = 71,
+    /// <summary>The name is not in the IANA time zone database.</summary>
+    TimeZoneUnknown = 72,
+    /// <summary>The code is not an ISO 4217 currency.</summary>
+    CurrencyUnknown = 73,
+    /// <summary>The member has as many rows of this kind as the state allows.</summary>
+    QuotaExceeded = 74,
 
     // Trips.
     /// <summary>Held windows are nobody's for so long.</summary>
@@ -191,6 +197,14 @@ public enum ReasonCode
     LegNamedTwice = 143,
     /// <summary>What it does to the other trip needs an entry of its own.</summary>
     ReplacementAcceptedAlone = 144,
+    /// <summary>The price cap does not cover the reserved energy and time.</summary>
+    PriceCapTooLow = 145,
+    /// <summary>The reservation window is longer than the rules allow.</summary>
+    WindowTooLong = 146,
+    /// <summary>The driver still has time to arrive.</summary>
+    NoShowTooEarly = 147,
+    /// <summary>Checking the trip and its choices takes too many steps.</summary>
+    TripTooComplex = 148,
 
     // Charging.
     /// <summary>A station's clock is wrong.</summary>

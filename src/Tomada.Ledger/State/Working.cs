@@ -112,6 +112,9 @@ public sealed class Working
         where TKey : notnull => (WorkingTable<TKey, TValue>)(
         _tables[table.Index] ??= table.Open(_parent.Rows[table.Index], _written));
 
+    /// <summary>The work of this block so far.</summary>
+    internal WorkMeter Work { get; } = new();
+
     /// <summary>Says in the log what a rule just did.</summary>
     public void Emit(Effect effect) => _effects.Add(effect);
 

@@ -48,8 +48,8 @@ public class DueCdrsTests
         _world = LedgerWorld.WithStations(Rules.Default with { Edition = null });
         Plug old = Accepted(A, B, 0);
         Assert.Equal((CdrState.Accepted, null, null), Told(old));
-        _world.Submit(A, new SetRules(Rules.Default with { Version = 2 }));
-        _world.Submit(B, new SetRules(Rules.Default with { Version = 2 }));
+        _world.Submit(A, new SetRules(Rules.Default with { Version = 2, Edition = 2 }));
+        _world.Submit(B, new SetRules(Rules.Default with { Version = 2, Edition = 2 }));
         Plug named = Accepted(A, B, 1);
         Assert.Equal(1, named.Cdr.DueIn);
         OpenPeriod forecast = OpenPeriod.Of(_world.State);

@@ -37,7 +37,7 @@ internal static class RecordVectors
     {
         VectorFile file = new("membership", "Members, rules, genesis and governance.");
         file.Record("rules", "Rules", Sample.FirstRules);
-        file.Record("rules of edition 2", "Rules", Rules.Default);
+        file.Record("rules of edition 2", "Rules", Rules.Default with { Edition = 2 });
         file.Record("clock", "ClockAnchor", Sample.Clock);
         foreach (SignedMember each in Sample.Founders)
         {
