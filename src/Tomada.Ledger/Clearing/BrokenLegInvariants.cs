@@ -18,7 +18,10 @@ internal static class BrokenLegInvariants
             $"I10 leg {id} is {leg.State}, and broken before a session");
         Money penalty = isUnused
             ? NoShowRules.FeeOf(
-                rows.OcpiTariffs.GetValueOrDefault(leg.Request.Tariff), leg, broken.TimeZone!)
+                rows.OcpiTariffs.GetValueOrDefault(leg.Request.Tariff),
+                leg,
+                broken.TimeZone!,
+                broken.IsPricedByOcpi == true)
             : BrokenLeg.PenaltyOf(leg.Request, trip.Home, broken.Permille);
         Invariant.Require(
             broken.Owner == leg.Owner && broken.Home == trip.Home && broken.Penalty == penalty,

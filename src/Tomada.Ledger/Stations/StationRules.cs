@@ -22,11 +22,18 @@ internal static class StationRules
                 reversed.Day.ToString());
         }
 
+        if (state.Edition.ChecksZonesAndCurrencies
+            && !LocalClock.IsZone(state.Edition, body.TimeZone))
+        {
+            return Outcome.Refused(ReasonCode.TimeZoneUnknown, body.TimeZone);
+        }
+
         bool isKnown = state.Locations.TryGet(body.Location, out PutLocation? published);
 
         // A pinned tariff may cost more by day than by night, and the zone says when that is.
         if (isKnown && published!.TimeZone != body.TimeZone
-            && state.Of(Tables.Booked).Contains(body.Location))
+            && state.Of(Tables.Booked).Contains(body.Location)
+            && !ZoneRepair.IsAllowed(state, published))
         {
             return Outcome.Refused(ReasonCode.ZoneOfBookedSite, published.TimeZone);
         }
@@ -44,6 +51,11 @@ internal static class StationRules
         if (body.Id.Company != context.Sender)
         {
             return NotOwn("tariff", body.Id);
+        }
+
+        if (RefuseCurrency(state, body.Tariff.Currency) is { } unknown)
+        {
+            return unknown;
         }
 
         // Old contents stay: legs that pinned one are priced by it.
@@ -68,6 +80,11 @@ internal static class StationRules
             return NotOwn("tariff", body.Id);
         }
 
+        if (RefuseCurrency(state, body.Tariff.Currency) is { } unknown)
+        {
+            return unknown;
+        }
+
         if (!state.Edition.TimeZones.Contains(body.Tariff.TimeZones))
         {
             return Outcome.Refused(ReasonCode.ZonesOfOtherVersion, state.Edition.TimeZones[^1]);
@@ -78,10 +95,14 @@ internal static class StationRules
             return Outcome.Refused(ReasonCode.NeedsCurrent);
         }
 
-        Digest hash = body.Tariff.Hash();
+        // Clients may name an older version of the zones than opening hours use.
+        OcpiTariff tariff = state.Edition.ChecksZonesAndCurrencies
+            ? body.Tariff.WithZonesOf(state.Edition)
+            : body.Tariff;
+        Digest hash = tariff.Hash();
         if (!state.OcpiTariffs.Contains(hash))
         {
-            state.OcpiTariffs.Put(hash, body.Tariff);
+            state.OcpiTariffs.Put(hash, tariff);
         }
 
         if (!state.TariffHashes.TryGet(body.Id, out Digest published) || published != hash)
@@ -224,6 +245,11 @@ internal static class StationRules
                 ReasonCode.EvseCannotMove, body.Evse, known.Published.Location.ToString())
             : null;
     }
+
+    private static Outcome? RefuseCurrency(Working state, Currency currency) =>
+        state.Edition.ChecksZonesAndCurrencies && !TariffCurrencies.All.Contains(currency)
+            ? Outcome.Refused(ReasonCode.CurrencyUnknown, currency)
+            : null;
 
     private static bool IsSame(PutEvse one, PutEvse other) =>
         one.Location == other.Location && one.StationKey == other.StationKey

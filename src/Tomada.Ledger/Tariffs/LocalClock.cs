@@ -4,22 +4,34 @@ using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
-/// <summary>Local time by a version of the IANA time zones that a tariff names.</summary>
+/// <summary>Local time by a version of the IANA time zones; every look-up goes here.</summary>
 public static class LocalClock
 {
     private const long MsPerDay = 24L * 60 * 60 * 1_000;
 
-    /// <summary>The version that new tariffs name, as 2026d.</summary>
-    public static string Version => ZoneData.First;
+    /// <summary>The version for tools that work without a network: the newest edition's.</summary>
+    public static string Version => VersionOf(Edition.Newest);
 
-    /// <summary>Whether a name is one of the zones of <see cref="Version"/>.</summary>
-    public static bool IsZone(string name) =>
-        ZoneData.Of(Version).GetZoneOrNull(name) is not null;
+    /// <summary>
+    /// The version that opening hours, plans and new tariffs use in an edition, such as 2026f.
+    /// </summary>
+    public static string VersionOf(Edition edition) => edition.TimeZones[^1];
 
-    /// <summary>A zone by its name; a name that is none counts as UTC.</summary>
-    /// <param name="version">The version that the tariff names.</param>
+    /// <summary>
+    /// Whether the edition's version lists the name. An offset such as UTC-03 is not listed.
+    /// </summary>
+    public static bool IsZone(Edition edition, string name) =>
+        ZoneData.Lists(VersionOf(edition), name);
+
+    /// <summary>Whether the newest edition accepts the name.</summary>
+    public static bool IsZone(string name) => IsZone(Edition.Newest, name);
+
+    /// <summary>
+    /// Looks up a zone. An unknown name counts as UTC, because editions 1 and 2 store any name.
+    /// </summary>
+    /// <param name="version">The version that the tariff names, or the edition's.</param>
     /// <param name="name">The name that the location has.</param>
-    internal static DateTimeZone Zone(string version, string name) =>
+    public static DateTimeZone Zone(string version, string name) =>
         ZoneData.Of(version).GetZoneOrNull(name) ?? DateTimeZone.Utc;
 
     /// <summary>The local date and time.</summary>

@@ -8,13 +8,16 @@ namespace Tomada.Ledger;
 /// A session is cut wherever a restriction may begin or end to hold; in each piece the first
 /// element that holds and has a dimension prices it. FLAT counts once. The step rounds up only the
 /// dimension of time that was priced last, and energy, each by its last price. A reservation is
-/// priced by its own elements alone, and rounded by itself; when it expired, those for that come on
-/// top.
+/// priced by its own elements alone, and rounded by itself. If it expired, a TIME of
+/// RESERVATION_EXPIRES replaces that of RESERVATION, and the FLAT fees of both are due.
 /// </summary>
 public static class OcpiPricing
 {
     private const long MsPerHour = 3_600_000;
     private const long WhPerKwh = 1_000;
+
+    /// <summary>Elements that are matched against one piece in a step of work.</summary>
+    private const int ElementsPerStep = 16;
 
     /// <summary>
     /// Costs are kept in so many parts of a millionth: the least common multiple of Wh per kWh and
@@ -30,7 +33,17 @@ public static class OcpiPricing
     /// (<see cref="ZoneData.Has"/>).</param>
     /// <param name="session">At most <see cref="LedgerLimits.SessionMsMax"/> long and
     /// <see cref="LedgerLimits.EnergyWhMax"/> large.</param>
-    public static SessionPrice Price(OcpiTariff tariff, PricedSession session)
+    public static SessionPrice Price(OcpiTariff tariff, PricedSession session) =>
+        Price(tariff, session, session.ReservationExpired);
+
+    /// <summary>
+    /// Prices an expired reservation as edition 2 does, which differs from OCPI: it bills the TIME
+    /// of both reservation elements, rounds each by itself, and applies the minimum price.
+    /// </summary>
+    internal static SessionPrice PriceAsEdition2(OcpiTariff tariff, PricedSession session) =>
+        Price(tariff, session, expiresByOcpi: false);
+
+    private static SessionPrice Price(OcpiTariff tariff, PricedSession session, bool expiresByOcpi)
     {
         Invariant.Require(
             ZoneData.Has(tariff.TimeZones),
@@ -44,9 +57,20 @@ public static class OcpiPricing
             {
                 if (IsOf(session, piece, group))
                 {
-                    Add(tallies, tariff, group, piece, at);
+                    bool isTimeReplaced = expiresByOcpi && group == ReservationKind.Reservation
+                        && HasExpiryTime(tariff, at);
+                    Add(tallies, tariff, group, piece, at, billsTime: !isTimeReplaced);
                 }
             }
+        }
+
+        if (expiresByOcpi)
+        {
+            // Each moment is billed once, so the time is rounded once. The minimum price is that
+            // of a charging session, and there was none.
+            RoundUp([.. tallies]);
+            return PriceSum.Of(
+                tariff with { MinPrice = null }, [.. tallies.Select(each => each.ToLine())]);
         }
 
         foreach (ReservationKind? group in s_groups)
@@ -55,6 +79,20 @@ public static class OcpiPricing
         }
 
         return PriceSum.Of(tariff, [.. tallies.Select(each => each.ToLine())]);
+    }
+
+    /// <summary>
+    /// Estimates the steps of work (<see cref="WorkMeter"/>) that pricing one period takes.
+    /// </summary>
+    internal static long StepsOf(OcpiTariff tariff, TimeWindow window)
+    {
+        // An element can cut the period at two times of each day, two ages and two energies.
+        long elements = tariff.Elements.Length;
+        long days = tariff.UsesLocalTime()
+            ? 1 + ((window.Until.UnixMs - window.From.UnixMs) / (24 * MsPerHour))
+            : 0;
+        long pieces = 1 + (4 * elements) + (days * (1 + (2 * elements)));
+        return pieces * (1 + (elements / ElementsPerStep));
     }
 
     /// <summary>A line's exact cost in parts of a millionth.</summary>
@@ -91,17 +129,25 @@ public static class OcpiPricing
         (piece.Activity == Activity.Reserved) == (group is not null)
         && (group != ReservationKind.ReservationExpires || session.ReservationExpired);
 
+    private static bool HasExpiryTime(OcpiTariff tariff, Stretch at) =>
+        FirstOf(tariff, ReservationKind.ReservationExpires, at, PriceDimension.Time) is not null;
+
     private static void Add(
         List<Tally> tallies,
         OcpiTariff tariff,
         ReservationKind? group,
         ChargingPeriod piece,
-        Stretch at)
+        Stretch at,
+        bool billsTime)
     {
         bool isParking = piece.Activity == Activity.Parking;
         PriceDimension time = isParking ? PriceDimension.ParkingTime : PriceDimension.Time;
         long lengthMs = piece.Window.Until.UnixMs - piece.Window.From.UnixMs;
-        AddOne(time, lengthMs);
+        if (billsTime)
+        {
+            AddOne(time, lengthMs);
+        }
+
         if (piece.EnergyWh > 0)
         {
             AddOne(PriceDimension.Energy, piece.EnergyWh);

@@ -117,6 +117,19 @@ public sealed record OcpiTariff(
         .Field(6, "timeZones", x => x.TimeZones, Codecs.Text(1, 16));
 
     public Digest Hash() => Digest.Tagged(Tag, Codec.Encode(this));
+
+    /// <summary>Whether a price depends on the local time or date.</summary>
+    public bool UsesLocalTime() => Elements.Any(each => each.Restrictions?.IsLocal == true);
+
+    /// <summary>
+    /// Returns the tariff with the version of the time zones that the edition uses for opening
+    /// hours. If no price depends on local time and the edition accepts the tariff's version, the
+    /// tariff and its hash stay as they are.
+    /// </summary>
+    public OcpiTariff WithZonesOf(Edition edition) =>
+        UsesLocalTime() || !edition.TimeZones.Contains(TimeZones)
+            ? this with { TimeZones = LocalClock.VersionOf(edition) }
+            : this;
 }
 
 /// <summary>

@@ -90,6 +90,8 @@ public enum PenaltyState
 /// <param name="TimeZone">The site's, where the price list asked for the penalty.</param>
 /// <param name="State">Absent where it is owed, was settled, or nothing is owed.</param>
 /// <param name="StoodAt">When a dispute about it had come to nothing.</param>
+/// <param name="IsPricedByOcpi">True for a no-show fee that was priced as OCPI specifies. Absent
+/// for a fee of edition 2 and for a penalty of the CPO.</param>
 public sealed record BrokenLeg(
     LegId Leg,
     CompanyId Owner,
@@ -102,7 +104,8 @@ public sealed record BrokenLeg(
     int? SettledIn,
     string? TimeZone = null,
     PenaltyState? State = null,
-    Timestamp? StoodAt = null)
+    Timestamp? StoodAt = null,
+    bool? IsPricedByOcpi = null)
 {
     public static Codec<BrokenLeg> Codec { get; } = RecordCodec<BrokenLeg>.Versioned(1)
         .Field(1, "leg", x => x.Leg, LegId.Codec)
@@ -116,7 +119,8 @@ public sealed record BrokenLeg(
         .OptionalValue(9, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .Optional(10, "timeZone", x => x.TimeZone, Codecs.Text(1, 64))
         .OptionalValue(11, "state", x => x.State, Codecs.Enum<PenaltyState>())
-        .OptionalValue(12, "stoodAt", x => x.StoodAt, Timestamp.Codec);
+        .OptionalValue(12, "stoodAt", x => x.StoodAt, Timestamp.Codec)
+        .OptionalValue(13, "isPricedByOcpi", x => x.IsPricedByOcpi, Codecs.Bool);
 
     /// <summary>What it contributes to netting.</summary>
     public Claim Claim => Reason == BreakReason.NotUsed

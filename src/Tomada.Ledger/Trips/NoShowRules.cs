@@ -19,7 +19,8 @@ public static class NoShowRules
                 ? state.OcpiTariffs.GetValueOrDefault(leg.Request.Tariff)
                 : null,
             leg with { GivenUpAt = leg.GivenUpAt ?? givenUpAt },
-            state.Locations[state.Evses[leg.Request.Evse].Published.Location].TimeZone);
+            state.Locations[state.Evses[leg.Request.Evse].Published.Location].TimeZone,
+            state.Edition.PricesNoShowsByOcpi);
 
     /// <summary>The leg ends without a session.</summary>
     internal static void End(Working state, LegId id)
@@ -35,9 +36,12 @@ public static class NoShowRules
 
         string zone = state.Locations.Get(state.Evses.Get(leg.Request.Evse).Published.Location)
             .TimeZone;
+        state.Work.Add(OcpiPricing.StepsOf(tariff, leg.Request.Window));
+        bool byOcpi = state.Edition.PricesNoShowsByOcpi;
         BrokenLeg missed = new(
             id, leg.Owner, trip.Home, BreakReason.NotUsed, IsSigned: false, state.Time, 0,
-            FeeOf(tariff, leg, zone), SettledIn: null, zone);
+            FeeOf(tariff, leg, zone, byOcpi), SettledIn: null, zone,
+            IsPricedByOcpi: byOcpi ? true : null);
         if (missed.IsOpen)
         {
             state.Of(Tables.BrokenLegs).Put(id, missed);
@@ -50,7 +54,7 @@ public static class NoShowRules
     /// What the window costs that was kept for nobody, until it was given up, within the leg's cap;
     /// pure, so that anybody recomputes it (I7).
     /// </summary>
-    internal static Money FeeOf(OcpiTariff? tariff, Leg leg, string timeZone)
+    internal static Money FeeOf(OcpiTariff? tariff, Leg leg, string timeZone, bool byOcpi)
     {
         LegRequest request = leg.Request;
         TimeWindow kept = request.Window;
@@ -61,14 +65,17 @@ public static class NoShowRules
             kept = kept with { Until = givenUp > soonest ? givenUp : soonest };
         }
 
-        // A price list without such elements may still have a least price of a session.
-        bool isAsked =
-            tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) == true;
-        Money fee = !isAsked ? new Money(0, request.PriceCap.Currency) : OcpiPricing.Price(
-            tariff!,
-            new PricedSession(
-                [new ChargingPeriod(kept, Activity.Reserved, 0)], true, timeZone))
-            .AfterTaxes;
+        // Edition 2 would apply the minimum price even to a tariff without such elements.
+        if (tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) != true)
+        {
+            return request.PriceCap with { Amount = 0 };
+        }
+
+        PricedSession unused = new(
+            [new ChargingPeriod(kept, Activity.Reserved, 0)], ReservationExpired: true, timeZone);
+        Money fee = byOcpi
+            ? OcpiPricing.Price(tariff, unused).AfterTaxes
+            : OcpiPricing.PriceAsEdition2(tariff, unused).AfterTaxes;
         return fee with { Amount = Math.Min(fee.Amount, request.PriceCap.Amount) };
     }
 }

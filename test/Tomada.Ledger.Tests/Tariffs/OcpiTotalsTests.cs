@@ -40,7 +40,7 @@ public sealed class OcpiTotalsTests
     [InlineData("17_reservation_with_expire_fee", "09:00 keep 60", 6_000_000, 7_200_000)]
     [InlineData(
         "18_reservation_with_expire_time", "09:00 keep 22 charge 60 20000", 7_000_000, 7_900_000)]
-    [InlineData("18_reservation_with_expire_time", "09:00 keep 60", 9_000_000, 10_800_000)]
+    [InlineData("18_reservation_with_expire_time", "09:00 keep 90", 9_000_000, 10_800_000)]
     [InlineData("14_step_size", "16:55 charge 10 0 park 2", 550_000, 550_000)]
     [InlineData("14_step_size", "16:35 charge 35 0", 1_300_000, 1_300_000)]
     [InlineData("14_step_size", "19:40 charge 12 0 park 20", 730_000, 730_000)]

@@ -24,7 +24,7 @@ public class NoShowTests
         ],
         new PriceLimit(5_000_000, null),
         null,
-        LocalClock.Version);
+        ZoneData.First);
 
     private static readonly OcpiTariff s_unbounded = s_tariff with { MinPrice = null };
 

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Tomada.Primitives;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// The currencies that a tariff may use from edition 3 on: the active codes of ISO 4217 in February
+/// 2026, without funds, units of account, metals and test codes (docs/data.md names the source).
+/// Stored chains replay by this list, so a change needs a new edition with a list of its own.
+/// </summary>
+public static class TariffCurrencies
+{
+    private const string Codes =
+        "AED AFN ALL AMD AOA ARS AUD AWG AZN BAM BBD BDT BHD BIF BMD BND BOB BRL BSD BTN BWP "
+        + "BYN BZD CAD CDF CHF CLP CNY COP CRC CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB EUR FJD "
+        + "FKP GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HTG HUF IDR ILS INR IQD IRR ISK JMD JOD "
+        + "JPY KES KGS KHR KMF KPW KRW KWD KYD KZT LAK LBP LKR LRD LSL LYD MAD MDL MGA MKD MMK "
+        + "MNT MOP MRU MUR MVR MWK MXN MYR MZN NAD NGN NIO NOK NPR NZD OMR PAB PEN PGK PHP PKR "
+        + "PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SVC SYP "
+        + "SZL THB TJS TMT TND TOP TRY TTD TWD TZS UAH UGX USD UYU UZS VED VES VND VUV WST XAF "
+        + "XCD XCG XOF XPF YER ZAR ZMW ZWG";
+
+    public static ImmutableSortedSet<Currency> All { get; } =
+        [.. Codes.Split(' ').Select(Currency.Parse)];
+}
