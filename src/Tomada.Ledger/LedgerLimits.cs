@@ -44,6 +44,12 @@ public static class LedgerLimits
     public const int RetiringMax = 1_024;
 
     /// <summary>
+    /// Most sets of tariff contents that a node tries in order to repeat a block of edition 2 after
+    /// a snapshot of the old program. It covers every choice among 12 loose contents.
+    /// </summary>
+    public const int LegacyCleanupTriesMax = 4_096;
+
+    /// <summary>
     /// How long a trip or period stays in the state after the last that happened to it, in ms of
     /// the ledger clock: 7 days. A company that was away for less still finds there what it missed.
     /// </summary>

@@ -38,8 +38,7 @@ internal sealed partial class Execution(
         {
             SignedTransaction[] transactions =
                 [.. block.Transactions.Where(each => each is not null).Select(each => each!)];
-            AppliedBlock own = BlockExecution.Build(
-                State, transactions, seal.Time, seal.Proposer, seal.Certificate, verify);
+            AppliedBlock own = BlockExecution.Repeat(State, transactions, seal, verify);
             if (RuleDifference.Find(own, block, State, verify) is { } finding)
             {
                 findings.Add(finding);

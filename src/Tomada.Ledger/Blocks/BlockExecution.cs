@@ -58,7 +58,7 @@ public static class BlockExecution
         RetiringIndex.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
-        LedgerState after = parent.With(rows, tree);
+        LedgerState after = parent.With(rows, tree).With(LegacyCleanup.After(state));
         (Block block, Seal seal) = SealUp(parent, after, entries, time, proposer, certificate);
         Digest digest = block.Digest;
         return new AppliedBlock(
@@ -70,6 +70,27 @@ public static class BlockExecution
             after.Sealed(seal, digest),
             state.Written,
             retired);
+    }
+
+    /// <summary>Builds a block again from its transactions and header; the caller compares.
+    /// </summary>
+    public static AppliedBlock Repeat(
+        LedgerState parent,
+        IReadOnlyList<SignedTransaction> transactions,
+        Seal seal,
+        VerifySignature verify)
+    {
+        AppliedBlock own = BuildOn(parent);
+        if (own.Seal.StateRoot == seal.StateRoot
+            || own.Seal.TransactionRoot != seal.TransactionRoot)
+        {
+            return own;
+        }
+
+        return LegacyCleanupSearch.Find(parent, seal.StateRoot, BuildOn) ?? own;
+
+        AppliedBlock BuildOn(LedgerState state) =>
+            Build(state, transactions, seal.Time, seal.Proposer, seal.Certificate, verify);
     }
 
     /// <summary>Repeats a block that somebody else made.</summary>
@@ -109,8 +130,7 @@ public static class BlockExecution
         }
         else
         {
-            AppliedBlock own = Build(
-                parent, transactions, seal.Time, seal.Proposer, seal.Certificate, verify);
+            AppliedBlock own = Repeat(parent, transactions, seal, verify);
             why = BlockReading.FirstDifference(own.Block, block);
             applied = why is null ? own : null;
         }

@@ -31,6 +31,14 @@ internal static class RetiringIndex
         UpdateEvses(state);
     }
 
+    /// <summary>Lists the tariff contents that this block added.</summary>
+    public static IEnumerable<Digest> ChangedContents(Working state) =>
+        state.Tariffs.Changes.Where(row => row.IsNow).Select(row => row.Key)
+            .Concat(state.OcpiTariffs.Changes.Where(row => row.IsNow).Select(row => row.Key));
+
+    public static bool HasContent(Working state, Digest hash) =>
+        state.Tariffs.Contains(hash) || state.OcpiTariffs.Contains(hash);
+
     /// <summary>A trip that was about to leave stays while a charge of it is disputed.</summary>
     private static void KeepDisputed(Working state)
     {
@@ -138,6 +146,12 @@ internal static class RetiringIndex
             Pin(state, row.IsNow ? row.Now : null, 1);
             Pin(state, row.Was ? row.Before : null, -1);
         }
+
+        // A content that was published and replaced in this block never had a pin.
+        foreach (Digest hash in ChangedContents(state))
+        {
+            MarkLoose(state, hash);
+        }
     }
 
     private static void Count<TKey, TValue>(
@@ -176,7 +190,12 @@ internal static class RetiringIndex
         }
 
         Add(state.Of(Tables.TariffPins), hash, more);
-        if (state.Of(Tables.TariffPins).Contains(hash))
+        MarkLoose(state, hash);
+    }
+
+    private static void MarkLoose(Working state, Digest hash)
+    {
+        if (state.Of(Tables.TariffPins).Contains(hash) || !HasContent(state, hash))
         {
             state.Of(Tables.LooseTariffs).Remove(hash);
         }

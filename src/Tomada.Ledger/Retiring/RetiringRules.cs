@@ -30,8 +30,7 @@ internal static class RetiringRules
             }
         }
 
-        Digest[] loose =
-            [.. state.Of(Tables.LooseTariffs).Rows.Keys.Take(LedgerLimits.RetiringMax)];
+        Digest[] loose = LegacyCleanup.NextOf(state.Parent);
         RetireEvses(state);
         return trips.Count + periods.Count + loose.Length == 0
             ? RetiredRows.None

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -15,8 +14,31 @@ public static class Invariants
     {
         TripInvariants.Check(state);
         ClearingInvariants.Check(state);
-        CheckIndexes(state);
+        string? stale = FindStaleIndex(state);
+        Invariant.Require(stale is null, $"index {stale} equals its derivation");
         MembershipInvariants.Check(state);
+    }
+
+    /// <summary>
+    /// Returns the name of an index that differs from what a snapshot's reader would derive, or
+    /// null. Takes time in proportion to the state.
+    /// </summary>
+    /// <param name="state">Any state.</param>
+    /// <param name="pause">Is called between two indexes, so that a caller can pace the work.
+    /// </param>
+    public static string? FindStaleIndex(LedgerState state, Action? pause = null)
+    {
+        foreach (Table index in Tables.All.Where(table => !table.IsProven))
+        {
+            if (!index.AreSame(state.Rows[index.Index], index.Derive(state.Rows)))
+            {
+                return index.Name;
+            }
+
+            pause?.Invoke();
+        }
+
+        return null;
     }
 
     /// <summary>Checks the rows that the block changed.</summary>
@@ -25,24 +47,5 @@ public static class Invariants
         MembershipInvariants.CheckChanged(state);
         ClearingInvariants.CheckChanged(state);
         TripInvariants.CheckChanged(state);
-    }
-
-    private static void CheckIndexes(LedgerState state)
-    {
-        ImmutableSortedDictionary<DeadlineSubject, Timestamp> times =
-            state.Of(Tables.DeadlineTimes);
-        Invariant.Require(
-            times.Count == state.Of(Tables.Deadlines).Count
-                && times.All(each =>
-                    state.Of(Tables.Deadlines).ContainsKey(new Deadline(each.Value, each.Key))),
-            "every deadline is in the index by time once");
-        foreach ((HeldBy key, long sum) in state.Of(Tables.Held))
-        {
-            Invariant.Require(
-                sum == state.Holds.Values
-                    .Where(hold => hold.Home == key.Company && hold.Amount.Currency == key.Currency)
-                    .Sum(hold => hold.Amount.Amount),
-                $"I3 the sum of {key.Company}'s holds is kept");
-        }
     }
 }

@@ -28,6 +28,7 @@ public sealed class LedgerState
         Tip = parent.Tip;
         Time = parent.Time;
         Size = parent.Size;
+        Cleanup = parent.Cleanup;
         Rows = rows;
         Tree = tree;
         GovernanceRoot = ReferenceEquals(Members, parent.Members)
@@ -141,7 +142,17 @@ public sealed class LedgerState
         }
     }
 
+    /// <summary>
+    /// Whether a snapshot of this state would behave exactly like it. That is false only on
+    /// edition 2, for the block in which a tariff content becomes loose.
+    /// </summary>
+    public bool CanBeStored => Edition.RemovesEveryLooseTariff
+        || !Edition.LetsGoOfWhatEnded
+        || LegacyCleanup.NextOf(this).Length == 0;
+
     internal StateRows Rows { get; }
+
+    internal LegacyCleanup Cleanup { get; private init; } = LegacyCleanup.None;
 
     /// <summary>The proven rows' tree; versions share what did not change.</summary>
     public StateTree Tree { get; }
@@ -189,10 +200,15 @@ public sealed class LedgerState
     /// <summary>The state at the end of a sealed block, from all its rows.</summary>
     internal static LedgerState FromRows(
         Genesis genesis, StateRows rows, StateTree tree, Seal seal, Digest tip) =>
-        new LedgerState(new LedgerState(genesis), rows, tree).Sealed(seal, tip);
+        new LedgerState(new LedgerState(genesis), rows, tree).Sealed(seal, tip)
+            .With(LegacyCleanup.OfSnapshot(rows));
 
     /// <summary>The state after the rows of a block, before its seal is known.</summary>
     internal LedgerState With(StateRows rows, StateTree tree) => new(this, rows, tree);
+
+    internal LedgerState With(LegacyCleanup cleanup) => ReferenceEquals(cleanup, Cleanup)
+        ? this
+        : new(this, Rows, Tree) { Cleanup = cleanup };
 
     /// <summary>This state as the one at the end of the sealed block.</summary>
     internal LedgerState Sealed(Seal seal, Digest tip) => new(this, Rows, Tree)

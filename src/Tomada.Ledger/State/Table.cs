@@ -63,6 +63,9 @@ public abstract class Table(string name, bool isProven, int index)
     /// <summary>The rows' bytes, by key.</summary>
     internal abstract IEnumerable<StateRow> Write(object rows);
 
+    /// <summary>Returns whether two sets of rows have the same keys and values.</summary>
+    internal abstract bool AreSame(object rows, object others);
+
     /// <summary>Takes rows as they were written.</summary>
     internal abstract TableLoader Load();
 
@@ -140,10 +143,22 @@ public sealed class Table<TKey, TValue> : Table
         ((ImmutableSortedDictionary<TKey, TValue>)rows).Select(
             row => new StateRow(Key.Encode(row.Key), Value.Encode(row.Value)));
 
+    internal override bool AreSame(object rows, object others) =>
+        Count(rows) == Count(others)
+        && ((ImmutableSortedDictionary<TKey, TValue>)rows)
+            .Zip((ImmutableSortedDictionary<TKey, TValue>)others)
+            .All(pair => EqualityComparer<TKey>.Default.Equals(pair.First.Key, pair.Second.Key)
+                && IsSame(pair.First.Value, pair.Second.Value));
+
     internal override TableLoader Load() => new TableLoader<TKey, TValue>(this);
 
     internal override object Derive(StateRows rows) =>
         _derive!(rows).ToImmutableSortedDictionary();
+
+    // Collections are equal by reference only, so their bytes decide.
+    private bool IsSame(TValue one, TValue other) =>
+        EqualityComparer<TValue>.Default.Equals(one, other)
+        || Value.Encode(one).AsSpan().SequenceEqual(Value.Encode(other));
 }
 
 /// <summary>Every table's rows; immutable.</summary>

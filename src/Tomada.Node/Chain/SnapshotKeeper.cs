@@ -56,7 +56,7 @@ internal sealed partial class SnapshotKeeper(
     public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
         if (state.Size - _size >= Math.Max(entriesMin, _rows) && _writing.IsCompleted
-            && standing() is { } now)
+            && state.CanBeStored && standing() is { } now)
         {
             (_size, _rows) = (state.Size, StatePart.RowsOf(state));
             // A thread of its own: work of a busy pool would go first, and again and again.
@@ -79,6 +79,12 @@ internal sealed partial class SnapshotKeeper(
             int parts = 0;
             long seen = store.Chain.TipHeight;
             Pace pace = Pace.OfThisThread(() => seen != (seen = store.Chain.TipHeight));
+            if (Invariants.FindStaleIndex(standing.State, pace.Step) is { } stale)
+            {
+                LogStaleIndex(logger, height, stale);
+                return;
+            }
+
             foreach (StatePart part in StatePart.Of(standing.State))
             {
                 if (stop.IsCancellationRequested)
@@ -167,6 +173,13 @@ internal sealed partial class SnapshotKeeper(
         Message = "The state after block {Height} needs more than {Parts} parts; it has no "
             + "snapshot, and a start executes the chain.")]
     private static partial void LogTooLarge(ILogger logger, long height, int parts);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The snapshot of block {Height} was not written, because the index {Index} "
+            + "differs from the rows it is derived from. This is a bug in Tomada; please report "
+            + "it. No data is lost: a restart replays the blocks since the last snapshot.")]
+    private static partial void LogStaleIndex(ILogger logger, long height, string index);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -109,6 +109,7 @@ public static class Rebuild
             new ReplicatorOptions(self, _ => throw new UnreachableException(), Ed25519.Verify),
             genesis);
         List<string> differences = [];
+        StartPoint? storable = null;
         foreach (AppliedBlock applied in Execute(store, replicator))
         {
             long height = applied.Seal.Height;
@@ -120,12 +121,13 @@ public static class Rebuild
                 differences.Add($"the rows after block {height} are not those of its snapshot");
             }
 
+            storable = applied.After.CanBeStored ? replicator.StartPoint : storable;
             progress(RebuildParts.State, height, store.Chain.TipHeight);
         }
 
-        if (replicator.StartPoint is { } standing)
+        if (storable is not null)
         {
-            new SnapshotKeeper(store, NullLogger.Instance).Write(standing);
+            new SnapshotKeeper(store, NullLogger.Instance).Write(storable);
         }
 
         differences.AddRange(Unwritten(store, oldest));
