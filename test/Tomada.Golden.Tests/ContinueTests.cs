@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
+using MQTTnet;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
@@ -50,7 +51,7 @@ public class ContinueTests
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public async Task Its_nodes_open_decide_and_export(string name)
+    public async Task Its_nodes_open_decide_export_and_raise_the_edition(string name)
     {
         Release release = Release.Of(name);
         using Unpacked unpacked = release.Unpack();
@@ -86,6 +87,7 @@ public class ContinueTests
             Assert.StartsWith(before, export.Text, StringComparison.Ordinal);
             Assert.True(export.Text.Length > before.Length);
             await KnowDevicesAsync(unpacked, all, stop);
+            await RaiseEditionAsync(all, unpacked["mirror"], stop);
         }
         finally
         {
@@ -108,6 +110,50 @@ public class ContinueTests
                 devices.AsArray().Where(each => (string?)each!["company"] == company.Id)
                     .Select(each => (string?)each!["id"]),
                 known.Json.AsArray().Select(each => (string?)each!["id"]).Order());
+        }
+
+        foreach (JsonNode? device in devices.AsArray())
+        {
+            Company company = all.Single(each => each.Id == (string?)device!["company"]);
+            string user = $"{device!["kind"]}/{device["id"]}";
+            Assert.Equal(
+                MqttClientConnectResultCode.Success,
+                await LogInAsync(company, user, (string)device["secret"]!, stop));
+            Assert.NotEqual(
+                MqttClientConnectResultCode.Success,
+                await LogInAsync(company, user, new string('0', 64), stop));
+        }
+    }
+
+    private static async Task<MqttClientConnectResultCode> LogInAsync(
+        Company company, string user, string secret, CancellationToken stop)
+    {
+        IPEndPoint broker = IPEndPoint.Parse(company.Endpoints!["mqtt"]!.GetValue<string>());
+        using IMqttClient client = new MqttClientFactory().CreateMqttClient();
+        MqttClientOptions options = new MqttClientOptionsBuilder()
+            .WithEndPoint(broker)
+            .WithClientId(user)
+            .WithCredentials(user, secret)
+            .WithTimeout(TimeSpan.FromMilliseconds(Waiting.TestMs))
+            .Build();
+        return (await client.ConnectAsync(options, stop)).ResultCode;
+    }
+
+    /// <summary>
+    /// Votes up to the newest edition and decides a block in it. Then the audit extends the stored
+    /// mirror and replays the whole log.
+    /// </summary>
+    private static async Task RaiseEditionAsync(
+        Company[] all, string mirror, CancellationToken stop)
+    {
+        await EditionVote.RaiseToNewestAsync(all[..2], all[2], stop);
+        await all[2].PublishAsync("PublishPage", new JsonObject(), stop);
+        foreach (string[] line in (string[][])[
+            ["mirror", $"http://{all[2].Endpoints!["http"]}", "--out", mirror],
+            ["replay", mirror]])
+        {
+            Ended ended = await OutsideProcess.RunAsync(stop, ["audit", .. line]);
+            Assert.True(ended.ExitCode == 0, $"{line[0]}: {ended}");
         }
     }
 

@@ -10,44 +10,38 @@ namespace Tomada.Golden.Tests;
 /// </summary>
 public class CoverageTests
 {
-    /// <summary>What no released program could write, by its name.</summary>
+    /// <summary>
+    /// What no released program could write: the name of a transaction or effect, or a value such
+    /// as "DeadlineKind.Snooze". A new reason code needs no entry here.
+    /// </summary>
     private static readonly string[] s_sinceTheLastRelease =
     [
-        nameof(PublishPage),
-        nameof(WithdrawEvse), nameof(WithdrawTariff), nameof(WithdrawLocation),
-        nameof(SnoozeTrip), nameof(TripWaits), nameof(TripServed),
-        nameof(ExtendLeg), nameof(LegExtended), nameof(LegGivenUp),
-        nameof(AcceptLegs), nameof(LegPassedOver),
-        nameof(SetCreditLimit), nameof(CreditNearLimit),
-        nameof(DisputeCdr), nameof(WithdrawDispute), nameof(CreditCdr), nameof(UpholdCdr),
-        nameof(VoteDispute), nameof(DisputeWaits), nameof(DisputeEnded),
-        "DeadlineKind.Dispute", "CdrState.Disputed", "CdrState.Credited",
-        nameof(PaymentLate), "DeadlineKind.PeriodEnd", "DeadlineKind.PeriodPayments",
-        nameof(LossesReturned), nameof(DenyPayment), nameof(VotePayment), nameof(PaymentDenied),
-        "DeadlineKind.PaymentContest",
-        nameof(PeriodCutOff), "DeadlineKind.PeriodNetting", "PeriodState.CutOff",
-        "TripState.Waiting", "LegState.Waiting", "DeadlineKind.Snooze",
     ];
 
     private static readonly AppliedBlock[] s_blocks =
-        [.. Release.All.SelectMany(each => each.Network.Concat(each.Limits))];
+        [.. Release.All.SelectMany(each => each.Blocks)];
 
-    private static IEnumerable<Body> Bodies => s_blocks.SelectMany(each => each.Transactions)
-        .OfType<SignedTransaction>().Select(each => each.Content.Body);
+    /// <summary>Reason codes that no chain can contain, and why.</summary>
+    private static readonly Dictionary<ReasonCode, string> s_unreachable = new()
+    {
+        [ReasonCode.OnlyMembersClose] = "a block admits ClosePeriod only from a member",
+        [ReasonCode.LastPeriod] = "the millionth period opens after 114 years at the earliest",
+    };
 
-    private static IEnumerable<Effect> Effects => s_blocks.SelectMany(each => each.Entries)
-        .SelectMany(each => each switch
-        {
-            TransactionEntry entry => entry.Effects,
-            RuleEntry entry => entry.Effects,
-            _ => [],
-        });
+    public static TheoryData<string> Releases => Release.Names;
 
-    private static Outcome[] Refused =>
-    [
-        .. s_blocks.SelectMany(each => each.Entries).OfType<TransactionEntry>()
-            .Select(each => each.Outcome).Where(each => !each.IsApplied),
-    ];
+    /// <summary>The first release wrote its rejections as text, so it has no codes.</summary>
+    public static TheoryData<string> ReleasesWithCodes => Release.With("reasons.txt");
+
+    private static IEnumerable<Body> Bodies => s_blocks
+        .SelectMany(each => each.Entries.Zip(each.Transactions))
+        .Where(each => each.First is TransactionEntry { Outcome.IsApplied: true })
+        .Select(each => each.Second!.Content.Body);
+
+    private static IEnumerable<Effect> Effects => EffectsOf(s_blocks);
+
+    /// <summary>The rejections of edition 1, which are stored as text.</summary>
+    private static Outcome[] Refused => [.. OutcomesOf(s_blocks).Where(x => x.Text is not null)];
 
     [Fact]
     public void Every_kind_of_transaction_is_there() => AssertWhole(Body.Kinds, Bodies);
@@ -86,15 +80,43 @@ public class CoverageTests
     }
 
     [Fact]
-    public void A_session_was_priced_by_an_hour_that_came_twice()
+    public void Payments_and_disputes_were_in_every_state()
     {
+        Payment[] payments =
+            [.. s_blocks.SelectMany(each => each.After.Periods.Values).SelectMany(x => x.Payments)];
+        AssertWhole(payments.Select(each => each.State));
+        AssertWhole(payments.Select(each => each.Kind).OfType<PaymentKind>());
+        AssertWhole(s_blocks.SelectMany(each => each.After.Of(Tables.Disputes).Values)
+            .Select(each => each.State));
+        AssertWhole(s_blocks.SelectMany(each => each.After.Of(Tables.BrokenLegs).Values)
+            .Select(each => each.State).OfType<PenaltyState>());
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleasesWithCodes))]
+    public void Every_reason_code_of_a_release_is_there_or_unreachable(string name)
+    {
+        Release release = Release.Of(name);
+        Assert.Equal(
+            release.Lines("reasons.txt"),
+            OutcomesOf(release.Blocks).Select(each => each.Reason?.Code).OfType<ReasonCode>()
+                .Distinct().Concat(s_unreachable.Keys).Order()
+                .Select(each => $"{(int)each} {each}"));
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void A_session_was_priced_by_an_hour_that_came_twice(string name)
+    {
+        Effect[] effects = [.. EffectsOf(Release.Of(name).Network)];
+
         // In that night Lisbon put its clocks back at two: from one to two power is dear.
         Timestamp back = Timestamp.Parse("2026-10-25T01:00:00Z");
         Cdr cdr = Assert.Single(
-            Effects.OfType<CdrIssued>().Select(each => each.Cdr),
+            effects.OfType<CdrIssued>().Select(each => each.Cdr),
             each => each.Evse.Company.Value == "pt-ccc" && each.Period.Contains(back));
         CdrPrice price = Assert.Single(
-            Effects.OfType<CdrPriced>().Select(each => each.Price),
+            effects.OfType<CdrPriced>().Select(each => each.Price),
             each => each.Session == cdr.Session);
         // What flowed within both of them, of 31 kWh.
         Assert.Equal(21_000, price.Lines.Where(each => each.Element == 2).Sum(x => x.Volume));
@@ -123,6 +145,17 @@ public class CoverageTests
     [Fact]
     public void Every_refusal_has_one_known_text() => Assert.All(
         Refused, outcome => Assert.Single(Refusals.All, each => each.IsOf(outcome)));
+
+    private static IEnumerable<Effect> EffectsOf(IEnumerable<AppliedBlock> blocks) =>
+        blocks.SelectMany(each => each.Entries).SelectMany(each => each switch
+        {
+            TransactionEntry entry => entry.Effects,
+            RuleEntry entry => entry.Effects,
+            _ => [],
+        });
+
+    private static IEnumerable<Outcome> OutcomesOf(IEnumerable<AppliedBlock> blocks) => blocks
+        .SelectMany(each => each.Entries).OfType<TransactionEntry>().Select(each => each.Outcome);
 
     private static void AssertWhole(IEnumerable<Type> kinds, IEnumerable<object> there) =>
         Assert.Empty(kinds.Except(there.Select(each => each.GetType()))

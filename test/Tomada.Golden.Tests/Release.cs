@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Formats.Tar;
 using System.IO.Compression;
@@ -12,6 +13,9 @@ namespace Tomada.Golden.Tests;
 /// <summary>What the programs of one release stored; see test/golden/README.md.</summary>
 internal sealed class Release
 {
+    private const string NetworkChain = "network";
+    private const string BlocksSuffix = ".blocks.br";
+
     /// <summary>The project's folder.</summary>
     public static string Root { get; } = FindRoot();
 
@@ -22,15 +26,9 @@ internal sealed class Release
             .ToImmutableSortedDictionary(each => each.Name, each => each, StringComparer.Ordinal);
 
     private readonly string _path;
-    private readonly Lazy<ImmutableArray<AppliedBlock>> _network;
-    private readonly Lazy<ImmutableArray<AppliedBlock>> _limits;
+    private readonly ConcurrentDictionary<string, Lazy<ImmutableArray<AppliedBlock>>> _chains = [];
 
-    private Release(string path)
-    {
-        _path = path;
-        _network = new(() => [.. ExecuteNetwork()]);
-        _limits = new(() => [.. ExecuteLimits()]);
-    }
+    private Release(string path) => _path = path;
 
     /// <summary>The names of all, for theories.</summary>
     public static TheoryData<string> Names => [.. s_all.Keys];
@@ -41,20 +39,53 @@ internal sealed class Release
     public string Name => Path.GetFileName(_path);
 
     /// <summary>The network's chain as the rules of today make it.</summary>
-    public ImmutableArray<AppliedBlock> Network => _network.Value;
+    public ImmutableArray<AppliedBlock> Network => Chain(NetworkChain);
 
-    /// <summary>The same of the chain at its limits.</summary>
-    public ImmutableArray<AppliedBlock> Limits => _limits.Value;
+    /// <summary>The names of its chains, without those that depend on restarts.</summary>
+    public IEnumerable<string> ChainNames => Directory.GetFiles(_path, $"*{BlocksSuffix}")
+        .Select(each => Path.GetFileName(each)[..^BlocksSuffix.Length])
+        .Where(each => !each.StartsWith("orphan-", StringComparison.Ordinal))
+        .Append(NetworkChain)
+        .Order(StringComparer.Ordinal);
+
+    /// <summary>The blocks of all those chains.</summary>
+    public IEnumerable<AppliedBlock> Blocks => ChainNames.SelectMany(name => Chain(name));
+
+    /// <summary>The names of the releases that stored a file, for theories.</summary>
+    public static TheoryData<string> With(string file) =>
+        [.. All.Where(each => each.Has(file)).Select(each => each.Name)];
 
     public static Release Of(string name) => s_all[name];
 
     public string[] Lines(string file) => File.ReadAllLines(Path.Combine(_path, file));
 
-    /// <summary>Unpacks the network into a folder of its own.</summary>
-    public Unpacked Unpack()
+    /// <summary>Executes a chain with today's rules, once for all tests.</summary>
+    public ImmutableArray<AppliedBlock> Chain(string name) => _chains.GetOrAdd(
+        name,
+        new Lazy<ImmutableArray<AppliedBlock>>(() =>
+        {
+            (Genesis genesis, Block[] blocks) = Read(name);
+            return [.. Execute(genesis, blocks)];
+        })).Value;
+
+    /// <summary>Reads a chain without executing it.</summary>
+    public (Genesis Genesis, Block[] Blocks) Read(string name)
+    {
+        if (name == NetworkChain)
+        {
+            return ReadNetwork();
+        }
+
+        using BinaryReader reader = new(Open(name + BlocksSuffix));
+        return (Genesis.Codec.Decode(ReadItem(reader)!), [.. ReadBlocks(reader)]);
+    }
+
+    /// <summary>Unpacks an archive into a folder of its own.</summary>
+    public Unpacked Unpack(string archive = "network.tar.br")
     {
         Unpacked unpacked = new();
-        TarFile.ExtractToDirectory(Open("network.tar.br"), unpacked.Path, overwriteFiles: false);
+        using BrotliStream tar = Open(archive);
+        TarFile.ExtractToDirectory(tar, unpacked.Path, overwriteFiles: false);
         return unpacked;
     }
 
@@ -72,7 +103,7 @@ internal sealed class Release
         }
     }
 
-    private IEnumerable<AppliedBlock> ExecuteNetwork()
+    private (Genesis Genesis, Block[] Blocks) ReadNetwork()
     {
         using Unpacked unpacked = Unpack();
         using NodeStore store = unpacked.OpenStore(unpacked.Companies[0]);
@@ -80,14 +111,7 @@ internal sealed class Release
         [
             .. store.Chain.ReadBlocks(1, (int)store.Chain.TipHeight).Select(each => each.Decode()),
         ];
-        return [.. Execute(FoundingService.ReadGenesis(store)!, blocks)];
-    }
-
-    private IEnumerable<AppliedBlock> ExecuteLimits()
-    {
-        using BinaryReader reader = new(Open("limits.blocks.br"));
-        Genesis genesis = Genesis.Codec.Decode(ReadItem(reader)!);
-        return [.. Execute(genesis, ReadBlocks(reader))];
+        return (FoundingService.ReadGenesis(store)!, blocks);
     }
 
     private static IEnumerable<Block> ReadBlocks(BinaryReader reader)

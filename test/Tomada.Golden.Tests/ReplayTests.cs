@@ -12,22 +12,23 @@ public class ReplayTests
 {
     public static TheoryData<string> Releases => Release.Names;
 
+    public static TheoryData<string, string> Chains =>
+        [.. Release.All.SelectMany(each => each.ChainNames, (each, chain) => (each.Name, chain))];
+
     [Theory]
-    [MemberData(nameof(Releases))]
-    public void Every_block_is_repeated_to_its_state_root(string name)
+    [MemberData(nameof(Chains))]
+    public void Every_block_is_repeated_to_its_state_root(string name, string chain)
     {
         Release release = Release.Of(name);
-        Assert.Equal(release.Lines("network.roots.txt"), RootsOf(release.Network));
-        Assert.Equal(release.Lines("limits.roots.txt"), RootsOf(release.Limits));
+        Assert.Equal(release.Lines($"{chain}.roots.txt"), RootsOf(release.Chain(chain)));
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
-    public void Every_transaction_ends_as_it_did_with_the_same_words(string name)
+    [MemberData(nameof(Chains))]
+    public void Every_transaction_ends_as_it_did_with_the_same_words(string name, string chain)
     {
         Release release = Release.Of(name);
-        Assert.Equal(release.Lines("network.outcomes.txt"), OutcomesOf(release.Network));
-        Assert.Equal(release.Lines("limits.outcomes.txt"), OutcomesOf(release.Limits));
+        Assert.Equal(release.Lines($"{chain}.outcomes.txt"), OutcomesOf(release.Chain(chain)));
     }
 
     [Theory]

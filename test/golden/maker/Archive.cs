@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Formats.Tar;
 using System.IO.Compression;
 using Tomada.Ledger;
-using Tomada.Node;
+using Tomada.Node.Hosting;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -62,17 +62,17 @@ internal static class Archive
     {
         using NodeStore store = NodeStore.Open(dataDirectory, DeviceService.StoreExtension);
         Invariant.Require(
-            Enumerable.Range(1, (int)store.TipHeight).Any(height => BlockProof.Codec.Decode(
-                store.ReadCertificate(height)!).Certificate.Ballot > 0),
+            Enumerable.Range(1, (int)store.Chain.TipHeight).Any(height => BlockProof.Codec.Decode(
+                store.Chain.ReadCertificate(height)!).Certificate.Ballot > 0),
             "a block was decided above ballot 0");
         LedgerState state = LedgerState.FromGenesis(
             Node.Peers.FoundingService.ReadGenesis(store)!);
-        for (long height = 1; height <= store.TipHeight; height++)
+        for (long height = 1; height <= store.Chain.TipHeight; height++)
         {
             Invariant.Require(
                 BlockExecution.TryApply(
                     state,
-                    store.ReadBlock(height)!.Decode(),
+                    store.Chain.ReadBlock(height)!.Decode(),
                     Node.Keys.Ed25519.Verify,
                     out AppliedBlock? applied,
                     out string? why),

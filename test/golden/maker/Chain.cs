@@ -17,15 +17,21 @@ internal sealed class Chain : IDisposable
     private readonly SortedDictionary<CompanyId, Company> _companies = [];
     private readonly SortedDictionary<LaneId, long> _numbers = [];
     private readonly List<(SignedTransaction Transaction, string? Refusal)> _waiting = [];
+    private readonly Dictionary<TransactionId, ReasonCode> _reasons = [];
     private BlockProof? _tip;
     private LeaderTerm _term;
 
     public Chain(string name, bool isSimulated, Timestamp start, params CompanyId[] founders)
+        : this(name, isSimulated, start, Rules.Default, founders)
     {
-        ImmutableArray<Company> all = [.. founders.Select(each => this[each])];
+    }
+
+    public Chain(
+        string name, bool isSimulated, Timestamp start, Rules rules, params CompanyId[] founders)
+    {
+        ImmutableArray<Company> all = [.. founders.Order().Select(each => this[each])];
         GenesisDraft draft = new(
-            name, [.. all.Select(each => each.Member())], Rules.Default, start,
-            isSimulated);
+            name, [.. all.Select(each => each.Member())], rules, start, isSimulated);
         byte[] message = draft.SignedMessage();
         Genesis = new Genesis(draft, [.. all.Select(each => each.Identity.Sign(message))]);
         Invariant.Require(Genesis.IsValid(Ed25519.Verify), "the genesis is valid");
@@ -45,8 +51,8 @@ internal sealed class Chain : IDisposable
 
     public List<AppliedBlock> Applied { get; } = [];
 
-    /// <summary>Where the rules answered something else than the story says.</summary>
-    public List<string> Faults { get; } = [];
+    /// <summary>How often the rules differed from the story. Each case is printed.</summary>
+    public int Faults { get; private set; }
 
     public Company this[CompanyId id]
     {
@@ -70,12 +76,81 @@ internal sealed class Chain : IDisposable
         Next = time;
     }
 
+    /// <summary>Delays the next block.</summary>
+    public void Skip(TimeSpan time) => At(Next.Plus(time));
+
     /// <summary>Into the next block, where the rules must accept it.</summary>
     public TransactionId Ok(CompanyId sender, Body body) => Add(Sign(sender, body), null);
 
     /// <summary>Into the next block, where the rules must refuse it with these words.</summary>
     public TransactionId No(CompanyId sender, Body body, string refusal) =>
         Add(Sign(sender, body), refusal);
+
+    /// <summary>Adds a transaction that the rules must reject with this code.</summary>
+    public void No(CompanyId sender, Body body, ReasonCode reason) =>
+        _reasons[Ok(sender, body)] = reason;
+
+    /// <summary>Makes a block with one transaction, which the rules must accept.</summary>
+    public TransactionId Apply(CompanyId sender, Body body)
+    {
+        TransactionId id = Ok(sender, body);
+        Seal();
+        return id;
+    }
+
+    /// <summary>Adds two transactions that the block executes in this order.</summary>
+    public void OkInOrder(CompanyId sender, Body first, Body second)
+    {
+        // A block sorts by ID, and every new sequence number gives another ID.
+        while (true)
+        {
+            (SignedTransaction one, SignedTransaction two) =
+                (Sign(sender, first), Sign(sender, second));
+            if (one.Id.CompareTo(two.Id) < 0)
+            {
+                Add(one, null);
+                Add(two, null);
+                return;
+            }
+        }
+    }
+
+    /// <summary>Adds transactions that share one signature.</summary>
+    public void OkTogether(CompanyId sender, params Body[] bodies)
+    {
+        UnsignedTransaction[] all =
+            [.. bodies.Select(body => new UnsignedTransaction(Sign(sender, body).Content))];
+        foreach (SignedTransaction each in
+            SignedTransaction.SignTogether(all, this[sender].Identity.Sign))
+        {
+            Add(each, null);
+        }
+    }
+
+    /// <summary>Records a fault of the story unless the condition holds.</summary>
+    public void Expect(bool condition, string what)
+    {
+        if (!condition)
+        {
+            Report($"{Genesis.Draft.Name}, after block {State.Height}: expected that {what}.");
+        }
+    }
+
+    /// <summary>Continues from a snapshot of the state, as a restarted node does.</summary>
+    public void Reload()
+    {
+        StateLoader loader = new(Genesis);
+        foreach (StatePart part in StatePart.Of(State))
+        {
+            Invariant.Require(loader.TryAdd(part, out _), "the snapshot part loads");
+        }
+
+        Invariant.Require(
+            loader.TryFinish(Applied[^1].Seal, State.Tip, out LedgerState? loaded, out _),
+            "the snapshot has the state root");
+        State = loaded!;
+        Console.WriteLine($"{Genesis.Draft.Name}: reloaded after block {State.Height}");
+    }
 
     /// <summary>One that was signed elsewhere.</summary>
     /// <param name="transaction">The transaction.</param>
@@ -119,6 +194,7 @@ internal sealed class Chain : IDisposable
         Applied.Add(block);
         State = block.After;
         Invariants.Check(State);
+        Expect(!block.Entries.IsEmpty, "the block has an entry, as every decided block has");
         _term = _term.After(leader, State.Time, MemberSets.Of(State));
         _waiting.Clear();
         Next = State.Time.Plus(TimeSpan.FromSeconds(1));
@@ -148,20 +224,28 @@ internal sealed class Chain : IDisposable
         foreach ((SignedTransaction transaction, string? refusal) in _waiting)
         {
             Outcome? outcome = outcomes.GetValueOrDefault(transaction.Id);
-            bool isRight = refusal is null
+            bool hasReason = _reasons.TryGetValue(transaction.Id, out ReasonCode reason);
+            bool isRight = hasReason ? outcome?.Reason?.Code == reason
+                : refusal is null
                 ? outcome is { IsApplied: true }
                 : (refusal[0] == '?' && outcome is { IsApplied: true })
                     || outcome?.Detail?.Contains(
                         refusal.TrimStart('?'), StringComparison.Ordinal) == true;
             if (!isRight)
             {
-                // All of them are told at the end; what follows from one is seen beside it.
-                Faults.Add(
-                    $"Block {block.Seal.Height} at {block.Seal.Time}: "
+                Report(
+                    $"{Genesis.Draft.Name}, block {block.Seal.Height} at {block.Seal.Time}: "
                     + $"{transaction.Content.Body.Kind} of {transaction.Content.Company} was "
-                    + $"{outcome?.ToString() ?? "not let in"}, not '{refusal ?? "applied"}'.");
+                    + $"{outcome?.Detail ?? outcome?.Code.ToString() ?? "not admitted"}, "
+                    + $"not '{(hasReason ? reason.ToString() : refusal ?? "applied")}'.");
             }
         }
+    }
+
+    private void Report(string fault)
+    {
+        Console.Error.WriteLine(fault);
+        Faults++;
     }
 
     private Certificate Certify(AppliedBlock block, MemberSet members)

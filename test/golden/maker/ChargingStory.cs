@@ -23,9 +23,15 @@ internal static class ChargingStory
 
     /// <summary>A session from start to end, with one reading, that nobody disturbs.</summary>
     public static SessionId Charge(
-        Chain chain, CompanyId home, EvseId evse, TimeWindow window, long energyWh = 15_000)
+        Chain chain, CompanyId home, EvseId evse, TimeWindow window, long energyWh = 15_000) =>
+        Charge(chain, home, Trip(Leg(chain, evse, window)), energyWh);
+
+    /// <summary>The same for the first leg of a given trip.</summary>
+    public static SessionId Charge(
+        Chain chain, CompanyId home, ProposeTrip trip, long energyWh = 15_000)
     {
-        Plug plug = new(chain, TripStory.Confirm(chain, home, Trip(Leg(chain, evse, window))));
+        TimeWindow window = trip.Legs[0].Window;
+        Plug plug = new(chain, TripStory.Confirm(chain, home, trip));
         chain.At(window.From.Plus(2 * s_minute));
         chain.Ok(plug.Owner, plug.Begin(window.From.Plus(s_minute)));
         chain.Seal();
@@ -35,6 +41,15 @@ internal static class ChargingStory
         chain.Ok(plug.Owner, plug.End(2, window.From.Plus(25 * s_minute), energyWh));
         chain.Seal();
         return plug.Id;
+    }
+
+    /// <summary>A session for the first leg, whose CDR the eMSP accepts.</summary>
+    public static SessionId Accepted(Chain chain, CompanyId home, params LegRequest[] legs)
+    {
+        SessionId session = Charge(chain, home, Trip([.. legs]));
+        chain.Apply(home, new AcknowledgeCdr(session));
+        chain.Apply(home, new AcceptCdr(session));
+        return session;
     }
 
     private static void Starts(Chain chain, Plug plug)

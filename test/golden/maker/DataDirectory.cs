@@ -1,8 +1,9 @@
 using System.Net;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
-using Tomada.Node;
+using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
+using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -30,9 +31,9 @@ internal static class DataDirectory
         {
             Meta =
             [
-                new MetaRecord(FoundingService.RecordKey, FoundingRecord.Codec.Encode(
+                new MetaRecord(MetaRecord.FoundingKey, FoundingRecord.Codec.Encode(
                     new FoundingRecord(null, [], held))),
-                new MetaRecord(FoundingService.GenesisKey, Genesis.Codec.Encode(chain.Genesis)),
+                new MetaRecord(MetaRecord.GenesisKey, Genesis.Codec.Encode(chain.Genesis)),
             ],
         });
         store.Write(new StoreBatch
@@ -55,7 +56,7 @@ internal static class DataDirectory
         int executed = new ChainStart(replicator, store, null!, NullLogger.Instance)
             .Execute().Count();
         Invariant.Require(executed == chain.Blocks.Count, "the whole chain was executed");
-        new SnapshotKeeper(store, NullLogger.Instance).Write(replicator.Standing!);
+        new SnapshotKeeper(store, NullLogger.Instance).Write(replicator.StartPoint!);
     }
 
     /// <summary>No address of anybody: they find each other by multicast on loopback.</summary>

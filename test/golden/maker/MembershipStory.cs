@@ -173,6 +173,30 @@ internal static class MembershipStory
             chain.State.Members.Keys.SequenceEqual(Founders), "the founders are left");
     }
 
+    /// <summary>All other members vote a company out.</summary>
+    public static void Remove(Chain chain, CompanyId company)
+    {
+        MemberChange removal = new MemberChange.Remove(company, "it blocks EVSEs");
+        CompanyId[] others = [.. chain.State.Members.Keys.Where(each => each != company)];
+        Vote(chain, removal, others);
+        AreReady(chain, removal, others);
+        chain.Expect(!chain.State.Members.ContainsKey(company), $"{company} is removed");
+    }
+
+    /// <summary>A quorum votes for new rules.</summary>
+    public static void Change(Chain chain, Rules rules)
+    {
+        Rules next = rules with { Version = chain.State.Rules.Version + 1 };
+        foreach (CompanyId voter in
+            chain.State.Members.Keys.Take(Governance.QuorumOf(chain.State.Members.Count)))
+        {
+            chain.Ok(voter, new SetRules(next));
+        }
+
+        chain.Seal();
+        chain.Expect(chain.State.Rules == next, "the rules have changed");
+    }
+
     private static Ready Ready(Chain chain, Digest proposal) =>
         new(proposal, chain.State.Height, chain.State.Tip, chain.State.Time);
 

@@ -60,11 +60,27 @@ internal static class NetworkStory
         TripStory.Confirm(chain, A, Trip(
             Leg(chain, Evse(B), Window("2027-01-15T10:00")),
             Leg(chain, Evse(C, 2), Window("2027-01-15T12:00", 60))));
+        OpenInSecondEdition(chain, acknowledged);
         Plug plug = new(chain, TripStory.Confirm(
             chain, C, Trip(Leg(chain, Evse(A), Window("2026-12-20T16:00", 60)))));
         chain.At("2026-12-20T16:05:00Z");
         chain.Ok(A, plug.Begin(Timestamp.Parse("2026-12-20T16:04:00Z")));
         chain.Ok(A, new ProposeMember(new MemberChange.Admit(chain[Stranger].Member())));
+        chain.Seal();
+    }
+
+    /// <summary>Puts the records that edition 2 added into the snapshots.</summary>
+    private static void OpenInSecondEdition(Chain chain, SessionId disputed)
+    {
+        LegRequest taken = Leg(chain, Evse(B), Window("2027-01-15T10:00"));
+        TripId waiting = new(chain.Ok(
+            C, Trip(taken) with { Wait = new WaitRequest(taken.Window.From, []) }).Digest);
+        chain.Ok(A, new PublishPage(PageOrigin.Parse("https://aaa.example")));
+        chain.Ok(B, new SetCreditLimit(A, Currency.Brl, 500_000));
+        chain.Ok(B, new DisputeCdr(disputed, DisputeReason.LessEnergy, Nothing, Brl(100)));
+        chain.Seal();
+        chain.Ok(C, new SnoozeTrip(waiting, Timestamp.Parse("2027-01-10T00:00:00Z")));
+        chain.Ok(A, new UpholdCdr(disputed, Nothing));
         chain.Seal();
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Tomada.Primitives;
 
 namespace Tomada.Golden;
@@ -19,8 +18,9 @@ internal static class PublicFiles
             }
         }
 
-        await RunAsync("audit", "mirror", $"http://{node.Public}", "--out", mirror);
-        await RunAsync("audit", "follow", $"{trip}", "--mirror", mirror, "--out", receipts);
+        await ReleasedProgram.RunAsync("audit", "mirror", $"http://{node.Public}", "--out", mirror);
+        await ReleasedProgram.RunAsync(
+            "audit", "follow", $"{trip}", "--mirror", mirror, "--out", receipts);
         Directory.CreateDirectory(exports);
         foreach ((string path, string file) in ((string, string)[])
         [
@@ -31,17 +31,6 @@ internal static class PublicFiles
         {
             await File.WriteAllTextAsync(
                 Path.Combine(exports, file), await node.GetAsync($"/v1/export/{path}"));
-        }
-    }
-
-    private static async Task RunAsync(params string[] arguments)
-    {
-        using Process program = Process.Start(RunningNode.Program, arguments);
-        await program.WaitForExitAsync();
-        if (program.ExitCode != 0)
-        {
-            throw new InvalidOperationException(
-                $"tomada {string.Join(' ', arguments)} ended with {program.ExitCode}.");
         }
     }
 }

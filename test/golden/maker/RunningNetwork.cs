@@ -69,7 +69,7 @@ internal sealed class RunningNetwork(Chain chain, string folder) : IDisposable
             Today.Plus(TimeSpan.FromDays(2)).Plus(TimeSpan.FromMinutes(30)));
         Require(
             await _nodes[A].SubmitAsync(Trip(Leg(chain, Evse(B, 2), window))), "Applied");
-        Require(await _nodes[C].SubmitAsync(new ClosePeriod(1)), "WrongState");
+        Require(await _nodes[C].SubmitAsync(new ClosePeriod(2)), "WrongState");
     }
 
     private static Timestamp Today

@@ -35,6 +35,39 @@ internal static class StationStory
         Offers(chain);
     }
 
+    /// <summary>Gives each member a location, two tariffs and two available EVSEs.</summary>
+    public static void Publish(Chain chain)
+    {
+        CompanyId[] members = [.. chain.State.Members.Keys];
+        foreach (CompanyId company in members)
+        {
+            chain.Ok(company, Location(company));
+            chain.Ok(company, new PutTariff(TariffOf(company), Simple(company)));
+            chain.Ok(company, new PutOcpiTariff(
+                TariffOf(company, "night"),
+                Full(company) with { TimeZones = Edition.Of(chain.State.Rules).TimeZones[^1] }));
+        }
+
+        chain.Seal();
+        foreach (CompanyId company in members)
+        {
+            chain.Ok(company, Plug(Evse(company)));
+            chain.Ok(company, Plug(Evse(company, 2), "night"));
+        }
+
+        chain.Seal();
+        Offer(chain, members);
+        chain.Seal();
+    }
+
+    /// <summary>Publishes one more EVSE and makes it available for 30 days.</summary>
+    public static void Add(Chain chain, PutEvse evse)
+    {
+        chain.Apply(evse.Evse.Company, evse);
+        chain.Apply(evse.Evse.Company, new SetEvseAvailability(
+            evse.Evse, Availability.Available, chain.Next.Plus(TimeSpan.FromDays(30))));
+    }
+
     private static void Evses(Chain chain)
     {
         foreach (CompanyId company in Founders)

@@ -104,6 +104,21 @@ internal static class World
         return new TimeWindow(start, start.Plus(TimeSpan.FromMinutes(minutes)));
     }
 
+    /// <summary>A window that starts some hours after the next full hour.</summary>
+    public static TimeWindow Later(Chain chain, int hours = 1, int minutes = 30)
+    {
+        const long HourMs = 3_600_000;
+        Timestamp start = new(((chain.Next.UnixMs / HourMs) + 1 + hours) * HourMs);
+        return new TimeWindow(start, start.Plus(TimeSpan.FromMinutes(minutes)));
+    }
+
+    /// <summary>A tariff with only an energy price, in millionths per kWh.</summary>
+    public static Tariff PerKwh(long priceMicros, Currency? currency = null) => new(
+        currency ?? Currency.Brl,
+        [new TariffElement([new PriceComponent(TariffDimension.Energy, priceMicros, 1)])]);
+
+    public static Money Brl(long cents) => new(cents, Currency.Brl);
+
     public static byte[] Secret(TimeWindow window) => Company.Seed($"secret {window.From}");
 
     /// <summary>A leg at the EVSE's present price.</summary>

@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Builds the program of a release from the git history: test/golden/build-release.sh COMMIT
+# Prints the folder with its sources, artifacts/releases/COMMIT. A finished build is reused. The
+# web pages and the analyzers are left out to save time.
+set -eu -o pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+name=${1:?usage: test/golden/build-release.sh COMMIT}
+commit=$(git -C "$root" rev-parse --verify "$name^{commit}")
+folder=$root/artifacts/releases/$name
+
+if [ ! -e "$folder/built" ]; then
+  mkdir -p "$folder"
+  git -C "$root" archive "$commit" | tar -x -C "$folder"
+  # Without SourceRevisionId, the program would report the commit of the surrounding checkout.
+  "$root/eng/build.sh" "$folder/src/Tomada.Cli" -p:SkipPages=true -p:RunAnalyzers=false \
+    "-p:SourceRevisionId=$commit" >&2
+  touch "$folder/built"
+fi
+echo "$folder"

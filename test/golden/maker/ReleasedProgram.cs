@@ -1,0 +1,23 @@
+using System.Diagnostics;
+
+namespace Tomada.Golden;
+
+/// <summary>Runs commands of the release's own program.</summary>
+internal static class ReleasedProgram
+{
+    /// <summary>Runs a command that must succeed, and returns its standard output.</summary>
+    public static async Task<string> RunAsync(params string[] arguments)
+    {
+        ProcessStartInfo start = new(RunningNode.Program, arguments)
+        {
+            RedirectStandardOutput = true,
+        };
+        using Process program = Process.Start(start)!;
+        string output = await program.StandardOutput.ReadToEndAsync();
+        await program.WaitForExitAsync();
+        return program.ExitCode == 0
+            ? output
+            : throw new InvalidOperationException(
+                $"tomada {string.Join(' ', arguments)} exited with {program.ExitCode}: {output}");
+    }
+}

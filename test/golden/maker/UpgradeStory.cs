@@ -1,0 +1,46 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+using static Tomada.Golden.World;
+
+namespace Tomada.Golden;
+
+/// <summary>A network of edition 1 raises its edition while every kind of work is open.</summary>
+internal static class UpgradeStory
+{
+    public static Chain Tell()
+    {
+        Chain chain = new(
+            "golden upgrade", isSimulated: false, Start, Rules.Default with { Edition = null },
+            A, B, C);
+        StationStory.Publish(chain);
+        chain.Apply(A, new PutTariff(TariffOf(A), PerKwh(2_100_000)));
+        chain.Apply(A, new PutTariff(TariffOf(A), PerKwh(2_200_000)));
+        ChargingStory.Accepted(chain, A, Leg(chain, Evse(B), Later(chain)));
+        chain.Apply(C, new ClosePeriod(1));
+        ChargingStory.Accepted(chain, B, Leg(chain, Evse(A), Later(chain)));
+        SessionId issued = ChargingStory.Charge(chain, A, Evse(C), Later(chain));
+        TripStory.Confirm(chain, A, Trip(Leg(chain, Evse(B, 2), Later(chain, 3))));
+        Plug running = new(
+            chain, TripStory.Confirm(chain, C, Trip(Leg(chain, Evse(A, 2), Later(chain)))));
+        TimeWindow window = running.Request.Window;
+        chain.At(window.From);
+        chain.Apply(A, running.Begin(window.From));
+        TripId held = new(chain.Apply(B, Trip(Leg(chain, Evse(C), Later(chain)))).Digest);
+
+        MembershipStory.Change(chain, chain.State.Rules with { Edition = 2 });
+        chain.Apply(C, new AcceptLegs([new LegId(held, 1)]));
+        chain.At(window.Until);
+        chain.Ok(A, running.End(1, window.Until, 18_000));
+        chain.Ok(A, new AcknowledgeCdr(issued));
+        chain.Ok(A, new ReportPayment(1, 1, Nothing));
+        chain.Seal();
+        chain.Apply(B, new ConfirmPayment(1, 1, Nothing));
+        for (int period = 2; period <= 4; period++)
+        {
+            chain.Skip(TimeSpan.FromDays(8));
+            chain.Apply(C, new ClosePeriod(period));
+        }
+
+        return chain;
+    }
+}
