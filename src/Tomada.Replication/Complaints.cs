@@ -42,7 +42,8 @@ internal sealed class Complaints(CompanyId self)
         }
 
         SortedSet<CompanyId> served = Served(block);
-        foreach (CompanyId company in state.Members.Keys)
+        // A former member may still have matters to finish; admission knows whether it does.
+        foreach (CompanyId company in state.Members.Keys.Concat(state.Parties.Keys))
         {
             bool waits = !served.Contains(company) && pending.Of(company).Any(each =>
                 Admission.Refuse(state, each, blockTime, VerifiedSignatures.Before) is null);

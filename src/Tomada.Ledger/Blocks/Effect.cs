@@ -44,7 +44,8 @@ public abstract record Effect
         .Case(88, PaymentLate.Codec)
         .Case(89, PeriodCutOff.Codec)
         .Case(90, LossesReturned.Codec)
-        .Case(91, PaymentDenied.Codec);
+        .Case(91, PaymentDenied.Codec)
+        .Case(92, PaymentWrittenOff.Codec);
 
     private protected Effect()
     {

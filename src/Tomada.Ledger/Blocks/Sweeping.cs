@@ -78,6 +78,9 @@ internal static class Sweeping
                 PaymentWindow.End(
                     state, int.Parse(subject.Id, CultureInfo.InvariantCulture));
                 break;
+            case DeadlineKind.UndatedCdrs:
+                UndatedCdrs.AcceptSome(state);
+                break;
             case DeadlineKind.PaymentContest:
                 ContestRules.Decide(state, PaymentId.Parse(subject.Id));
                 break;

@@ -61,15 +61,16 @@ public static class CdrCheck
             again = isSame ? made : null;
         }
 
-        return again is null
-            ? null
-            : again with
-            {
-                State = cdr.State,
-                AcknowledgedAt = cdr.AcknowledgedAt,
-                AcceptedAt = cdr.AcceptedAt,
-                DueIn = cdr.DueIn,
-                SettledIn = cdr.SettledIn,
-            };
+        return again is null ? null : InStateOf(again, cdr);
     }
+
+    /// <summary>Returns a CDR with the fields that change after issue taken from another.</summary>
+    internal static Cdr InStateOf(Cdr priced, Cdr other) => priced with
+    {
+        State = other.State,
+        AcknowledgedAt = other.AcknowledgedAt,
+        AcceptedAt = other.AcceptedAt,
+        DueIn = other.DueIn,
+        SettledIn = other.SettledIn,
+    };
 }

@@ -4,7 +4,7 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A CDR's life: issued by the rules, acknowledged and accepted by its home company, or disputed.
+/// A CDR's life: issued by the rules, then accepted by its eMSP or at its deadline, or disputed.
 /// Accepted amounts stand in the clearing accounts, all others in suspense, where nothing nets them
 /// (I9).
 /// </summary>
@@ -136,6 +136,15 @@ internal static class CdrRules
             state.Emit(new CdrPriced(price));
         }
 
+        if (state.Edition.StartsAcceptanceAtIssue)
+        {
+            AcceptAt(state, session.Id, AcceptanceEnd(state));
+        }
+        else
+        {
+            state.Of(Tables.UndatedCdrs).Put(session.Id, true);
+        }
+
         Debts.Add(state, PeriodRules.ClaimOf(cdr));
         Post(state, cdr, new Posting(
             Books.Of(cdr.Owner, AccountKind.Suspense, cdr.Total),
@@ -155,8 +164,14 @@ internal static class CdrRules
             State = CdrState.Acknowledged,
             AcknowledgedAt = state.Time,
         });
-        Timestamp silence = new(state.Time.UnixMs + state.Rules.AcceptanceMs);
-        Deadlines.Set(state, DeadlineKind.CdrSilence, body.Session.ToString(), silence);
+        if (state.Of(Tables.UndatedCdrs).Contains(body.Session))
+        {
+            state.Of(Tables.UndatedCdrs).Remove(body.Session);
+            AcceptAt(state, body.Session, state.Edition.StartsAcceptanceAtIssue
+                ? UndatedCdrs.DeadlineOf(state)
+                : AcceptanceEnd(state));
+        }
+
         return Outcome.Applied;
     }
 
@@ -179,9 +194,9 @@ internal static class CdrRules
     {
         Cdr cdr = state.Cdrs.Get(id);
         Invariant.Require(
-            cdr.State is CdrState.Acknowledged or CdrState.Disputed,
-            $"CDR {id} is acknowledged before it is accepted");
-        Deadlines.Clear(state, DeadlineKind.CdrSilence, id.ToString());
+            cdr.State is CdrState.Issued or CdrState.Acknowledged or CdrState.Disputed,
+            $"CDR {id} is accepted once");
+        ClearDeadline(state, cdr);
         int? dueIn = state.Edition.NamesPeriodAtAcceptance
             ? DueCdrs.Add(state, PeriodRules.ClaimOf(cdr))
             : null;
@@ -220,7 +235,7 @@ internal static class CdrRules
             Move(state, cdr, AccountKind.Clearing, AccountKind.Suspense);
         }
 
-        Deadlines.Clear(state, DeadlineKind.CdrSilence, cdr.Session.ToString());
+        ClearDeadline(state, cdr);
         state.Cdrs.Put(cdr.Session, cdr with
         {
             State = CdrState.Disputed,
@@ -256,6 +271,21 @@ internal static class CdrRules
         return cdr!.State == needed
             ? null
             : Outcome.Refused(ReasonCode.CdrInOtherState, cdr.State.ToString(), needed.ToString());
+    }
+
+    private static Timestamp AcceptanceEnd(Working state) =>
+        new(state.Time.UnixMs + state.Rules.AcceptanceMs);
+
+    private static void AcceptAt(Working state, SessionId id, Timestamp at) =>
+        Deadlines.Set(state, DeadlineKind.CdrSilence, id.ToString(), at);
+
+    private static void ClearDeadline(Working state, Cdr cdr)
+    {
+        Deadlines.Clear(state, DeadlineKind.CdrSilence, cdr.Session.ToString());
+        if (cdr.State == CdrState.Issued)
+        {
+            state.Of(Tables.UndatedCdrs).Remove(cdr.Session);
+        }
     }
 
     private static void Move(Working state, Cdr cdr, AccountKind from, AccountKind to) => Post(

@@ -16,5 +16,17 @@ internal static class Books
         accounts.TryGetValue(id, out Account? account) ? account.Debits - account.Credits : 0;
 
     /// <summary>Whether the CDR moves money between two companies.</summary>
-    public static bool Moves(Cdr cdr) => cdr.Total.Amount > 0 && cdr.Home != cdr.Owner;
+    public static bool Moves(Cdr cdr) => PeriodRules.ClaimOf(cdr).MovesMoney;
+
+    /// <summary>The kind of account that holds a payment's amount.</summary>
+    public static AccountKind KindOf(Payment payment) => payment.State switch
+    {
+        PaymentState.Confirmed => AccountKind.Paid,
+        PaymentState.WrittenOff => AccountKind.WrittenOff,
+        _ => AccountKind.Settlement,
+    };
+
+    /// <summary>Whether amounts in such an account are no longer owed.</summary>
+    public static bool IsFinal(AccountKind kind) =>
+        kind is AccountKind.Paid or AccountKind.WrittenOff;
 }

@@ -5,7 +5,7 @@ namespace Tomada.Ledger;
 /// <summary>What must hold of a leg that was not kept: I5, I7 and I10.</summary>
 internal static class BrokenLegInvariants
 {
-    public static void Check(ClearingRows rows, BrokenLeg broken)
+    public static void Check(ClearingRows rows, BrokenLeg broken, BrokenLeg? before)
     {
         LegId id = broken.Leg;
         Invariant.Require(
@@ -16,7 +16,14 @@ internal static class BrokenLegInvariants
         Invariant.Require(
             leg.State == (isUnused ? LegState.Unused : LegState.Broken) && leg.Attempt == 0,
             $"I10 leg {id} is {leg.State}, and broken before a session");
-        Money penalty = isUnused
+        // Pricing is costly, so a penalty that only moved to another state is not priced again.
+        bool isKnown = before is not null && broken == before with
+        {
+            SettledIn = broken.SettledIn,
+            State = broken.State,
+            StoodAt = broken.StoodAt,
+        };
+        Money penalty = isKnown ? broken.Penalty : isUnused
             ? NoShowRules.FeeOf(
                 rows.OcpiTariffs.GetValueOrDefault(leg.Request.Tariff),
                 leg,

@@ -3,7 +3,7 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>The home company has seen the CDR; its window to dispute begins.</summary>
+/// <summary>The eMSP has seen the CDR. Before edition 3, this starts its deadline.</summary>
 public sealed record AcknowledgeCdr(SessionId Session) : Body
 {
     public static new Codec<AcknowledgeCdr> Codec { get; } =

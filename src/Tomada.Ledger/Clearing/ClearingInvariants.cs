@@ -19,7 +19,7 @@ internal static class ClearingInvariants
 
         foreach (Cdr cdr in rows.Cdrs.Values)
         {
-            CheckCdr(rows, cdr);
+            CheckCdr(rows, cdr, before: null);
         }
 
         Cdr[] standing = [.. rows.StandingCdrs];
@@ -40,7 +40,7 @@ internal static class ClearingInvariants
 
         foreach (BrokenLeg broken in rows.BrokenLegs.Values)
         {
-            BrokenLegInvariants.Check(rows, broken);
+            BrokenLegInvariants.Check(rows, broken, before: null);
         }
 
         foreach (Dispute dispute in rows.Disputes.Values)
@@ -49,7 +49,7 @@ internal static class ClearingInvariants
         }
 
         CheckNoOverlap(rows);
-        CheckAccounts(rows);
+        CheckAccounts(rows.Accounts.Select(row => (row.Key, row.Value, 1)));
         CheckBalances(rows);
         DueInvariants.Check(state);
         DebtInvariants.Check(state);
@@ -71,7 +71,7 @@ internal static class ClearingInvariants
         ImmutableArray<Cdr> cdrs = Changed(state.Cdrs);
         foreach (Cdr cdr in cdrs)
         {
-            CheckCdr(rows, cdr);
+            CheckCdr(rows, cdr, state.Parent.Cdrs.GetValueOrDefault(cdr.Session));
         }
 
         foreach (Period period in Changed(state.Periods))
@@ -82,7 +82,8 @@ internal static class ClearingInvariants
         ImmutableArray<BrokenLeg> broken = Changed(state.Of(Tables.BrokenLegs));
         foreach (BrokenLeg each in broken)
         {
-            BrokenLegInvariants.Check(rows, each);
+            BrokenLegInvariants.Check(
+                rows, each, state.Parent.Of(Tables.BrokenLegs).GetValueOrDefault(each.Leg));
         }
 
         ImmutableArray<Dispute> disputes = Changed(state.Of(Tables.Disputes));
@@ -107,9 +108,12 @@ internal static class ClearingInvariants
                     .Concat(cutOff.GetValueOrDefault(number, [])));
         }
 
-        if (state.Accounts.Changes.Length > 0)
+        RowChange<AccountId, Account>[] accounts = state.Accounts.Changes;
+        if (accounts.Length > 0)
         {
-            CheckAccounts(rows);
+            CheckAccounts(
+                accounts.Where(row => row.IsNow).Select(row => (row.Key, row.Now!, 1)).Concat(
+                    accounts.Where(row => row.Was).Select(row => (row.Key, row.Before!, -1))));
         }
     }
 
@@ -155,19 +159,24 @@ internal static class ClearingInvariants
             $"I6 only the newest session of {session.Evse} is active");
     }
 
-    private static void CheckCdr(ClearingRows rows, Cdr cdr)
+    private static void CheckCdr(ClearingRows rows, Cdr cdr, Cdr? before)
     {
         Invariant.Require(
             rows.Sessions.ContainsKey(cdr.Session), $"I6 CDR {cdr.Session} has its session");
         LegId leg = cdr.Session.Leg;
         LegRequest request = rows.Trips[leg.Trip].Legs[leg.Number - 1].Request;
-        Invariant.Require(CdrCheck.Recomputes(rows, cdr), $"I7 CDR {cdr.Session} recomputes");
+        // Pricing is costly, so a CDR that only moved to another state is not priced again.
+        Invariant.Require(
+            (before is not null && CdrCheck.InStateOf(before, cdr) == cdr)
+                || CdrCheck.Recomputes(rows, cdr),
+            $"I7 CDR {cdr.Session} recomputes");
         Invariant.Require(
             cdr.Total.Amount >= 0
                 && cdr.Total.Amount <= CdrRules.MostOf(request, cdr.IdlePermille).Amount,
             $"I7 CDR {cdr.Session} honours the price cap");
+        bool isAccepted = cdr.State is CdrState.Accepted or CdrState.Settled;
         Invariant.Require(
-            (cdr.AcknowledgedAt is null) == (cdr.State == CdrState.Issued)
+            (isAccepted || (cdr.AcknowledgedAt is null) == (cdr.State == CdrState.Issued))
                 && (cdr.SettledIn is not null) == (cdr.State == CdrState.Settled),
             $"I5 CDR {cdr.Session} tells its state");
         Invariant.Require(
@@ -179,12 +188,14 @@ internal static class ClearingInvariants
             cdr.DueIn is not { } due
                 || (cdr.State == CdrState.Accepted && rows.Periods.ContainsKey(due)),
             $"I5 CDR {cdr.Session} names a period only when it is accepted");
+        bool isUndated = rows.UndatedCdrs.ContainsKey(cdr.Session);
         Invariant.Require(
             rows.AcceptedCdrs.ContainsKey(cdr.Session)
                     == (cdr is { State: CdrState.Accepted, DueIn: null })
                 && rows.Deadlines.ContainsKey(
                     new DeadlineSubject(DeadlineKind.CdrSilence, cdr.Session.ToString()))
-                    == (cdr.State == CdrState.Acknowledged),
+                    == (cdr.State is CdrState.Issued or CdrState.Acknowledged && !isUndated)
+                && (!isUndated || cdr.State == CdrState.Issued),
             $"I5 CDR {cdr.Session} waits where its state says");
         Invariant.Require(
             cdr.State is not (CdrState.Disputed or CdrState.Credited)
@@ -216,16 +227,17 @@ internal static class ClearingInvariants
         }
     }
 
-    private static void CheckAccounts(ClearingRows rows)
+    private static void CheckAccounts(
+        IEnumerable<(AccountId Id, Account Account, int Sign)> accounts)
     {
-        foreach (var currency in rows.Accounts.GroupBy(account => account.Key.Currency))
+        foreach (var currency in accounts.GroupBy(account => account.Id.Currency))
         {
             Int128 debits = Int128.Zero;
             Int128 credits = Int128.Zero;
-            foreach ((_, Account account) in currency)
+            foreach ((_, Account account, int sign) in currency)
             {
-                debits += account.Debits;
-                credits += account.Credits;
+                debits += sign * account.Debits;
+                credits += sign * account.Credits;
             }
 
             Invariant.Require(debits == credits, $"I1 debits equal credits in {currency.Key}");
@@ -269,9 +281,7 @@ internal static class ClearingInvariants
             .SelectMany(period => period.Payments)
             .Where(payment => payment.State != PaymentState.Returned))
         {
-            AccountKind kind = payment.State == PaymentState.Confirmed
-                ? AccountKind.Paid
-                : AccountKind.Settlement;
+            AccountKind kind = Books.KindOf(payment);
             Add(payment.To, kind, payment.Amount);
             Add(payment.From, kind, -payment.Amount);
         }
@@ -280,7 +290,7 @@ internal static class ClearingInvariants
         // is never paid stays, and newer ones leave before it.
         bool isWhole = rows.Periods.Count == rows.Periods.Keys.Max();
         foreach (AccountId id in rows.Accounts.Keys.Concat(expected.Keys)
-            .Where(id => isWhole || id.Kind != AccountKind.Paid))
+            .Where(id => isWhole || !Books.IsFinal(id.Kind)))
         {
             Invariant.Require(
                 Books.BalanceOf(rows.Accounts, id) == expected.GetValueOrDefault(id),

@@ -21,11 +21,17 @@ public static class ClearingRules
     /// <returns>Zero or more, in minor units.</returns>
     public static Money Exposure(LedgerState state, CompanyId company, Currency currency)
     {
-        state.Of(Tables.Held).TryGetValue(new HeldBy(company, currency), out long held);
+        HeldBy key = new(company, currency);
+        long held = state.Of(Tables.Held).GetValueOrDefault(key);
+        if (state.Edition.ExemptsOwnHolds)
+        {
+            held -= state.Of(Tables.OwnHeld).GetValueOrDefault(key);
+        }
+
         return new Money(held + Owed(state.Accounts, company, currency), currency);
     }
 
-    /// <summary>The same while a block runs; a hold past its deadline does not count.</summary>
+    /// <summary>The same while a block runs.</summary>
     internal static Money Exposure(Working state, CompanyId company, Currency currency) => new(
         HoldRules.SumOf(state, company, currency) + Owed(state.Accounts.Rows, company, currency),
         currency);

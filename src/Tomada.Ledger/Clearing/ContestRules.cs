@@ -10,6 +10,11 @@ namespace Tomada.Ledger;
 /// once. At the deadline most votes count, if they are more than may lie; without them the
 /// creditor's word does, and where it gave none nothing has changed: silence condemns nobody. What
 /// was found not to be paid stays its creditor's loss: nobody who votes gains by either end.
+/// <para>
+/// If the debtor reports such a payment again, it stays overdue and the judges can vote again.
+/// Earlier votes stand, there is no deadline, and only more than half of the judges can overturn
+/// the decision. So further reports gain the debtor nothing.
+/// </para>
 /// </summary>
 internal static class ContestRules
 {
@@ -69,7 +74,8 @@ internal static class ContestRules
         }
 
         PaymentId id = new(body.Period, body.Number);
-        if (payment!.State != PaymentState.Contested)
+        PaymentContest contest = Of(state, id);
+        if (payment!.State != PaymentState.Contested && contest.ReportedAgainAt is null)
         {
             return Outcome.Refused(
                 ReasonCode.PaymentInOtherState,
@@ -81,13 +87,19 @@ internal static class ContestRules
             return late;
         }
 
-        PaymentContest contest = Of(state, id);
         contest = contest with
         {
             Votes = jury.With(contest.Votes, new PaymentVote(context.Sender, body.IsPaid)),
         };
         state.Of(Tables.PaymentContests).Put(id, contest);
-        if (contest.Denial is null)
+        if (contest.ReportedAgainAt is not null)
+        {
+            if (jury.IsMajority(contest.Votes.Count(vote => vote.IsPaid)))
+            {
+                End(state, period!, payment, contest, isPaid: true);
+            }
+        }
+        else if (contest.Denial is null)
         {
             // The first vote sets it, and later ones do not move it.
             _ = DeadlineOf(state, id) ?? Wait(state, id);
@@ -123,7 +135,17 @@ internal static class ContestRules
     /// <summary>Whether it was decided that the payment had not been done.</summary>
     public static bool HasEnded(Working state, PaymentId id) => Of(state, id).EndedAt is not null;
 
-    /// <summary>The payment is confirmed, or its period final: nobody decides it now.</summary>
+    /// <summary>Lets the judges vote again about a payment that was found unpaid.</summary>
+    public static void Reopen(Working state, PaymentId id)
+    {
+        if (state.Edition.JudgesPaymentsAgain)
+        {
+            state.Of(Tables.PaymentContests).Put(
+                id, Of(state, id) with { ReportedAgainAt = state.Time });
+        }
+    }
+
+    /// <summary>The payment is confirmed or written off: nobody decides it now.</summary>
     public static void Forget(Working state, PaymentId id)
     {
         if (state.Of(Tables.PaymentContests).Contains(id))

@@ -75,6 +75,11 @@ public static class CreditRules
             bool isByRules = false;
             foreach ((DebtId debt, long asked) in Asked(home, inCurrency))
             {
+                if (state.Edition.ExemptsOwnHolds && debt.Between.Creditor == home)
+                {
+                    continue;
+                }
+
                 if (Find(state, debt) is not { } limit)
                 {
                     isByRules = true;
@@ -99,7 +104,7 @@ public static class CreditRules
             }
         }
 
-        return null;
+        return state.Edition.BoundsDebts ? DebtBounds.Refuse(state, Asked(home, legs)) : null;
     }
 
     /// <summary>Tells creditor and debtor when the trip's holds have come near a limit.</summary>
@@ -121,6 +126,7 @@ public static class CreditRules
     /// <summary>A company is a member no more: it gives and gets no credit.</summary>
     internal static void Forget(Working state, CompanyId company)
     {
+        state.Work.Add(state.Of(Tables.CreditLimits).Rows.Count / 4);
         foreach (DebtorId id in state.Of(Tables.CreditLimits).Rows.Keys
             .Where(each => each.Creditor == company || each.Debtor == company))
         {

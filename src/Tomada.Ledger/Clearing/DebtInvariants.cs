@@ -30,6 +30,15 @@ internal static class DebtInvariants
                 $"payment {id} has a deadline until somebody's word about it counts");
         }
 
+        foreach ((PaymentId id, WriteOffVotes votes) in state.Of(Tables.WriteOffVotes))
+        {
+            Invariant.Require(
+                state.Periods.TryGetValue(id.Period, out Period? period)
+                    && period.Payments[id.Number - 1] is { IsOpen: true } payment
+                    && !votes.Companies.Contains(payment.From),
+                $"members other than its debtor vote to write off payment {id} while it is open");
+        }
+
         foreach ((DebtorId id, CreditLimits row) in state.Of(Tables.CreditLimits))
         {
             Invariant.Require(

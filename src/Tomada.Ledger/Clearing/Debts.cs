@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Tomada.Primitives;
 
@@ -35,7 +34,7 @@ internal static class Debts
         }
     }
 
-    /// <summary>In minor units; a hold past its deadline does not count.</summary>
+    /// <summary>In minor units, without <see cref="HoldRules.Passed"/>.</summary>
     public static long SumOf(Working state, DebtId debt)
     {
         state.Of(Tables.Debts).TryGet(debt, out long sum);
@@ -57,11 +56,8 @@ internal static class Debts
     /// <summary>Everything that is owed, from the rows that say it.</summary>
     public static IEnumerable<Claim> All(StateRows rows)
     {
-        ImmutableSortedDictionary<TripId, Trip> trips = rows.Of(Tables.Trips);
         int open = rows.Of(Tables.Periods).Keys.LastOrDefault();
-        return rows.Of(Tables.Holds).Values
-            .Select(hold => OfHold(
-                hold.Home, trips[hold.Leg.Trip].Legs[hold.Leg.Number - 1].Request))
+        return HoldRules.All(rows)
             .Concat(rows.Of(Tables.Cdrs).Values
                 .Where(cdr => cdr.StandingIn(open).State
                     is not (CdrState.Settled or CdrState.Credited))
@@ -81,15 +77,10 @@ internal static class Debts
             return;
         }
 
-        state.Of(Tables.Debts).TryGet(id, out long sum);
-        Invariant.Require(sum + amount >= 0, "no company owes another less than nothing");
-        if (sum + amount == 0)
+        long sum = Sums.Add(state.Of(Tables.Debts), id, amount);
+        if (sum == 0 || sum == amount)
         {
-            state.Of(Tables.Debts).Remove(id);
-        }
-        else
-        {
-            state.Of(Tables.Debts).Put(id, sum + amount);
+            Obligations.Count(state, id.Between, sum == 0 ? -1 : 1);
         }
     }
 }

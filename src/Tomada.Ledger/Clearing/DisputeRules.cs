@@ -9,6 +9,7 @@ namespace Tomada.Ledger;
 /// If it stands by the charge, the members that are no party vote for as long again: more than half
 /// of them decide at once, most votes at the deadline if they are more than may lie. Else, and
 /// where there is nobody to vote, the charge stands: the rules made it of what is on the ledger.
+/// A debtor with a flood of open disputes gets no credit by silence: the members vote instead.
 /// </summary>
 internal static class DisputeRules
 {
@@ -38,6 +39,7 @@ internal static class DisputeRules
         }
 
         Charge.Suspend(state, body.Session);
+        Count(state, Debts.IdOf(charge.Claim).Between, 1);
         Wait(state, new Dispute(
             body.Session, charge.Claim.Debtor, charge.Claim.Creditor, body.Reason, body.Evidence,
             total, body.Admitted, DisputeState.AwaitsOwner, state.Time, charge.SettledIn, null, [],
@@ -79,16 +81,7 @@ internal static class DisputeRules
             return refusal;
         }
 
-        dispute = dispute! with { State = DisputeState.AwaitsVotes, Answer = body.Answer };
-        if (JuryOf(state, dispute).IsEmpty)
-        {
-            End(state, dispute, DisputeState.Upheld);
-        }
-        else
-        {
-            Wait(state, dispute);
-        }
-
+        PutToVote(state, dispute! with { Answer = body.Answer });
         return Outcome.Applied;
     }
 
@@ -124,12 +117,50 @@ internal static class DisputeRules
     public static void Decide(Working state, ChargeId session)
     {
         Dispute dispute = state.Of(Tables.Disputes).Get(session);
+        if (dispute.State == DisputeState.AwaitsOwner && IsFlood(state, dispute))
+        {
+            PutToVote(state, dispute);
+            return;
+        }
+
         Jury jury = JuryOf(state, dispute);
         DisputeVote[] votes = [.. jury.Heard(dispute.Votes)];
         int upheld = votes.Count(vote => vote.Upholds);
         bool isCredited = dispute.State == DisputeState.AwaitsOwner
             || jury.Carries(votes.Length - upheld, upheld);
         End(state, dispute, isCredited ? DisputeState.Credited : DisputeState.Upheld);
+    }
+
+    public static DebtorId PartiesOf(Dispute dispute) => new(dispute.Creditor, dispute.Debtor);
+
+    public static IEnumerable<KeyValuePair<DebtorId, long>> DeriveOpen(StateRows rows) => Sums.Of(
+        from dispute in rows.Of(Tables.Disputes).Values
+        where dispute.IsOpen
+        select (PartiesOf(dispute), 1L));
+
+    // People answer disputes, so a debtor could win by sending more than they can read.
+    private static bool IsFlood(Working state, Dispute dispute) =>
+        state.Edition.VotesOnDisputeFloods
+        && state.Of(Tables.OpenDisputes).Get(PartiesOf(dispute))
+            > ClearingLimits.DisputesByDefaultMax;
+
+    private static void Count(Working state, DebtorId parties, int more)
+    {
+        Sums.Add(state.Of(Tables.OpenDisputes), parties, more);
+        Obligations.Count(state, parties, more);
+    }
+
+    private static void PutToVote(Working state, Dispute dispute)
+    {
+        dispute = dispute with { State = DisputeState.AwaitsVotes };
+        if (JuryOf(state, dispute).IsEmpty)
+        {
+            End(state, dispute, DisputeState.Upheld);
+        }
+        else
+        {
+            Wait(state, dispute);
+        }
     }
 
     /// <summary>From when on a period's CDRs can be disputed no more.</summary>
@@ -175,6 +206,7 @@ internal static class DisputeRules
         dispute = dispute with { State = end, EndedAt = state.Time };
         state.Of(Tables.Disputes).Put(dispute.Session, dispute);
         Deadlines.Clear(state, DeadlineKind.Dispute, dispute.Session.ToString());
+        Count(state, PartiesOf(dispute), -1);
         bool isCredited = end == DisputeState.Credited;
         state.Emit(new DisputeEnded(
             dispute.Session, end, isCredited ? dispute.Admitted : dispute.Total));

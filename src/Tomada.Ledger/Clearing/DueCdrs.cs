@@ -5,17 +5,22 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>Some CDRs together.</summary>
-/// <param name="Cdrs">How many: a free one gives its companies a position too.</param>
+/// <param name="Cdrs">How many, including those that move no money.</param>
 /// <param name="Amount">Their sum in minor units.</param>
-public readonly record struct CdrSum(int Cdrs, long Amount)
+/// <param name="Moved">The part of the sum that moves between two companies.</param>
+public readonly record struct CdrSum(int Cdrs, long Amount, long Moved)
 {
     public static Codec<CdrSum> Codec { get; } = RecordCodec<CdrSum>.Part()
         .Field(1, "cdrs", x => x.Cdrs, Codecs.Int(1, int.MaxValue))
-        .Field(2, "amount", x => x.Amount, Codecs.Long(0, Money.AmountMax));
+        .Field(2, "amount", x => x.Amount, Codecs.Long(0, long.MaxValue))
+        .Field(3, "moved", x => x.Moved, Codecs.Long(0, Money.AmountMax));
 
     /// <summary>With so many more CDRs of that claim; fewer when below zero.</summary>
-    internal CdrSum Plus(int more, Claim claim) =>
-        new(Cdrs + more, Amount + (more * claim.Amount.Amount));
+    internal CdrSum Plus(int more, Claim claim)
+    {
+        long amount = more * claim.Amount.Amount;
+        return new(Cdrs + more, Amount + amount, Moved + (claim.MovesMoney ? amount : 0));
+    }
 }
 
 /// <summary>
@@ -30,7 +35,10 @@ internal static class DueCdrs
     /// <summary>The period that will net the claim; null when the open one has no room.</summary>
     public static int? Add(Working state, Claim claim)
     {
-        if (!Fits(state.Of(Tables.DuePositions), claim))
+        bool fits = state.Edition.NetsOnlyWhatMoves
+            ? FitsSums(state, claim) && FitsPositions(state, claim)
+            : Fits(state.Of(Tables.DuePositions), claim);
+        if (!fits)
         {
             return null;
         }
@@ -80,6 +88,51 @@ internal static class DueCdrs
         }
 
         return more == 0 || positions.Rows.Count + more <= LedgerLimits.PeriodPositionsMax;
+    }
+
+    // Bounds the work of the cut-off, and keeps room for claims that move money.
+    private static bool FitsSums(Working state, Claim claim)
+    {
+        WorkingTable<DebtId, CdrSum> sums = state.Of(Tables.DueDebts);
+        if (sums.TryGet(Debts.IdOf(claim), out CdrSum sum))
+        {
+            return sum.Plus(1, claim).Amount <= Money.AmountMax;
+        }
+
+        return sums.Rows.Count
+            < (claim.MovesMoney ? ClearingLimits.DueSumsMax : ClearingLimits.DueSumsMax / 2);
+    }
+
+    private static bool FitsPositions(Working state, Claim claim)
+    {
+        if (!claim.MovesMoney)
+        {
+            return true;
+        }
+
+        WorkingTable<AccountId, CdrSum> positions = state.Of(Tables.DuePositions);
+        positions.TryGet(Books.Of(claim.Debtor, AccountKind.Clearing, claim.Amount), out var from);
+        positions.TryGet(Books.Of(claim.Creditor, AccountKind.Clearing, claim.Amount), out var to);
+        if (Math.Max(from.Moved, to.Moved) + claim.Amount.Amount > Money.AmountMax)
+        {
+            return false;
+        }
+
+        if (from.Moved > 0 && to.Moved > 0)
+        {
+            return true;
+        }
+
+        state.Work.Add(positions.Rows.Count / 4);
+        CompanyId[] taken =
+        [
+            .. positions.Rows.Where(row => row.Value.Moved > 0).Select(row => row.Key.Company),
+            .. from.Moved > 0 ? [] : new[] { claim.Debtor },
+            .. to.Moved > 0 ? [] : new[] { claim.Creditor },
+        ];
+        return taken.Length <= LedgerLimits.PeriodPositionsMax
+            && taken.Count(each => each == claim.Debtor) <= ClearingLimits.DueCurrenciesMax
+            && taken.Count(each => each == claim.Creditor) <= ClearingLimits.DueCurrenciesMax;
     }
 
     private static void Change(Working state, Claim claim, int more)

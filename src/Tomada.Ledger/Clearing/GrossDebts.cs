@@ -46,6 +46,9 @@ public sealed record GrossDebt(CompanyId Creditor, long Amount)
 /// <param name="Creditors">Ordered by company.</param>
 public sealed record GrossDebts(ImmutableArray<GrossDebt> Creditors)
 {
+    private static readonly Comparer<GrossDebt> s_byCreditor =
+        Comparer<GrossDebt>.Create((one, other) => one.Creditor.CompareTo(other.Creditor));
+
     public static Codec<GrossDebts> Codec { get; } = RecordCodec<GrossDebts>.Versioned(1)
         .Field(
             1,
@@ -72,6 +75,7 @@ public sealed record GrossDebts(ImmutableArray<GrossDebt> Creditors)
         SortedDictionary<CompanyId, long> sums = [];
         foreach (GrossDebt each in Of(state, id))
         {
+            state.Work.Add(1);
             sums[each.Creditor] = each.Amount;
         }
 
@@ -96,6 +100,14 @@ public sealed record GrossDebts(ImmutableArray<GrossDebt> Creditors)
 
     internal static ImmutableArray<GrossDebt> Of(Working state, GrossId id) =>
         state.Of(Tables.GrossDebts).TryGet(id, out GrossDebts? row) ? row.Creditors : [];
+
+    /// <summary>Returns what one creditor was owed, or zero.</summary>
+    internal static long Owed(Working state, GrossId id, CompanyId creditor)
+    {
+        ImmutableArray<GrossDebt> debts = Of(state, id);
+        int at = debts.BinarySearch(new GrossDebt(creditor, 0), s_byCreditor);
+        return at < 0 ? 0 : debts[at].Amount;
+    }
 
     /// <summary>All is paid. Whoever owed something has a position.</summary>
     internal static void Forget(Working state, Period period)

@@ -12,16 +12,21 @@ internal interface IVote
 /// <summary>The members that are no party to a matter between two companies.</summary>
 internal sealed class Jury(Working state, CompanyId one, CompanyId other)
 {
-    private readonly CompanyId[] _judges =
-        [.. state.Members.Rows.Keys.Where(each => each != one && each != other)];
+    private readonly int _judges =
+        state.Members.Rows.Count - new[] { one, other }.Count(state.Members.Contains);
 
-    public bool IsEmpty => _judges.Length == 0;
+    public bool IsEmpty => _judges == 0;
 
-    public bool Has(CompanyId company) => _judges.Contains(company);
+    public bool Has(CompanyId company) =>
+        company != one && company != other && state.Members.Contains(company);
 
     /// <summary>Votes that count: who has left meanwhile has no say any more.</summary>
     public IEnumerable<T> Heard<T>(ImmutableArray<T> votes)
-        where T : IVote => votes.Where(vote => Has(vote.Company));
+        where T : IVote
+    {
+        state.Work.Add(votes.Length);
+        return votes.Where(vote => Has(vote.Company));
+    }
 
     /// <summary>The same with one more, in place of what its sender said before.</summary>
     public ImmutableArray<T> With<T>(ImmutableArray<T> votes, T vote)
@@ -31,7 +36,7 @@ internal sealed class Jury(Working state, CompanyId one, CompanyId other)
             .OrderBy(each => each.Company),
     ];
 
-    public bool IsMajority(int votes) => votes * 2 > _judges.Length;
+    public bool IsMajority(int votes) => votes * 2 > _judges;
 
     /// <summary>
     /// Whether votes decide when the time is over: more than were cast against them, and more than

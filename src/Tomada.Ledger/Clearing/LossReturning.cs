@@ -101,6 +101,7 @@ internal sealed class LossReturning
     private void Return(GrossId debtor, ImmutableArray<Payment> lost)
     {
         ImmutableArray<GrossDebt> owed = Exposed(debtor);
+        _state.Work.Add(owed.Length + lost.Length);
         long amount = lost.Sum(payment => payment.Amount.Amount);
         if (SumOf(owed.Select(each => each.Amount)) < amount || !HasRoom(debtor, owed, lost))
         {
@@ -167,8 +168,7 @@ internal sealed class LossReturning
     private ImmutableArray<GrossDebt> Exposed(GrossId debtor) =>
     [
         .. from owed in GrossDebts.Of(_state, debtor)
-           let back = GrossDebts.Of(_state, debtor with { Debtor = owed.Creditor })
-               .Where(each => each.Creditor == debtor.Debtor).Sum(each => each.Amount)
+           let back = GrossDebts.Owed(_state, debtor with { Debtor = owed.Creditor }, debtor.Debtor)
            where owed.Amount > back
            select owed with { Amount = owed.Amount - back },
     ];
@@ -177,10 +177,9 @@ internal sealed class LossReturning
     private bool HasRoom(
         GrossId debtor, ImmutableArray<GrossDebt> owed, ImmutableArray<Payment> lost)
     {
-        int covers = _covers.Keys
-            .Concat(owed.Select(each => (debtor.Currency, each.Creditor)))
-            .Concat(lost.Select(payment => (debtor.Currency, payment.To)))
-            .Distinct().Count();
+        int covers = _covers.Count + owed.Select(each => each.Creditor)
+            .Union(lost.Select(payment => payment.To))
+            .Count(company => !_covers.ContainsKey((debtor.Currency, company)));
         return _payments.Count + owed.Length + covers <= LedgerLimits.PeriodPaymentsMax;
     }
 

@@ -5,7 +5,11 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>What one CDR moves: the debtor owes the creditor.</summary>
-public readonly record struct Claim(CompanyId Debtor, CompanyId Creditor, Money Amount);
+public readonly record struct Claim(CompanyId Debtor, CompanyId Creditor, Money Amount)
+{
+    /// <summary>False for a free session, and for one at the eMSP's own EVSE.</summary>
+    public bool MovesMoney => Amount.Amount != 0 && Debtor != Creditor;
+}
 
 /// <summary>
 /// Multilateral netting: many claims become one net position per company and currency, and at most
@@ -51,6 +55,23 @@ public static class Netting
         RequireZeroSum(positions);
         return positions;
     }
+
+    /// <summary>
+    /// Returns the claims that gave a period its positions. One that moves no money counts only if
+    /// its companies have a position, which depends on the edition that netted it.
+    /// </summary>
+    public static IEnumerable<Claim> WithPosition(Period period, IEnumerable<Claim> claims)
+    {
+        HashSet<(Currency, CompanyId)> known =
+            [.. period.Positions.Select(each => (each.Net.Currency, each.Company))];
+        return claims.Where(claim => claim.MovesMoney
+            || (known.Contains((claim.Amount.Currency, claim.Debtor))
+                && known.Contains((claim.Amount.Currency, claim.Creditor))));
+    }
+
+    /// <summary>Returns the claims that take a position in an edition.</summary>
+    internal static IEnumerable<Claim> WithPosition(Edition edition, IEnumerable<Claim> claims) =>
+        edition.NetsOnlyWhatMoves ? claims.Where(claim => claim.MovesMoney) : claims;
 
     /// <summary>
     /// The payments that bring every position to zero, numbered from 1 in the order of currencies:

@@ -20,13 +20,15 @@ public sealed record OpenPeriod(
     {
         // As the closing takes them: what has no room waits for the next period.
         int most = state.Edition.NetsInSteps ? int.MaxValue : LedgerLimits.PeriodCdrsMax;
-        ImmutableArray<Position> due = Netting.Positions(DueCdrs.Claims(state.Of(Tables.DueDebts)));
+        ImmutableArray<Position> due = Netting.Positions(
+            Netting.WithPosition(state.Edition, DueCdrs.Claims(state.Of(Tables.DueDebts))));
         PeriodContent rest = PeriodContent.Take(
-            new PeriodRoom(most, due),
+            new PeriodRoom(state.Edition, most, due),
             state.Of(Tables.AcceptedCdrs).Keys.Select(id => state.Cdrs[id]),
             state.Of(Tables.OpenPenalties).Keys.Select(id => state.Of(Tables.BrokenLegs)[id]),
             state.Of(Tables.OpenCredits).Keys.Select(id => state.Of(Tables.Disputes)[id]));
-        ImmutableArray<Position> positions = Netting.Positions(rest.Claims, due);
+        ImmutableArray<Position> positions =
+            Netting.Positions(Netting.WithPosition(state.Edition, rest.Claims), due);
         return new OpenPeriod(
             state.Periods[state.OpenPeriodNumber],
             positions,

@@ -88,13 +88,19 @@ public sealed record PaymentVote(CompanyId Company, bool IsPaid) : IVote
 /// <summary>What was said of a payment that its creditor did not confirm.</summary>
 /// <param name="Denial">What the creditor shows; absent while it is silent.</param>
 /// <param name="Votes">Ordered by company.</param>
-/// <param name="EndedAt">Block time of the decision. A payment is contested once.</param>
+/// <param name="EndedAt">Block time of the decision that it was not paid.</param>
+/// <param name="ReportedAgainAt">Block time of the debtor's last report after that decision. From
+/// then on members can vote again. Absent before edition 3.</param>
 public sealed record PaymentContest(
-    Digest? Denial, ImmutableArray<PaymentVote> Votes, Timestamp? EndedAt)
+    Digest? Denial,
+    ImmutableArray<PaymentVote> Votes,
+    Timestamp? EndedAt,
+    Timestamp? ReportedAgainAt = null)
 {
     public static Codec<PaymentContest> Codec { get; } = RecordCodec<PaymentContest>.Versioned(1)
         .OptionalValue(1, "denial", x => x.Denial, Digest.Codec)
         .Field(
             2, "votes", x => x.Votes, Codecs.List(PaymentVote.Codec, 0, LedgerLimits.MembersMax))
-        .OptionalValue(3, "endedAt", x => x.EndedAt, Timestamp.Codec);
+        .OptionalValue(3, "endedAt", x => x.EndedAt, Timestamp.Codec)
+        .OptionalValue(4, "reportedAgainAt", x => x.ReportedAgainAt, Timestamp.Codec);
 }

@@ -64,7 +64,7 @@ internal static class PaymentWindow
         }
 
         Period after = before with { Payments = [.. payments] };
-        state.Periods.Put(number, after);
+        PeriodClosing.Put(state, after);
         for (int i = 0; i < payments.Length; i++)
         {
             Replace(state, i < before.Payments.Length ? before.Payments[i] : null, payments[i]);

@@ -12,7 +12,7 @@ public enum PeriodState
     /// <summary>Positions are fixed and payments instructed.</summary>
     Closed = 2,
 
-    /// <summary>Every payment is confirmed by its creditor.</summary>
+    /// <summary>No payment is open any more.</summary>
     Final = 3,
 
     /// <summary>
@@ -37,6 +37,9 @@ public enum PaymentState
 
     /// <summary>End: it was not paid, and other payments stand for its loss.</summary>
     Returned = 6,
+
+    /// <summary>End: it was not paid, and a quorum of members wrote it off.</summary>
+    WrittenOff = 7,
 }
 
 /// <summary>What made a payment that netting did not make, or that stays as it is.</summary>
@@ -89,7 +92,8 @@ public sealed record Payment(
         .OptionalValue(7, "kind", x => x.Kind, Codecs.Enum<PaymentKind>());
 
     /// <summary>Whether its amount is still owed.</summary>
-    public bool IsOpen => State is not (PaymentState.Confirmed or PaymentState.Returned);
+    public bool IsOpen =>
+        State is not (PaymentState.Confirmed or PaymentState.Returned or PaymentState.WrittenOff);
 }
 
 /// <summary>A settlement period on the ledger.</summary>
@@ -142,6 +146,9 @@ public enum AccountKind
 
     /// <summary>What it has paid and received outside the ledger.</summary>
     Paid = 4,
+
+    /// <summary>Payments that were written off: never paid (credit) or received (debit).</summary>
+    WrittenOff = 5,
 }
 
 /// <summary>One account.</summary>

@@ -21,6 +21,19 @@ public sealed record PeriodCutOff(int Period) : Effect
 /// </summary>
 internal static class PeriodClosing
 {
+    /// <summary>Steps of work for netting one claim, including its invariants.</summary>
+    private const int ClaimSteps = 4;
+
+    /// <summary>Steps of work for encoding and checking one position or payment.</summary>
+    private const int PeriodLineSteps = 2;
+
+    /// <summary>Writes a period and counts the work, which grows with its size.</summary>
+    public static void Put(Working state, Period period)
+    {
+        state.Work.Add(PeriodLineSteps * (period.Positions.Length + period.Payments.Length));
+        state.Periods.Put(period.Number, period);
+    }
+
     public static void Begin(Working state, Period open)
     {
         PeriodSchedule.Forget(state);
@@ -56,15 +69,18 @@ internal static class PeriodClosing
     /// <summary>Nets as much as one block may; whether that was all.</summary>
     private static bool Step(Working state, Period period)
     {
-        int most = state.Edition.NetsInSteps
-            ? LedgerLimits.NettingStepMax
-            : LedgerLimits.PeriodCdrsMax;
+        int most = state.Edition switch
+        {
+            { BoundsWork: true } => ClearingLimits.NettingStepMax,
+            { NetsInSteps: true } => LedgerLimits.NettingStepMax,
+            _ => LedgerLimits.PeriodCdrsMax,
+        };
         PeriodContent content = WaitingFor(state, period, most);
         Settle(state, period.Number, content);
-        period = Net(state, period, [.. content.Claims]);
+        period = Net(state, period, content.Claims);
         if (state.Edition.NetsInSteps && content.Count == most)
         {
-            state.Periods.Put(period.Number, period);
+            Put(state, period);
             Deadlines.Set(
                 state, DeadlineKind.PeriodNetting, IdOf(period.Number), state.Time);
             return false;
@@ -78,13 +94,15 @@ internal static class PeriodClosing
     }
 
     /// <summary>The period with these claims too; they are owed as its payments now.</summary>
-    private static Period Net(Working state, Period period, ImmutableArray<Claim> claims)
+    private static Period Net(Working state, Period period, IEnumerable<Claim> all)
     {
+        ImmutableArray<Claim> claims = [.. Netting.WithPosition(state.Edition, all)];
         if (claims.IsEmpty)
         {
             return period;
         }
 
+        state.Work.Add(ClaimSteps * (claims.Length + period.Positions.Length));
         ImmutableArray<Position> positions = Netting.Positions(claims, period.Positions);
         ImmutableArray<Payment> payments = Netting.Payments(positions);
         Debts.Remove(state, claims);
@@ -101,20 +119,31 @@ internal static class PeriodClosing
     {
         Timestamp until = period.Until!.Value;
         return PeriodContent.Take(
-            new PeriodRoom(most, period.Positions),
-            state.Of(Tables.AcceptedCdrs).Rows.Keys.Select(state.Cdrs.Get)
+            new PeriodRoom(state.Edition, most, period.Positions),
+            Scan(state, Tables.AcceptedCdrs).Select(state.Cdrs.Get)
                 .Where(cdr => cdr.AcceptedAt is not { } at || at <= until),
-            state.Of(Tables.OpenPenalties).Rows.Keys.Select(state.Of(Tables.BrokenLegs).Get)
+            Scan(state, Tables.OpenPenalties).Select(state.Of(Tables.BrokenLegs).Get)
                 .Where(broken => broken.OpenSince <= until),
-            state.Of(Tables.OpenCredits).Rows.Keys.Select(state.Of(Tables.Disputes).Get)
+            Scan(state, Tables.OpenCredits).Select(state.Of(Tables.Disputes).Get)
                 // What this very period has netted is corrected by the next.
                 .Where(credited => credited.EndedAt <= until
                     && credited.Corrects != period.Number));
     }
 
+    private static IEnumerable<TKey> Scan<TKey>(Working state, Table<TKey, bool> waiting)
+        where TKey : notnull
+    {
+        int most = state.Edition.BoundsWork ? ClearingLimits.NettingScanMax : int.MaxValue;
+        foreach (TKey key in state.Of(waiting).Rows.Keys.Take(most))
+        {
+            state.Work.Add(1);
+            yield return key;
+        }
+    }
+
     private static void Finish(Working state, Period closed)
     {
-        state.Periods.Put(closed.Number, closed);
+        Put(state, closed);
         PaymentWindow.Open(state, closed);
         state.Emit(new PeriodClosed(closed));
         ImmutableArray<Posting> postings =

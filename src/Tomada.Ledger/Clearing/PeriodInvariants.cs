@@ -28,7 +28,7 @@ internal static class PeriodInvariants
         Invariant.Require(
             isOpen || period.State == PeriodState.CutOff || (period.State == PeriodState.Final)
                 == !period.Payments.Any(each => each.IsOpen),
-            $"period {period.Number} is final when every payment is confirmed");
+            $"period {period.Number} is final when no payment is open");
         Invariant.Require(
             (period.State == PeriodState.Closed && period.Payments.Any(PaymentWindow.MayChange))
                 || !rows.Deadlines.ContainsKey(new DeadlineSubject(
@@ -45,7 +45,8 @@ internal static class PeriodInvariants
     public static void CheckNetting(
         Period period, ImmutableArray<Position> before, IEnumerable<Claim> settled)
     {
-        ImmutableArray<Position> positions = Netting.Positions(settled, before);
+        ImmutableArray<Position> positions =
+            Netting.Positions(Netting.WithPosition(period, settled), before);
         ImmutableArray<Payment> payments = Netting.Payments(positions);
         Invariant.Require(
             positions.SequenceEqual(period.Positions)

@@ -13,18 +13,21 @@ internal sealed class PeriodRoom
     private readonly SortedSet<(Currency Currency, CompanyId Company)> _positions;
     private readonly SortedDictionary<Currency, long> _gross = [];
     private readonly int _most;
+    private readonly Edition _edition;
     private int _taken;
 
     public PeriodRoom()
-        : this(LedgerLimits.PeriodCdrsMax, [])
+        : this(Edition.First, LedgerLimits.PeriodCdrsMax, [])
     {
     }
 
     /// <summary>What a period has left that was netted in part.</summary>
+    /// <param name="edition">Decides whether a claim that moves no money needs room.</param>
     /// <param name="most">Claims that it may take yet.</param>
     /// <param name="positions">What it came to so far.</param>
-    public PeriodRoom(int most, ImmutableArray<Position> positions)
+    public PeriodRoom(Edition edition, int most, ImmutableArray<Position> positions)
     {
+        _edition = edition;
         _most = most;
         _positions = [.. positions.Select(each => (each.Net.Currency, each.Company))];
         foreach (Position each in positions.Where(each => each.Net.Amount > 0))
@@ -56,6 +59,12 @@ internal sealed class PeriodRoom
 
     private bool TryTake(Claim claim)
     {
+        if (_edition.NetsOnlyWhatMoves && !claim.MovesMoney)
+        {
+            _taken++;
+            return true;
+        }
+
         Currency currency = claim.Amount.Currency;
         long sum = _gross.GetValueOrDefault(currency) + claim.Amount.Amount;
         int more = _positions.Contains((currency, claim.Debtor)) ? 0 : 1;

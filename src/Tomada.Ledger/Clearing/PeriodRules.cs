@@ -42,8 +42,44 @@ internal static class PeriodRules
             return Outcome.Refused(ReasonCode.PeriodTooSoon, body.Period, from);
         }
 
+        if (RefuseByPace(state, open) is { } early)
+        {
+            return early;
+        }
+
         PeriodClosing.Begin(state, open);
         return Outcome.Applied;
+    }
+
+    /// <summary>
+    /// Each period costs its debtors a bank transfer, and a late one bars them. So one member must
+    /// not be able to close a period after every CDR.
+    /// </summary>
+    private static Outcome? RefuseByPace(Working state, Period open)
+    {
+        if (!state.Edition.PacesManualClosing)
+        {
+            return null;
+        }
+
+        if (state.Rules.PeriodMs is { } length)
+        {
+            return RefuseBefore(open.From.UnixMs + length, ReasonCode.PeriodTooShort);
+        }
+
+        if (state.Rules.PaymentMs is not { } paymentMs)
+        {
+            return null;
+        }
+
+        long spanMs = Math.Min(paymentMs, ClearingLimits.ManualClosingsMs);
+        return state.Periods.TryGet(open.Number - ClearingLimits.ManualClosingsMax, out Period? old)
+            ? RefuseBefore(old.Until!.Value.UnixMs + spanMs, ReasonCode.PeriodTooSoon)
+            : null;
+
+        Outcome? RefuseBefore(long unixMs, ReasonCode reason) => state.Time.UnixMs < unixMs
+            ? Outcome.Refused(reason, open.Number, new Timestamp(unixMs))
+            : null;
     }
 
     /// <summary>
@@ -68,16 +104,18 @@ internal static class PeriodRules
             return refusal;
         }
 
-        // Who was found not to have paid needs its creditor's word.
-        bool isLate = payment!.State == PaymentState.Overdue;
-        Replace(state, period!, payment with
+        PaymentId id = new(body.Period, body.Number);
+        PaymentState next = payment!.State == PaymentState.Overdue
+            ? PaymentState.Contested
+            : PaymentState.Reported;
+        if (ContestRules.HasEnded(state, id))
         {
-            State = !isLate ? PaymentState.Reported
-                : ContestRules.HasEnded(state, new PaymentId(body.Period, body.Number))
-                ? PaymentState.Overdue
-                : PaymentState.Contested,
-            ReferenceHash = body.ReferenceHash,
-        });
+            // A debtor that was found not to have paid stays barred until somebody agrees.
+            next = PaymentState.Overdue;
+            ContestRules.Reopen(state, id);
+        }
+
+        Replace(state, period!, payment with { State = next, ReferenceHash = body.ReferenceHash });
         return Outcome.Applied;
     }
 
@@ -117,20 +155,31 @@ internal static class PeriodRules
     internal static Claim ClaimOf(Dispute credited) => credited.Claim;
 
     /// <summary>The money has come, by the creditor's word or by the members'.</summary>
-    internal static void Confirm(Working state, Period period, Payment payment)
+    internal static void Confirm(Working state, Period period, Payment payment) => Finish(
+        state,
+        period,
+        payment with { State = PaymentState.Confirmed },
+        new PaymentConfirmed(period.Number, payment.Number));
+
+    /// <summary>Books a confirmed or written-off payment; the last one makes its period final.
+    /// </summary>
+    internal static void Finish(Working state, Period period, Payment payment, Effect effect)
     {
         Money amount = payment.Amount;
-        Period after = Replace(state, period, payment with { State = PaymentState.Confirmed });
-        ContestRules.Forget(state, new PaymentId(period.Number, payment.Number));
-        state.Emit(new PaymentConfirmed(period.Number, payment.Number));
+        AccountKind end = Books.KindOf(payment);
+        PaymentId id = new(period.Number, payment.Number);
+        Period after = Replace(state, period, payment);
+        ContestRules.Forget(state, id);
+        state.Of(Tables.WriteOffVotes).Remove(id);
+        state.Emit(effect);
         state.Post(
         [
             new Posting(
                 Books.Of(payment.From, AccountKind.Settlement, amount),
-                Books.Of(payment.From, AccountKind.Paid, amount),
+                Books.Of(payment.From, end, amount),
                 amount),
             new Posting(
-                Books.Of(payment.To, AccountKind.Paid, amount),
+                Books.Of(payment.To, end, amount),
                 Books.Of(payment.To, AccountKind.Settlement, amount),
                 amount),
         ]);
@@ -148,7 +197,7 @@ internal static class PeriodRules
         {
             Payments = period.Payments.SetItem(payment.Number - 1, payment),
         };
-        state.Periods.Put(period.Number, after);
+        PeriodClosing.Put(state, after);
         PaymentWindow.Replace(state, period.Payments[payment.Number - 1], payment);
         PaymentWindow.Keep(state, after);
         return after;

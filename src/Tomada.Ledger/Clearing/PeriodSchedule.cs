@@ -18,6 +18,7 @@ internal static class PeriodSchedule
     /// </summary>
     public static void Run(Working state)
     {
+        UndatedCdrs.Schedule(state);
         if (state.Rules.PeriodMs is not { } length)
         {
             return;
@@ -28,10 +29,10 @@ internal static class PeriodSchedule
             Forget(state);
         }
         else if (Deadlines.Find(state, DeadlineKind.PeriodEnd, Subject) is null
-            && state.Periods.Rows.Values.Last() is { Number: < LedgerLimits.PeriodMax } open)
+            && DueCdrs.OpenNumber(state) is var open and < LedgerLimits.PeriodMax)
         {
             Timestamp next = new(((state.Time.UnixMs / length) + 1) * length);
-            Timestamp soonest = PeriodRules.ClosableFrom(state, open.Number);
+            Timestamp soonest = PeriodRules.ClosableFrom(state, open);
             Set(state, next > soonest ? next : soonest);
         }
     }
@@ -48,7 +49,7 @@ internal static class PeriodSchedule
             return;
         }
 
-        Period open = state.Periods.Rows.Values.Last();
+        Period open = state.Periods.Get(DueCdrs.OpenNumber(state));
         if (PeriodClosing.RefuseWhileNetted(state, open.Number - 1) is not null)
         {
             Set(state, state.Time);

@@ -68,6 +68,35 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether the ledger counts how companies keep their word.</summary>
     public bool CountsConduct => Number >= 2;
 
+    /// <summary>Whether the acceptance time of a CDR starts when it is issued.</summary>
+    public bool StartsAcceptanceAtIssue => Number >= 3;
+
+    /// <summary>Whether a payment that was found unpaid is judged again after a new report.
+    /// </summary>
+    public bool JudgesPaymentsAgain => Number >= 3;
+
+    /// <summary>Whether a quorum can write off a payment.</summary>
+    public bool WritesOffPayments => Number >= 3;
+
+    /// <summary>Whether only claims that move money take a position in a period.</summary>
+    public bool NetsOnlyWhatMoves => Number >= 3;
+
+    /// <summary>Whether the period length and the payment time limit closing by hand.</summary>
+    public bool PacesManualClosing => Number >= 3;
+
+    /// <summary>Whether holds at a company's own EVSEs are outside its credit limit.</summary>
+    public bool ExemptsOwnHolds => Number >= 3;
+
+    /// <summary>Whether reservations are rejected before any sum of money can overflow.</summary>
+    public bool BoundsDebts => Number >= 3;
+
+    /// <summary>Whether a former member may finish debts and credits that cancel out.</summary>
+    public bool CountsOpenMatters => Number >= 3;
+
+    /// <summary>Whether a flood of disputes goes to a vote when the creditor does not respond.
+    /// </summary>
+    public bool VotesOnDisputeFloods => Number >= 3;
+
     /// <summary>Whether a period may be netted by several blocks.</summary>
     public bool NetsInSteps => Number >= 2;
 
@@ -132,8 +161,10 @@ public readonly record struct Edition(int Number)
     /// they cannot decide, so it enters no block before the edition is raised; the vote that raises
     /// it is the one exception, and their program has to be newer by then.
     /// </summary>
-    public bool Reads(Body body) => Number >= 2 || body switch
+    public bool Reads(Body body) => body switch
     {
+        VoteWriteOff => WritesOffPayments,
+        _ when Number >= 2 => true,
         SetRules { Rules.Edition: { } asked } => asked == Number + 1,
         SetRules { Rules: { PeriodMs: not null } or { PaymentMs: not null } } => false,
         WithdrawEvse or WithdrawTariff or WithdrawLocation => false,

@@ -43,5 +43,19 @@ internal static class ClearingReasons
                 "{company} has overdue payments: {count}"),
             [ReasonCode.PeriodStillNetted] = new(
                 OutcomeCode.WrongState, "period: {period} is still being netted; ask again soon"),
+            [ReasonCode.WriteOffByDebtor] = new(
+                OutcomeCode.NotAllowed,
+                "payment: {company} owes it, so only the other members can vote to write it off"),
+            [ReasonCode.WriteOffTooEarly] = new(
+                OutcomeCode.WrongState,
+                "payment: its loss can still be shared among the debtor's creditors; vote again "
+                    + "after {until}"),
+            [ReasonCode.PeriodTooShort] = new(
+                OutcomeCode.LimitExceeded,
+                "period: the rules set a period length, so {period} cannot be closed by hand "
+                    + "before {from}"),
+            [ReasonCode.AmountTooLarge] = new(
+                OutcomeCode.LimitExceeded,
+                "priceCap: {asked} more would exceed what the ledger can record for {company}"),
         }.ToFrozenDictionary();
 }

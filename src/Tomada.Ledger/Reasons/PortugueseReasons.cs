@@ -200,6 +200,16 @@ internal static class PortugueseReasons
             "{company} tem pagamentos em atraso: {count}"),
         (ReasonCode.PeriodStillNetted,
             "period: {period} ainda está sendo compensado; tente de novo em breve"),
+        (ReasonCode.WriteOffByDebtor,
+            "payment: {company} é a devedora; só os outros membros podem votar pela baixa"),
+        (ReasonCode.WriteOffTooEarly,
+            "payment: a perda ainda pode ser dividida entre os credores; vote de novo depois de "
+                + "{until}"),
+        (ReasonCode.PeriodTooShort,
+            "period: as regras fixam a duração dos períodos; {period} não pode ser fechado "
+                + "manualmente antes de {from}"),
+        (ReasonCode.AmountTooLarge,
+            "priceCap: mais {asked} excedem o que o registro comporta para {company}"),
     ];
 
     private static readonly (ReasonCode, string)[] s_safeguards =

@@ -303,4 +303,12 @@ public enum ReasonCode
     PaymentsLate = 225,
     /// <summary>One period is netted after the other.</summary>
     PeriodStillNetted = 226,
+    /// <summary>A debtor has no vote on writing off its own payment.</summary>
+    WriteOffByDebtor = 227,
+    /// <summary>A loss is shared among the debtor's creditors before it is written off.</summary>
+    WriteOffTooEarly = 228,
+    /// <summary>The rules name a period length, so a member cannot shorten periods.</summary>
+    PeriodTooShort = 229,
+    /// <summary>Debts and accounts stay far from the largest number.</summary>
+    AmountTooLarge = 230,
 }

@@ -41,6 +41,11 @@ public enum DeadlineKind
 
     /// <summary>Silence decides a payment that was denied; the subject is period/number.</summary>
     PaymentContest = 24,
+
+    /// <summary>
+    /// CDRs that an earlier edition left without a deadline are accepted; the subject is "all".
+    /// </summary>
+    UndatedCdrs = 25,
 }
 
 /// <summary>Whose deadline: the kind, and the text of the trip, leg or session.</summary>

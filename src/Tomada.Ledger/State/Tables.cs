@@ -179,6 +179,10 @@ public static class Tables
     public static Table<PaymentId, PaymentContest> PaymentContests { get; } =
         Proven("payment-contest", PaymentId.Codec, PaymentContest.Codec);
 
+    /// <summary>Votes to write off a payment; at most one row for each open payment.</summary>
+    public static Table<PaymentId, WriteOffVotes> WriteOffVotes { get; } =
+        Proven("write-off-votes", PaymentId.Codec, Ledger.WriteOffVotes.Codec);
+
     /// <summary>
     /// What creditors allow their debtors; at most one row for each two members, and in it
     /// <see cref="LedgerLimits.LimitCurrenciesMax"/> limits.
@@ -244,7 +248,7 @@ public static class Tables
 
     /// <summary>
     /// The same by clearing account, owed and owing together; at most
-    /// <see cref="LedgerLimits.PeriodPositionsMax"/>.
+    /// <see cref="LedgerLimits.PeriodPositionsMax"/> that move money.
     /// </summary>
     public static Table<AccountId, CdrSum> DuePositions { get; } =
         Index("due-position", AccountId.Codec, CdrSum.Codec, Indexes.DuePositions);
@@ -266,6 +270,22 @@ public static class Tables
     /// <summary>The credits that the next closing of a period nets.</summary>
     public static Table<ChargeId, bool> OpenCredits { get; } =
         Index("open-credit", ChargeId.Codec, Codecs.Bool, Indexes.OpenCredits);
+
+    /// <summary>Issued CDRs that have no deadline; only editions 1 and 2 make them.</summary>
+    public static Table<SessionId, bool> UndatedCdrs { get; } =
+        Index("undated-cdr", SessionId.Codec, Codecs.Bool, Ledger.UndatedCdrs.Derive);
+
+    /// <summary>The part of <see cref="Held"/> that is at the company's own EVSEs.</summary>
+    public static Table<HeldBy, long> OwnHeld { get; } =
+        Index("own-held", HeldBy.Codec, Codecs.Long(0, long.MaxValue), HoldRules.DeriveOwn);
+
+    /// <summary>How many open matters a company is party to; none is zero.</summary>
+    public static Table<CompanyId, long> OpenMatters { get; } = Index(
+        "open-matters", CompanyId.Codec, Codecs.Long(1, long.MaxValue), Obligations.Derive);
+
+    /// <summary>How many open disputes a debtor has with a creditor; none is zero.</summary>
+    public static Table<DebtorId, long> OpenDisputes { get; } = Index(
+        "open-disputes", DebtorId.Codec, Codecs.Long(1, long.MaxValue), DisputeRules.DeriveOpen);
 
     /// <summary>
     /// How many payments of a company are overdue; none is zero.

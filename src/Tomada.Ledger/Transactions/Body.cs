@@ -48,7 +48,8 @@ public abstract record Body
         .Case(86, UpholdCdr.Codec)
         .Case(88, VoteDispute.Codec)
         .Case(91, DenyPayment.Codec)
-        .Case(92, VotePayment.Codec);
+        .Case(92, VotePayment.Codec)
+        .Case(93, VoteWriteOff.Codec);
 
     private protected Body()
     {

@@ -41,6 +41,7 @@ internal static class Dispatch
         ConfirmPayment each => PeriodRules.Apply(state, context, each),
         DenyPayment each => ContestRules.Apply(state, context, each),
         VotePayment each => ContestRules.Apply(state, context, each),
+        VoteWriteOff each => WriteOffRules.Apply(state, context, each),
         SetCreditLimit each => CreditRules.Apply(state, context, each),
         DisputeCdr each => DisputeRules.Apply(state, context, each),
         WithdrawDispute each => DisputeRules.Apply(state, context, each),

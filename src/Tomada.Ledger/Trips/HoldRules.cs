@@ -32,8 +32,7 @@ internal static class HoldRules
     {
         Invariant.Require(!state.Holds.Contains(hold.Leg), $"I3 leg {hold.Leg} has one hold");
         state.Holds.Put(hold.Leg, hold);
-        Add(state, hold, hold.Amount.Amount);
-        Debts.Add(state, ClaimOf(state, hold));
+        Add(state, hold, 1);
     }
 
     /// <summary>Resolves the leg's hold: voided, or charged by the caller's postings.</summary>
@@ -41,16 +40,21 @@ internal static class HoldRules
     {
         Hold hold = state.Holds.Get(leg);
         state.Holds.Remove(leg);
-        Add(state, hold, -hold.Amount.Amount);
-        Debts.Remove(state, ClaimOf(state, hold));
+        Add(state, hold, -1);
     }
 
     /// <summary>
-    /// Sum of a company's holds in minor units, those of passed deadlines left out.
+    /// Returns the sum of the holds that use a company's credit, in minor units.
     /// </summary>
     public static long SumOf(Working state, CompanyId company, Currency currency)
     {
-        state.Of(Tables.Held).TryGet(new HeldBy(company, currency), out long sum);
+        HeldBy key = new(company, currency);
+        state.Of(Tables.Held).TryGet(key, out long sum);
+        if (state.Edition.ExemptsOwnHolds && state.Of(Tables.OwnHeld).TryGet(key, out long own))
+        {
+            sum -= own;
+        }
+
         return sum - Passed(state)
             .Where(hold => hold.Debtor == company && hold.Amount.Currency == currency)
             .Sum(hold => hold.Amount.Amount);
@@ -59,9 +63,20 @@ internal static class HoldRules
     /// <summary>
     /// Holds past their deadlines, which do not count any more. None unless a sweep reached its
     /// limit; those of this block have time still, so its deadlines need no sorting for each trip.
+    /// Where work is bounded, a hold counts until it is swept, because this search has no bound.
     /// </summary>
     public static IEnumerable<Claim> Passed(Working state) =>
-        state.BeganWithDeadlinesDue ? Overdue(state) : [];
+        !state.Edition.BoundsWork && state.BeganWithDeadlinesDue ? Overdue(state) : [];
+
+    /// <summary>Returns what every hold may come to owe.</summary>
+    public static IEnumerable<Claim> All(StateRows rows) => rows.Of(Tables.Holds).Values.Select(
+        hold => Debts.OfHold(
+            hold.Home, rows.Of(Tables.Trips)[hold.Leg.Trip].Legs[hold.Leg.Number - 1].Request));
+
+    public static IEnumerable<KeyValuePair<HeldBy, long>> DeriveOwn(StateRows rows) => Sums.Of(
+        from claim in All(rows)
+        where claim.Debtor == claim.Creditor
+        select (new HeldBy(claim.Debtor, claim.Amount.Currency), claim.Amount.Amount));
 
     private static IEnumerable<Claim> Overdue(Working state) => Deadlines.Due(state)
         .Where(due => due.Subject.Kind == DeadlineKind.TripDecision)
@@ -69,21 +84,27 @@ internal static class HoldRules
         .Where(trip => trip.State == TripState.Held)
         .SelectMany(trip => trip.Legs.Select(leg => Debts.OfHold(trip.Home, leg.Request)));
 
-    private static Claim ClaimOf(Working state, Hold hold) =>
-        Debts.OfHold(hold.Home, TripRules.FindLeg(state, hold.Leg)!.Request);
-
-    private static void Add(Working state, Hold hold, long amount)
+    private static void Add(Working state, Hold hold, int sign)
     {
         HeldBy key = new(hold.Home, hold.Amount.Currency);
-        state.Of(Tables.Held).TryGet(key, out long sum);
-        Invariant.Require(sum + amount >= 0, "I3 pending is never below zero");
-        if (sum + amount == 0)
+        Claim claim = Debts.OfHold(hold.Home, TripRules.FindLeg(state, hold.Leg)!.Request);
+        Sums.Add(state.Of(Tables.Held), key, sign * hold.Amount.Amount);
+        if (claim.Debtor == claim.Creditor)
         {
-            state.Of(Tables.Held).Remove(key);
+            Sums.Add(state.Of(Tables.OwnHeld), key, sign * hold.Amount.Amount);
+        }
+
+        if (!claim.MovesMoney)
+        {
+            Obligations.Count(state, Debts.IdOf(claim).Between, sign);
+        }
+        else if (sign > 0)
+        {
+            Debts.Add(state, claim);
         }
         else
         {
-            state.Of(Tables.Held).Put(key, sum + amount);
+            Debts.Remove(state, claim);
         }
     }
 }

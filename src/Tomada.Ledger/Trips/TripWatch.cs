@@ -88,6 +88,8 @@ public sealed class TripWatch(TripId trip)
                 return "payment";
             case VotePayment body when IsPayment(body.Period, body.Number):
                 return "payment";
+            case VoteWriteOff body when IsPayment(body.Period, body.Number):
+                return "payment";
             default:
                 return null;
         }
