@@ -1,0 +1,76 @@
+using Tomada.Primitives;
+using static Tomada.Ledger.Tests.Driver.CheckFailedException;
+
+namespace Tomada.Ledger.Tests.Driver;
+
+/// <summary>Checks that, from edition 3 on, no member shifts its costs to another.</summary>
+internal sealed class EconomicChecks
+{
+    /// <summary>Legs that were proposed earlier keep the terms of their edition.</summary>
+    private Timestamp? _since;
+
+    public void Check(LedgerState before, AppliedBlock block)
+    {
+        if (!before.Edition.ChecksPriceCaps)
+        {
+            return;
+        }
+
+        _since ??= block.Seal.Time;
+        Effect[] effects = [.. Coverage.EffectsOf(block)];
+        foreach (CdrIssued issued in effects.OfType<CdrIssued>())
+        {
+            CheckCdr(block.After, issued.Cdr);
+        }
+
+        foreach (LegBroken each in effects.OfType<LegBroken>())
+        {
+            CheckPenalty(block.After, each.Broken);
+        }
+
+        foreach (Trip trip in block.After.Trips.Values.Where(each => each.ProposedAt >= _since
+            && each.State is TripState.Held or TripState.Confirmed))
+        {
+            Require(
+                trip.Legs.All(leg => leg.Request.Window.Length <= TimeSpan.FromHours(24)),
+                "no reservation is longer than 24 hours",
+                trip.Id);
+        }
+    }
+
+    private void CheckCdr(LedgerState state, Cdr cdr)
+    {
+        Trip trip = state.Trips[cdr.Session.Leg.Trip];
+        LegRequest request = trip.Legs[cdr.Session.Leg.Number - 1].Request;
+        if (trip.ProposedAt < _since
+            || cdr.EnergyWh > request.EnergyWh
+            || cdr.Period.Until > request.Window.Until)
+        {
+            return;
+        }
+
+        Money price = state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff)
+            ? OcpiPricing.Price(
+                tariff, state.Of(Tables.Readings)[cdr.Session].Priced(request.Window)).AfterTaxes
+            : TariffEngine.Total(cdr.Lines, cdr.Total.Currency);
+        Require(
+            cdr.Total == price,
+            "the cap never cuts a session within the reserved energy and window",
+            $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.Total}.");
+    }
+
+    private static void CheckPenalty(LedgerState state, BrokenLeg broken)
+    {
+        if (broken.Reason == BreakReason.NotUsed)
+        {
+            return;
+        }
+
+        LegRequest request = state.Trips[broken.Leg.Trip].Legs[broken.Leg.Number - 1].Request;
+        Money most = TariffBook.Most(state, request.Tariff, request.Window, request.EnergyWh);
+        Require(
+            broken.Penalty.Amount <= ((Int128)most.Amount * broken.Permille / 1_000) + 1,
+            "a high cap does not raise a penalty",
+            $"The penalty is {broken.Penalty} for a leg that costs at most {most}.");
+    }
+}

@@ -1,0 +1,130 @@
+using static Tomada.Ledger.Tests.Driver.ChargingMoves;
+using static Tomada.Ledger.Tests.Driver.ClearingMoves;
+using static Tomada.Ledger.Tests.Driver.CrowdMoves;
+using static Tomada.Ledger.Tests.Driver.MemberMoves;
+using static Tomada.Ledger.Tests.Driver.StationMoves;
+using static Tomada.Ledger.Tests.Driver.TimeMoves;
+using static Tomada.Ledger.Tests.Driver.TripMoves;
+
+namespace Tomada.Ledger.Tests.Driver;
+
+/// <summary>
+/// Sequences of moves that lead to deep states. To cover a new transaction kind, write a move for
+/// it, and add the move to a script and to <see cref="Disturbances"/>.
+/// </summary>
+internal static class Scripts
+{
+    public static Move[] Station { get; } = [PublishLocation, PublishTariff, PublishEvse, Offer];
+
+    public static Func<Dice, Move[]>[] All { get; } =
+    [
+        Charge, Charge, Wait, Replace, Fail, Dispute, Dispute, Settle, Settle, Default,
+        ChangeStation, ChangeMembers, ChangeRules, Govern, Idle,
+    ];
+
+    /// <summary>Moves that may come at any moment, in the same block as a script's move.</summary>
+    public static Move[] Disturbances { get; } =
+    [
+        PublishLocation, PublishTariff, PublishEvse, Offer, SetAvailability, RemoveEvse,
+        RemoveTariff, RemoveLocation, Propose, ProposeWaiting, ProposeReplacement, Accept, Reject,
+        Cancel, Snooze, Extend, Break, FreeNoShow, Start, Meter, End, Acknowledge, Approve,
+        OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
+        JudgePayment, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules, Rotate,
+        Accuse, SetPage, ToDeadline, ToLegBoundary,
+    ];
+
+    public static Move[] Charge(Dice dice) =>
+        [.. Reserve, .. Session(dice), .. Some(dice, Acknowledge, Approve)];
+
+    /// <summary>More penalties than one block can net.</summary>
+    public static Move[] CrowdedPeriod(Dice dice) =>
+    [
+        PublishLocations, PublishEvses, Offer, ProposeToNet, AcceptAll, BreakAll, Close, Restart,
+        ToDeadline, .. Settle(dice),
+    ];
+
+    /// <summary>More waiting trips than one block can serve.</summary>
+    public static Move[] CrowdedList() =>
+        [PublishLocations, PublishEvses, Offer, ProposeToServe, WaitForAll, Restart];
+
+    private static Move[] Reserve => [Offer, Propose, Accept];
+
+    private static Move[] Session(Dice dice) =>
+    [
+        .. Some(dice, Extend), ToWindow, Start, .. Some(dice, Meter, Extend, Meter),
+        dice.Mostly<Move>(End, ToOwnDeadline),
+    ];
+
+    private static Move[] Wait(Dice dice) =>
+    [
+        Offer, Propose, .. Some(dice, Accept), ProposeWaiting,
+        .. Some(dice, ProposeWaiting, Snooze, ToDeadline),
+        dice.Of<Move>(Cancel, Cancel, Reject, Break), Accept, .. Session(dice),
+    ];
+
+    private static Move[] Replace(Dice dice) =>
+    [
+        .. Reserve, .. Some(dice, dice.Of<Move>(Break, ToLegBoundary)), ProposeReplacement, Accept,
+        .. Session(dice),
+    ];
+
+    private static Move[] Fail(Dice dice) => dice.Of<Move[]>(
+        [Offer, Propose, dice.Of<Move>(Reject, Cancel, ToOwnDeadline), Accept],
+        [.. Reserve, ToLegBoundary, Cancel, FreeNoShow],
+        [.. Reserve, ToLegBoundary, FreeNoShow, ToOwnDeadline],
+        [.. Reserve, .. Some(dice, Extend, ToLegBoundary), Break]);
+
+    private static Move[] Dispute(Dice dice) =>
+    [
+        .. dice.OneIn(3) ? [.. Reserve, Break] : Charge(dice),
+        .. dice.OneIn(3) ? new Move[] { Close } : [],
+        OpenDispute,
+        .. dice.Of<Move[]>(
+            [DropDispute], [OpenDispute, Credit], [ToOwnDeadline], [Uphold, JudgeDispute],
+            [Uphold, JudgeDispute, ToOwnDeadline]),
+    ];
+
+    private static Move[] Settle(Dice dice) =>
+    [
+        Acknowledge, Approve, dice.Mostly<Move>(Close, ToDeadline), Pay,
+        .. dice.Of<Move[]>(
+            [Confirm], [Confirm], [ToPaymentDeadline, JudgePayment, ToPaymentDeadline],
+            [Deny, JudgePayment, ToPaymentDeadline, Pay, .. Some(dice, Deny, JudgePayment)]),
+        .. Some(dice, PayAll, ConfirmAll),
+    ];
+
+    /// <summary>Several companies owe each other, and a payment is never made.</summary>
+    private static Move[] Default(Dice dice) =>
+    [
+        .. Reserve, Break, .. Reserve, Break, .. Reserve, Break, Close, ToPaymentDeadline,
+        ToPaymentDeadline, .. Some(dice, ToPaymentDeadline, Pay, Deny), PayAll, ConfirmAll,
+    ];
+
+    private static Move[] ChangeStation(Dice dice) => dice.Of<Move[]>(
+        Station,
+        Station,
+        [.. Reserve, PublishTariff, PublishLocation, PublishEvse, .. Session(dice)],
+        [SetAvailability, RemoveEvse, RemoveTariff, RemoveLocation],
+        [PublishSpares, RemoveSpares]);
+
+    private static Move[] ChangeMembers(Dice dice) =>
+    [
+        .. dice.OneIn(2) ? Reserve : [],
+        .. dice.Of<Move[]>(
+            [Depart, GetReady],
+            [ProposeChange, VoteOnChange, GetReady],
+            [ProposeChange, VoteOnChange, dice.Of<Move>(GetReady, ToDeadline)],
+            [ProposeChange, VoteOnChange, Depart, GetReady, FarAhead]),
+        .. Station,
+    ];
+
+    private static Move[] ChangeRules(Dice dice) => [.. Some(dice, VoteOnRules), VoteOnRules];
+
+    private static Move[] Govern(Dice dice) =>
+        [dice.Of<Move>(Rotate, RotateAll), .. Some(dice, ToDeadline, Accuse, SetPage, LimitCredit)];
+
+    private static Move[] Idle(Dice dice) => [ToDeadline, .. Some(dice, ToDeadline, FarAhead)];
+
+    private static Move[] Some(Dice dice, params Move[] moves) =>
+        [.. moves.Where(_ => !dice.OneIn(3))];
+}
