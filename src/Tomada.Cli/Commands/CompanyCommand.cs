@@ -108,6 +108,7 @@ internal static class CompanyCommand
         {
             string named = parsed.GetRequiredValue(file);
             T body = Content.Read(named, content => Content.Read(content, named, codec));
+            Content.RequireKnownNames(body, named);
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             return Content.Tell(await control.SubmitAsync(body, stop));

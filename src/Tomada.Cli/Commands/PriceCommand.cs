@@ -59,7 +59,7 @@ internal static class PriceCommand
             FileInfo named = parsed.GetRequiredValue(file);
             (JsonObject tariff, OcpiTariff prices) =
                 TariffFile.Read(OcpiFeed.ReadFile(named.FullName), $"{named}");
-            DateTimeZone clock = Clock(prices, parsed.GetRequiredValue(zone));
+            DateTimeZone clock = Clock(parsed.GetRequiredValue(zone));
             PricedSession session = Session(
                 parsed.GetRequiredValue(periods), parsed.GetRequiredValue(at), clock);
             Warn(tariff, prices, session);
@@ -92,9 +92,9 @@ internal static class PriceCommand
         }
     }
 
-    private static DateTimeZone Clock(OcpiTariff tariff, string zone) =>
-        ZoneData.Of(tariff.TimeZones).GetZoneOrNull(zone)
-            ?? throw Usage($"--zone: '{zone}' is no IANA time zone as America/Bahia");
+    private static DateTimeZone Clock(string zone) => LocalClock.IsZone(zone)
+        ? LocalClock.Zone(LocalClock.Version, zone)
+        : throw Usage($"--zone: {TimeZones.WhyNot(zone)}");
 
     private static PricedSession Session(string[] periods, string at, DateTimeZone clock)
     {

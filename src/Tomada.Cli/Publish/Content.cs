@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using Tomada.Cli.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
@@ -35,6 +36,30 @@ internal static class Content
         SavedJson.TryRead(content, codec, out T? value, out string? why)
             ? value
             : throw new CommandException(ExitCodes.Usage, $"{file}: {why}");
+
+    /// <summary>
+    /// Rejects a mistyped time zone or currency before it is submitted. Editions 1 and 2 would
+    /// store it, and later ones cannot suggest the right name.
+    /// </summary>
+    /// <exception cref="CommandException">The zone or the currency is unknown.</exception>
+    public static void RequireKnownNames(Body body, string file)
+    {
+        if (body is PutLocation { TimeZone: var zone } && !LocalClock.IsZone(zone))
+        {
+            throw new CommandException(
+                ExitCodes.Usage, $"{file}: timeZone: {TimeZones.WhyNot(zone)}");
+        }
+
+        if (PriceUnits.Of(body) is [{ Currency.Code: var code }, ..] && !Currencies.Has(code))
+        {
+            throw new CommandException(
+                ExitCodes.Usage, $"{file}: currency: {Currencies.WhyNot(code)}");
+        }
+    }
+
+    /// <summary>Asks the node for the network's edition.</summary>
+    public static async Task<Edition> EditionAsync(ControlClient control, CancellationToken stop) =>
+        new((await control.NetworkAsync(stop)).Upgrade?.Edition ?? Edition.First.Number);
 
     /// <summary>Says how a transaction ended; the exit code.</summary>
     public static int Tell(SubmitAnswer answer)

@@ -92,7 +92,7 @@ internal sealed class FolderStations
         }
         else
         {
-            _first.Add(new PutOcpiTariff(prices.Id, prices.Tariff));
+            _first.Add(new PutOcpiTariff(prices.Id, prices.Tariff.WithZonesOf(_edition)));
         }
     }
 

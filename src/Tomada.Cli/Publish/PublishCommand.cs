@@ -108,8 +108,7 @@ internal static class PublishCommand
                 : null,
             new TimeWindow(now, now.Plus(
                 s_reservedAhead + TimeSpan.FromDays(parsed.GetValue(s_offer) ?? 0))),
-            new Edition((await control.NetworkAsync(stop)).Upgrade?.Edition
-                ?? Edition.First.Number));
+            await Content.EditionAsync(control, stop));
         Dictionary<string, PublicKey> keys = Keys(parsed.GetValue(s_keys));
         StationFolder stations = new(parsed.GetRequiredValue(s_stations).FullName, company);
         if (!await PriceDoubt.IsSettledAsync(folder.First, control, parsed.GetValue(s_yes), stop))

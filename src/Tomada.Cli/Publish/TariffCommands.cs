@@ -1,8 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
-using Tomada.Cli.Import.Ocpi;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -40,10 +38,18 @@ internal static class TariffCommands
         {
             string folder = parsed.GetRequiredValue(data).FullName;
             string named = parsed.GetRequiredValue(file);
-            Body body = Content.Read(
-                named, content => read(content, named, () => Content.CompanyOf(folder)));
-            RequireCurrency(body, named);
+            (Body body, bool isOcpiFile) = Content.Read(named, content => (
+                read(content, named, () => Content.CompanyOf(folder)),
+                OcpiTariffContent.IsOcpi(content)));
+            Content.RequireKnownNames(body, named);
             using ControlClient control = ControlClient.Open(folder);
+            if (isOcpiFile && body is PutOcpiTariff put)
+            {
+                // OCPI's format names no version of the time zones.
+                Edition edition = await Content.EditionAsync(control, stop);
+                body = put with { Tariff = put.Tariff.WithZonesOf(edition) };
+            }
+
             if (!await PriceDoubt.IsSettledAsync([body], control, parsed.GetValue(yes), stop))
             {
                 throw CommandException.Failed("nothing was published");
@@ -83,14 +89,4 @@ internal static class TariffCommands
         OcpiTariffContent.IsOcpi(content)
             ? OcpiTariffContent.Read(content, name, company())
             : Content.Read(content, name, PutOcpiTariff.Codec);
-
-    /// <summary>The ledger takes any three letters, and nobody could pay in some.</summary>
-    private static void RequireCurrency(Body body, string name)
-    {
-        if (PriceUnits.Of(body) is [{ Currency.Code: var code }, ..] && !Currencies.Has(code))
-        {
-            throw new CommandException(
-                ExitCodes.Usage, $"{name}: currency: {Currencies.WhyNot(code)}");
-        }
-    }
 }

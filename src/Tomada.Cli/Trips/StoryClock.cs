@@ -41,6 +41,6 @@ internal sealed class StoryClock(IEnumerable<string> zones, string day)
 
     private static LocalDateTime Local(Timestamp time, string zone) =>
         Instant.FromUnixTimeMilliseconds(time.UnixMs)
-            .InZone(ZoneData.Of(ZoneData.Newest).GetZoneOrNull(zone) ?? DateTimeZone.Utc)
+            .InZone(LocalClock.Zone(LocalClock.Version, zone))
             .LocalDateTime;
 }

@@ -18,10 +18,10 @@ public static class LocalClock
     public static string VersionOf(Edition edition) => edition.TimeZones[^1];
 
     /// <summary>
-    /// Whether the edition's version lists the name. An offset such as UTC-03 is not listed.
+    /// Whether the name is a zone of the edition's version, or UTC with an offset (UTC+05:30).
     /// </summary>
     public static bool IsZone(Edition edition, string name) =>
-        ZoneData.Lists(VersionOf(edition), name);
+        ZoneData.Of(VersionOf(edition)).GetZoneOrNull(name) is not null;
 
     /// <summary>Whether the newest edition accepts the name.</summary>
     public static bool IsZone(string name) => IsZone(Edition.Newest, name);

@@ -29,7 +29,10 @@ public static class OcpiTariffJson
                 [.. Items(json, "elements").Select(Element)],
                 Limit(json, "min_price"),
                 Limit(json, "max_price"),
-                LocalClock.Version);
+                ZoneData.First);
+
+            // Only prices by local time get the newest zones, so other tariffs keep their hash.
+            read = read.WithZonesOf(Edition.Newest);
 
             // What the codec refuses must not come in this way either.
             tariff = OcpiTariff.Codec.Decode(OcpiTariff.Codec.Encode(read));

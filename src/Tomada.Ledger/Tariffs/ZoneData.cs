@@ -31,12 +31,6 @@ public static class ZoneData
     /// <param name="version">One that is carried (<see cref="Has"/>).</param>
     public static IDateTimeZoneProvider Of(string version) => At(version).ByName;
 
-    /// <summary>Whether a version has a zone or an alias of exactly this name.</summary>
-    /// <param name="version">One that is carried (<see cref="Has"/>).</param>
-    /// <param name="name">Any text.</param>
-    public static bool Lists(string version, string name) =>
-        At(version).Source.CanonicalIdMap.ContainsKey(name);
-
     /// <summary>Where the zones of a version are; for advice alone, never for a price.</summary>
     /// <param name="version">One that is carried (<see cref="Has"/>).</param>
     public static IEnumerable<TzdbZoneLocation> Places(string version) =>

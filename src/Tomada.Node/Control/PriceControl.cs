@@ -53,7 +53,7 @@ internal static class PriceControl
         }
 
         string named = zone ?? "UTC";
-        if (ZoneData.Of(ZoneData.Newest).GetZoneOrNull(named) is not { } clock)
+        if (!LocalClock.IsZone(state.Edition, named))
         {
             return status.BadInput("control", "zone is an IANA time zone as America/Bahia");
         }
@@ -66,8 +66,15 @@ internal static class PriceControl
                 return status.BadInput("control", "at is a local time as 2026-11-23T16:55");
             }
 
+            DateTimeZone clock = LocalClock.Zone(LocalClock.VersionOf(state.Edition), named);
             now = new Timestamp(
                 clock.AtLeniently(start.Value).ToInstant().ToUnixTimeMilliseconds());
+        }
+
+        if (list is PutOcpiTariff full && state.Edition.ChecksZonesAndCurrencies)
+        {
+            // Price the tariff as the rules would store it.
+            list = full with { Tariff = full.Tariff.WithZonesOf(state.Edition) };
         }
 
         return MoneyControl.Answer(writer => Write(writer, list, state, now, named));

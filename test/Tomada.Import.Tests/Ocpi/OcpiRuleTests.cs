@@ -51,6 +51,7 @@ public class OcpiRuleTests
     [InlineData("\"country\":\"BRA\"", "\"country\":\"Brasil\"", "no code of three letters")]
     [InlineData("\"publish\":true,", "", "without 'publish'")]
     [InlineData("America/Bahia", "Brasil/Bahia", "that of the city it names")]
+    [InlineData("America/Bahia", "America/Bahai", "a misspelled time zone")]
     [InlineData("America/Bahia", "Nowhere", "the country's nearest")]
     [InlineData("America/Bahia", "UTC", "the country's nearest")]
     [InlineData("\"BRA\",\"time_zone\":\"America/Bahia\"", "\"NLD\"", "that of the country")]

@@ -104,6 +104,23 @@ public sealed class FolderStationsTests : IDisposable
         Assert.Contains(read.LeftOut, each => each.Key.Contains("does not hold today"));
     }
 
+    [Theory]
+    [InlineData(1, "2026d")]
+    [InlineData(2, "2026f")]
+    [InlineData(3, "2026f")]
+    public void Only_a_tariff_with_local_times_follows_the_zones_of_the_edition(
+        int edition, string version)
+    {
+        JsonObject night = StationFolder.Tariff("NIGHT", 1);
+        night["elements"]![0]!["restrictions"] = new JsonObject { ["start_time"] = "22:00" };
+        _stations.Priced(night, StationFolder.Tariff("T1", 2));
+
+        Assert.Equal(
+            [("night", version), ("t1", "2026d")],
+            Read(new Edition(edition)).First.OfType<PutOcpiTariff>()
+                .Select(each => (each.Id.Name, each.Tariff.TimeZones)));
+    }
+
     [Fact]
     public void Two_ids_that_are_one_here_are_never_merged()
     {

@@ -188,6 +188,11 @@ internal sealed class LocationMender(CompanyId? party, string? feedTime)
             mending.Did(
                 "location: a time zone that is none became that of the city it names", zone);
         }
+        else if (TimeZones.Misspelled(zone ?? "", country) is { } meant)
+        {
+            location["time_zone"] = meant;
+            mending.Did("location: a misspelled time zone was corrected", zone);
+        }
     }
 
     private string? Evses(JsonObject location, Mending mending)

@@ -34,7 +34,7 @@ internal sealed record SiteHours(string Zone, OpenHours? Hours)
 
     /// <summary>Every stretch of a window in which nobody comes in or out.</summary>
     public IEnumerable<TimeWindow> Closed(TimeWindow within) =>
-        Hours is null ? [] : ClosedTimes.Of(Hours, Zone, within);
+        Hours is null ? [] : ClosedTimes.Of(Hours, Zone, Edition.Newest, within);
 
     /// <summary>Without exceptions that are over: they say nothing more.</summary>
     public OpenHours? From(Timestamp now) => Hours is null ? null : Hours with

@@ -40,8 +40,7 @@ internal static class TariffMender
             Upper(tariff, "currency");
             if (tariff.Text("currency") is { } currency && !Currencies.Has(currency))
             {
-                throw new FormatException(
-                    $"currency: '{currency}' is no money of ISO 4217, as BRL or EUR");
+                throw new FormatException($"currency: {Currencies.WhyNot(currency)}");
             }
 
             Upper(tariff, "tax_included");

@@ -26,6 +26,22 @@ internal static class TimeZones
     public static string? OfCity(string text) =>
         s_ofCity[text[(text.LastIndexOf('/') + 1)..].Replace(' ', '_')].FirstOrDefault();
 
+    /// <summary>Returns the country's zone that a text misspells; null if there is none.</summary>
+    public static string? Misspelled(string text, string? country) =>
+        Spelling.Nearest(text, s_ofCountry[country ?? ""].Select(each => each.ZoneId));
+
+    /// <summary>Explains that a name is unknown, and suggests the likely zone.</summary>
+    public static string WhyNot(string name)
+    {
+        string typed = name.Trim().Replace(' ', '_');
+        string city = typed[(typed.LastIndexOf('/') + 1)..];
+        string? likelyCity = Spelling.Nearest(city, s_ofCity.Select(each => each.Key));
+        string? likely = s_ofCity[likelyCity ?? ""].FirstOrDefault()
+            ?? Spelling.Nearest(typed, ZoneData.Of(LocalClock.Version).Ids);
+        return $"'{name}' is not an IANA time zone; "
+            + (likely is null ? "use a name such as America/Bahia" : $"did you mean {likely}?");
+    }
+
     /// <summary>Whether all of a country has one time.</summary>
     public static bool HasOne(string? country) => s_ofCountry[country ?? ""].Count() == 1;
 

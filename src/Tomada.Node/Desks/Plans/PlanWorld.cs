@@ -66,7 +66,8 @@ public sealed record PlanWorld(
     /// changed, and no offer began or ended between.
     /// </summary>
     public bool IsSameFor(PlanWorld other) =>
-        ReferenceEquals(State.Calendar, other.State.Calendar)
+        State.Edition == other.State.Edition
+        && ReferenceEquals(State.Calendar, other.State.Calendar)
         && ReferenceEquals(State.Members, other.State.Members)
         && ReferenceEquals(State.Evses, other.State.Evses)
         && ReferenceEquals(State.Locations, other.State.Locations)
@@ -121,6 +122,7 @@ public sealed record PlanWorld(
         ? [.. ClosedTimes.Of(
             hours,
             site.TimeZone,
+            State.Edition,
             new TimeWindow(Now, Now.Plus(TimeSpan.FromMilliseconds(State.Rules.HorizonMs, 0))))]
         : [];
 

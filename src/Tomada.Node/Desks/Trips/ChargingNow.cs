@@ -94,7 +94,7 @@ internal static class ChargingNow
     {
         PutLocation site = state.Locations[evse.Published.Location];
         TimeWindow day = new(from, from.Plus(DeskLimits.NowAtMost));
-        return site.Hours?.FirstClosed(day, site.TimeZone, state.Edition.TimeZones[^1])
+        return site.Hours?.FirstClosed(day, site.TimeZone, LocalClock.VersionOf(state.Edition))
             is { } closed
                 ? Floor(closed, gridMs)
                 : new Timestamp(long.MaxValue);

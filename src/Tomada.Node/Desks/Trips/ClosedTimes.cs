@@ -1,4 +1,5 @@
 using NodaTime;
+using NodaTime.TimeZones;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -10,11 +11,12 @@ public static class ClosedTimes
     /// <summary>Every stretch of a window in which the site is closed, in any order.</summary>
     /// <param name="hours">Its hours.</param>
     /// <param name="timeZone">Its IANA time zone.</param>
+    /// <param name="edition">Selects the time zone data, as it does in the rules.</param>
     /// <param name="within">The window; some weeks at most.</param>
     public static IEnumerable<TimeWindow> Of(
-        OpenHours hours, string timeZone, TimeWindow within)
+        OpenHours hours, string timeZone, Edition edition, TimeWindow within)
     {
-        DateTimeZone zone = ZoneData.Of(LocalClock.Version)[timeZone];
+        DateTimeZone zone = LocalClock.Zone(LocalClock.VersionOf(edition), timeZone);
         Timestamp closedFrom = within.From;
         foreach (TimeWindow open in hours.Opened.Concat(Week(hours, zone, within))
             .OrderBy(each => each.From))
@@ -38,31 +40,43 @@ public static class ClosedTimes
         }
     }
 
+    /// <summary>
+    /// The rules read the local clock at each instant, so an hour that the clock repeats counts
+    /// twice and one that it skips does not count. Each stretch with one offset is taken by itself.
+    /// </summary>
     private static IEnumerable<TimeWindow> Week(
         OpenHours hours, DateTimeZone zone, TimeWindow within)
     {
-        LocalDate last = DateOf(within.Until, zone);
-        for (LocalDate day = DateOf(within.From, zone); day <= last; day = day.PlusDays(1))
+        Interval all = new(InstantOf(within.From), InstantOf(within.Until));
+        foreach (ZoneInterval piece in zone.GetZoneIntervals(all))
         {
-            foreach (OpenSpan span in hours.Week.Where(
-                each => (int)each.Day == (int)day.DayOfWeek))
+            Instant start = piece.HasStart ? Instant.Max(piece.Start, all.Start) : all.Start;
+            Instant end = piece.HasEnd ? Instant.Min(piece.End, all.End) : all.End;
+            Offset offset = piece.WallOffset;
+            LocalDate last = end.WithOffset(offset).Date;
+            for (LocalDate day = start.WithOffset(offset).Date; day <= last; day = day.PlusDays(1))
             {
-                Timestamp from = At(zone, day, span.FromMinute);
-                Timestamp until = At(zone, day, span.UntilMinute);
-                if (from < until)
+                Instant midnight = day.AtMidnight().WithOffset(offset).ToInstant();
+                foreach (OpenSpan span in hours.Week.Where(
+                    each => (int)each.Day == (int)day.DayOfWeek))
                 {
-                    yield return new TimeWindow(from, until);
+                    Instant from =
+                        Instant.Max(start, midnight + Duration.FromMinutes(span.FromMinute));
+                    Instant until =
+                        Instant.Min(end, midnight + Duration.FromMinutes(span.UntilMinute));
+                    if (from < until)
+                    {
+                        yield return new TimeWindow(TimestampOf(from), TimestampOf(until));
+                    }
                 }
             }
         }
     }
 
-    private static LocalDate DateOf(Timestamp time, DateTimeZone zone) =>
-        Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date;
+    private static Instant InstantOf(Timestamp time) =>
+        Instant.FromUnixTimeMilliseconds(time.UnixMs);
 
-    private static Timestamp At(DateTimeZone zone, LocalDate day, int minute) =>
-        new(zone.AtLeniently(day.AtMidnight().PlusMinutes(minute)).ToInstant()
-            .ToUnixTimeMilliseconds());
+    private static Timestamp TimestampOf(Instant time) => new(time.ToUnixTimeMilliseconds());
 
     private static Timestamp Earlier(Timestamp one, Timestamp other) => one < other ? one : other;
 }
