@@ -29,8 +29,8 @@ public sealed class OcpiExampleTests
     [Fact]
     public void The_example_with_a_step_of_100_Wh_is_billed_with_its_step()
     {
-        // The specification prints 5.61 for 20.45 kWh, the price without the step; its own
-        // step_size makes that 20.5 kWh: 5.625, and half-even 5.62.
+        // The specification bills 20.45 kWh as 20.5 kWh in its text: 5.625, half-even 5.62. Its
+        // table has 5.61, the price without the step.
         Tariff tariff = Read("3_alt_url");
 
         Assert.Equal(562, Price(tariff, 20_450, 60).Amount);

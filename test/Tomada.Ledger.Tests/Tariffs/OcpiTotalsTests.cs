@@ -12,6 +12,7 @@ public sealed class OcpiTotalsTests
 {
     private const string Berlin = "Europe/Berlin";
 
+    // For 3_alt_url the specification's text bills the step of 100 Wh, and its table does not.
     [Theory]
     [InlineData("8_simple_025kwh", "09:00 charge 60 20000", 5_000_000, 5_500_000)]
     [InlineData("9_025kwh_start", "09:00 charge 60 20000", 5_500_000, 6_100_000)]
@@ -26,6 +27,7 @@ public sealed class OcpiTotalsTests
     [InlineData("20_simple_north_american_inclusive", "09:00 charge 150 0", 5_250_000, 5_250_000)]
     [InlineData("13_simple_3hour_5parking", "09:00 charge 150 0 park 42", 11_250_000, 12_750_000)]
     [InlineData("2_alt_text", "09:00 charge 150 0", 4_750_000, 4_997_000)]
+    [InlineData("3_alt_url", "09:00 charge 60 20450", 5_625_000, 6_237_500)]
     [InlineData("5_free_of_charge", "09:00 charge 60 20000", 0, 0)]
     [InlineData("4_complex", "09:30 charge 165 9000 16000 park 42", 9_000_000, 10_300_000)]
     [InlineData(
@@ -63,49 +65,17 @@ public sealed class OcpiTotalsTests
         Assert.Equal(new Money(25, Currency.Eur), price.Taxes);
     }
 
-    [Theory]
-    [InlineData(1_250_000, 12_375_000, 13_975_000)]
-    [InlineData(1_200_000, 12_280_000, 13_861_000)]
-    public void The_complex_Saturday_is_printed_as_if_its_hour_cost_1_20(
-        long hourMicros, long beforeMicros, long afterMicros)
+    [Fact]
+    public void The_complex_Saturday_costs_what_its_tariff_says()
     {
-        // The example file says 1.25 an hour, which makes 12.375; the printed 12.28 is 1.20.
-        OcpiTariff read = Read("4_complex");
-        OcpiTariff tariff = read with
-        {
-            Elements = [.. read.Elements.Select(element =>
-                element.Components[0].PriceMicros != 1_250_000 ? element : element with
-                {
-                    Components = [element.Components[0] with { PriceMicros = hourMicros }],
-                })],
-        };
-
+        // The specification prints 12.28: its table has 2.28 for 114 minutes at 1.25 an hour,
+        // which is 2.375.
         SessionPrice price = OcpiPricing.Price(
-            tariff, Stories.Of("2026-11-28", "13:30 charge 114 60000 43000 park 71", Berlin));
+            Read("4_complex"),
+            Stories.Of("2026-11-28", "13:30 charge 114 60000 43000 park 71", Berlin));
 
-        Assert.Equal(beforeMicros, price.BeforeTaxesMicros);
-        Assert.Equal(afterMicros, price.AfterTaxesMicros);
-        Assert.Equal(afterMicros == 13_861_000 ? 1386 : 1398, price.AfterTaxes.Amount);
-    }
-
-    [Theory]
-    [InlineData(100, 5_625_000, 6_237_500)]
-    [InlineData(1, 5_612_500, 6_223_750)]
-    public void The_example_with_a_step_of_100_Wh_is_printed_without_its_step(
-        int step, long beforeMicros, long afterMicros)
-    {
-        // 20.45 kWh at 0.25 and 0.50: printed are 5.61 and 6.22; its own step makes 20.5 kWh.
-        OcpiTariff read = Read("3_alt_url");
-        OcpiTariff tariff = read with
-        {
-            Elements = [new OcpiElement(
-                [.. read.Elements[0].Components.Select(each => each with { StepSize = step })])],
-        };
-
-        SessionPrice price = OcpiPricing.Price(tariff, Monday("09:00 charge 60 20450"));
-
-        Assert.Equal(beforeMicros, price.BeforeTaxesMicros);
-        Assert.Equal(afterMicros, price.AfterTaxesMicros);
+        Assert.Equal((12_375_000, 13_975_000), (price.BeforeTaxesMicros, price.AfterTaxesMicros));
+        Assert.Equal(1398, price.AfterTaxes.Amount);
     }
 
     [Fact]

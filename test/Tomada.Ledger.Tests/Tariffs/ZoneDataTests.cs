@@ -1,3 +1,4 @@
+using NodaTime;
 using NodaTime.TimeZones;
 using Tomada.Primitives;
 using Xunit;
@@ -66,6 +67,20 @@ public sealed class ZoneDataTests
             Winnipeg);
 
         Assert.Equal(dear * 100_000L, OcpiPricing.Price(tariff, session).BeforeTaxesMicros);
+    }
+
+    [Fact]
+    public void The_versions_have_the_same_names_and_differ_in_few_zones()
+    {
+        (IDateTimeZoneProvider old, IDateTimeZoneProvider next) =
+            (ZoneData.Of("2026d"), ZoneData.Of("2026f"));
+        ZoneEqualityComparer same = ZoneEqualityComparer.ForInterval(
+            new Interval(Instant.FromUtc(2026, 1, 1, 0, 0), Instant.FromUtc(2040, 1, 1, 0, 0)));
+
+        Assert.Equal(old.Ids, next.Ids);
+        Assert.Equal(
+            ["America/Havana", "America/Rainy_River", Winnipeg, "Canada/Central", "Cuba"],
+            old.Ids.Where(id => !same.Equals(old[id], next[id])));
     }
 
     private static string VersionInside(byte[] file) =>
