@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json;
 using Tomada.Cli.Cars;
 using Tomada.Cli.Import.Ocpi;
-using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Ground;
