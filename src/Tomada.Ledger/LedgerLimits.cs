@@ -27,6 +27,62 @@ public static class LedgerLimits
     public const int BlockTransactionBytesMax = 2 * 1_024 * 1_024;
 
     /// <summary>
+    /// Steps of work (<see cref="WorkMeter"/>) after which no further transaction enters a block,
+    /// from edition 3 on. The transaction that reaches them is still in.
+    /// </summary>
+    public const int BlockStepsMax = 70_000;
+
+    /// <summary>
+    /// Steps of a block that any member may use. The rest is reserved in equal shares.
+    /// </summary>
+    public const int SharedStepsMax = 45_000;
+
+    /// <summary>Steps after which a block acts on no further deadline.</summary>
+    public const int SweepStepsMax = 15_000;
+
+    /// <summary>Steps after which a block removes no further trip from the state.</summary>
+    public const int RetiringStepsMax = 8_000;
+
+    /// <summary>Steps after which long timer work stops and continues in a later block.</summary>
+    public const int TimerStepMax = 5_000;
+
+    /// <summary>Steps after which a trip is rejected as too complex to check.</summary>
+    public const int TripStepsMax = 15_000;
+
+    /// <summary>Most locations of one member, from edition 3 on.</summary>
+    public const int LocationsPerMemberMax = 100_000;
+
+    /// <summary>Most EVSEs of one member, from edition 3 on.</summary>
+    public const int EvsesPerMemberMax = 250_000;
+
+    /// <summary>Most tariff IDs of one member, from edition 3 on.</summary>
+    public const int TariffsPerMemberMax = 50_000;
+
+    /// <summary>
+    /// Most legs of one eMSP's trips in the state, from edition 3 on. A leg counts until it is
+    /// settled and <see cref="EndedStaysMs"/> have passed.
+    /// </summary>
+    public const int LegsPerMemberMax = 2_000_000;
+
+    /// <summary>
+    /// Key changes that a member can make at any pace, from edition 3 on. It gets one more for each
+    /// day since genesis.
+    /// </summary>
+    public const int KeyChangesAheadMax = 100;
+
+    /// <summary>Longest reservation window from edition 3 on, extensions included: 24 hours.
+    /// </summary>
+    public const long WindowMaxMs = 24L * 60 * 60 * 1_000;
+
+    /// <summary>How long a CPO must wait for a driver before it can free the EVSE: 15 minutes.
+    /// </summary>
+    public const long NoShowMs = 15L * 60 * 1_000;
+
+    /// <summary>How long a former member's EVSEs stay published, in case it returns: 30 days.
+    /// </summary>
+    public const long FormerEvsesStayMs = 30L * 24 * 60 * 60 * 1_000;
+
+    /// <summary>
     /// Most deadlines that one block acts on; the rest waits for the next.
     /// </summary>
     public const int SweepMax = 1_024;
@@ -68,6 +124,12 @@ public static class LedgerLimits
 
     /// <summary>Most bookings of one EVSE at a time; a further one is refused.</summary>
     public const int BookingsMax = 10_000;
+
+    /// <summary>
+    /// The same from edition 3 on, because a change hashes the whole calendar. It is more than one
+    /// booking for every half hour of 30 days.
+    /// </summary>
+    public const int BoundedBookingsMax = 1_500;
 
     /// <summary>Most other choices of a trip that may wait.</summary>
     public const int ChoicesMax = 12;

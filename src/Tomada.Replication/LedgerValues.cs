@@ -106,10 +106,17 @@ internal sealed class LedgerValues(
             count,
             Math.Max(1, ReplicationLimits.BatchBytesMax >> halvings),
             each => Admission.Refuse(Tip, each, time, VerifiedSignatures.Before) is null);
+        bool isTrimmed = false;
         while (true)
         {
             AppliedBlock made =
                 BlockExecution.Build(Tip, batch, time, self, request.ParentCertificate, verify);
+            if (made.IsFull && !isTrimmed)
+            {
+                (batch, isTrimmed) = (OldestThatFit(batch, made), true);
+                continue;
+            }
+
             byte[] bytes = Block.Codec.Encode(made.Block);
             if (bytes.Length > Limits.ValueBytesMax && batch.Count > 0)
             {
@@ -120,6 +127,25 @@ internal sealed class LedgerValues(
 
             return made.IsEmpty ? null : Remember(made, bytes).Encoded;
         }
+    }
+
+    /// <summary>
+    /// Keeps of each company about as many transactions as fitted, but its oldest. A full block
+    /// leaves out the highest IDs, and those would wait for as long as the load lasts.
+    /// </summary>
+    private static List<SignedTransaction> OldestThatFit(
+        List<SignedTransaction> batch, AppliedBlock full)
+    {
+        Dictionary<CompanyId, int> fitted = full.Transactions.OfType<SignedTransaction>()
+            .CountBy(each => each.Content.Company).ToDictionary();
+        return
+        [
+            .. batch.GroupBy(each => each.Content.Company).SelectMany(own =>
+            {
+                int count = fitted.GetValueOrDefault(own.Key);
+                return count == own.Count() ? own : own.Take(Math.Max(1, count - (count / 8)));
+            }),
+        ];
     }
 
     private LedgerValue Remember(AppliedBlock applied, byte[] bytes)

@@ -26,6 +26,13 @@ public sealed record AppliedBlock(
     ImmutableArray<StateValue> Written,
     RetiredRows Retired)
 {
+    /// <summary>Whether a transaction was left out because the block had no steps for it.
+    /// </summary>
+    public bool IsFull { get; init; }
+
+    /// <summary>The work that it took, as <see cref="WorkMeter"/> counts it.</summary>
+    public long Steps { get; init; }
+
     /// <summary>Whether it has neither a transaction nor an effect of a deadline.</summary>
     public bool IsEmpty => Seal.Count == 0;
 }

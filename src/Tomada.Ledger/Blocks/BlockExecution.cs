@@ -38,17 +38,23 @@ public static class BlockExecution
             : RetiredRows.None;
         List<Entry> entries = [];
         WaitServing waiting = new(state, entries);
+        EditionUpgrade.Run(state);
         Sweeping.Run(state, entries);
         waiting.Run();
         List<SignedTransaction?> entered = [];
+        TransactionBudget budget = new(state);
+        VerifySignature counting = budget.Counting(verify);
         foreach (SignedTransaction transaction in BlockOrder.Arrange(transactions, proposer))
         {
-            if (Admission.Refuse(state, transaction, verify) is null)
+            CompanyId sender = transaction.Content.Company;
+            if (budget.HasRoomFor(sender) && Admission.Refuse(state, transaction, verify) is null)
             {
+                budget.Begin(transaction);
                 entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
-                entries.Add(Execute(state, transaction, verify));
+                entries.Add(Execute(state, transaction, counting));
                 entered.Add(transaction);
                 waiting.Run();
+                budget.End(sender);
             }
         }
 
@@ -56,6 +62,7 @@ public static class BlockExecution
         PeriodSchedule.Run(state);
         entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
         RetiringIndex.Update(state);
+        Footprints.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
         LedgerState after = parent.With(rows, tree).With(LegacyCleanup.After(state));
@@ -69,7 +76,11 @@ public static class BlockExecution
             [.. entered],
             after.Sealed(seal, digest),
             state.Written,
-            retired);
+            retired)
+        {
+            IsFull = budget.IsFull,
+            Steps = state.Work.Steps,
+        };
     }
 
     /// <summary>Builds a block again from its transactions and header; the caller compares.
@@ -146,9 +157,17 @@ public static class BlockExecution
         Lane used = state.Lanes.TryGet(lane, out Lane? row) ? row : Lane.Unused;
         state.Lanes.Put(lane, used.Use(content.Number));
 
+        if (content.Body.IsAboutMembers)
+        {
+            // These rules search all members, proposals, evidence and earlier keys.
+            state.Work.Add((4 * state.Members.Rows.Count) + state.Proposals.Rows.Count
+                + (state.MemberHistory.Rows.Count / 4));
+        }
+
         int before = state.Writes;
         TransactionContext context = new(transaction.Id, content.Company, verify);
-        Outcome outcome = Dispatch.Apply(state, context, content.Body);
+        Outcome outcome = Quotas.Refuse(state, content.Company, content.Body)
+            ?? Dispatch.Apply(state, context, content.Body);
         if (!outcome.IsApplied)
         {
             state.RollBackTo(before);

@@ -18,6 +18,7 @@ public abstract record Effect
         .Case(5, MemberChangeWaits.Codec)
         .Case(6, MemberProposalEnded.Codec)
         .Case(7, EquivocationProven.Codec)
+        .Case(20, DeadlineRan.Codec)
         .Case(40, TripHeld.Codec)
         .Case(41, TripConfirmed.Codec)
         .Case(42, TripRefused.Codec)
@@ -63,6 +64,16 @@ public sealed record RulesChanged(Rules Rules, ClockAnchor Clock) : Effect
     public static new Codec<RulesChanged> Codec { get; } = RecordCodec<RulesChanged>.Part()
         .Field(1, "rules", x => x.Rules, Rules.Codec)
         .Field(2, "clock", x => x.Clock, ClockAnchor.Codec);
+}
+
+/// <summary>
+/// A deadline did work that has no other effect. A block without entries is never decided, so the
+/// work would otherwise stay due.
+/// </summary>
+public sealed record DeadlineRan(DeadlineSubject Subject) : Effect
+{
+    public static new Codec<DeadlineRan> Codec { get; } = RecordCodec<DeadlineRan>.Part()
+        .Field(1, "subject", x => x.Subject, DeadlineSubject.Codec);
 }
 
 /// <summary>Every leg of the trip is held until the deadline.</summary>

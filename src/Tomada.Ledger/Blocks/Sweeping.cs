@@ -5,19 +5,22 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Does what is due at the beginning of a block. Entries are bounded in number and in bytes, so
-/// what a sweep leaves is done by the next blocks; meanwhile the rules treat a passed deadline as
-/// passed.
+/// Does what is due at the beginning of a block. Entries are bounded in number, bytes and steps
+/// of work, so what a sweep leaves is done by the next blocks; meanwhile the rules treat a passed
+/// deadline as passed.
 /// </summary>
 internal static class Sweeping
 {
     public static void Run(Working state, List<Entry> entries)
     {
         Deadline[] due = [.. Deadlines.Due(state).Take(LedgerLimits.SweepMax)];
+        long end = state.Edition.BoundsWork
+            ? state.Work.Steps + LedgerLimits.SweepStepsMax
+            : long.MaxValue;
         int bytes = 0;
         foreach (Deadline deadline in due)
         {
-            if (bytes >= LedgerLimits.SweepBytesMax)
+            if (bytes >= LedgerLimits.SweepBytesMax || state.Work.Steps >= end)
             {
                 return;
             }
@@ -28,8 +31,15 @@ internal static class Sweeping
                 continue;
             }
 
+            int before = entries.Count;
+            state.Work.BeginUnit();
             Deadlines.Clear(state, deadline.Subject.Kind, deadline.Subject.Id);
-            Act(state, deadline.Subject);
+            Act(state, entries, deadline.Subject);
+            if (state.Edition.BoundsWork && state.EffectCount == 0 && entries.Count == before)
+            {
+                state.Emit(new DeadlineRan(deadline.Subject));
+            }
+
             if (state.EffectCount > 0)
             {
                 RuleEntry entry = new(state.TakeEffects());
@@ -39,7 +49,7 @@ internal static class Sweeping
         }
     }
 
-    private static void Act(Working state, DeadlineSubject subject)
+    private static void Act(Working state, List<Entry> entries, DeadlineSubject subject)
     {
         switch (subject.Kind)
         {
@@ -63,6 +73,15 @@ internal static class Sweeping
                 break;
             case DeadlineKind.Snooze:
                 WaitRules.Wake(state, new TripId(Digest.Parse(subject.Id)));
+                break;
+            case DeadlineKind.WaitingOffer:
+                WaitOffers.Resume(state, entries, EvseId.Parse(subject.Id));
+                break;
+            case DeadlineKind.FormerMemberTrips:
+                FormerMembers.EndTrips(state, entries, subject.Id);
+                break;
+            case DeadlineKind.FormerMemberEvses:
+                FormerMembers.WithdrawEvses(state, CompanyId.Parse(subject.Id));
                 break;
             case DeadlineKind.Dispute:
                 DisputeRules.Decide(state, ChargeId.Parse(subject.Id));

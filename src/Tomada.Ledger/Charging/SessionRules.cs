@@ -146,11 +146,27 @@ internal static class SessionRules
         Deadlines.Clear(state, DeadlineKind.SessionSilence, session.Id.ToString());
         if (completed.LastAt > completed.Start.At)
         {
+            CountPricing(state, completed);
             CdrRules.Issue(state, completed);
         }
 
         PlugRules.Forget(state, session.Evse);
         TripRules.EndLeg(state, session.Id.Leg, LegState.Fulfilled);
+    }
+
+    private static void CountPricing(Working state, Session session)
+    {
+        LegRequest request = TripRules.FindLeg(state, session.Id.Leg)!.Request;
+        if (!state.OcpiTariffs.TryGet(request.Tariff, out OcpiTariff? tariff))
+        {
+            return;
+        }
+
+        // The invariants price it a second time, and a session beyond its window is priced twice.
+        int times = session.LastAt > request.Window.Until ? 4 : 2;
+        int readings = state.Of(Tables.Readings).Get(session.Id).Readings.Length;
+        long cuts = OcpiPricing.StepsOf(tariff, request.Window with { Until = session.LastAt });
+        state.Work.Add(times * (10 + cuts + (readings * (1 + (tariff.Elements.Length / 8)))));
     }
 
     private static Outcome? RefuseLeg(

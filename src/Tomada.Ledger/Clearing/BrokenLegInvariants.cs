@@ -29,7 +29,7 @@ internal static class BrokenLegInvariants
                 leg,
                 broken.TimeZone!,
                 broken.IsPricedByOcpi == true)
-            : BrokenLeg.PenaltyOf(leg.Request, trip.Home, broken.Permille);
+            : BrokenLeg.PenaltyOf(leg, trip.Home, broken.Permille);
         Invariant.Require(
             broken.Owner == leg.Owner && broken.Home == trip.Home && broken.Penalty == penalty,
             $"I7 the penalty of leg {id} recomputes");

@@ -102,12 +102,14 @@ internal static class MembershipConclusion
             state.RulesVotes.Remove(leaving);
             CreditRules.Forget(state, leaving);
             PageRules.Forget(state, leaving);
+            FormerMembers.Schedule(state, leaving);
         }
 
         if (change.Joining is { } joining)
         {
             state.Parties.Remove(joining.Member.Company);
             state.Members.Put(joining.Member.Company, joining.Member);
+            FormerMembers.Readmit(state, joining.Member.Company);
         }
 
         if (change is MemberChange.Rotate rotate)

@@ -24,7 +24,7 @@ namespace Tomada.Ledger;
 /// <param name="ClockFactor">Speed of the ledger clock; 1 unless genesis says simulated; 1 to
 /// 7,200.</param>
 /// <param name="BreakPenaltyPermille">What an owner owes the home company for a confirmed leg that
-/// it breaks, in thousandths of the leg's price cap; 1 to 1,000, default 200; absent: nothing.
+/// it breaks, in thousandths of the leg's price; 1 to 1,000, default 200; absent: nothing.
 /// </param>
 /// <param name="IdleCapPermille">What the time of a car that stays after its window may cost beside
 /// the leg's price cap, in thousandths of that cap; 1 to 10,000, default 1,000; absent: nothing.

@@ -18,6 +18,11 @@ internal static class RetiringRules
         (int, Retirement)[] due = [.. RetiringQueues.Due(state).Take(LedgerLimits.RetiringMax)];
         foreach ((int queue, Retirement each) in due)
         {
+            if (state.Edition.BoundsWork && state.Work.Steps >= LedgerLimits.RetiringStepsMax)
+            {
+                break;
+            }
+
             RetiringQueues.Remove(state, queue, each);
             if (each.Period == 0)
             {
@@ -98,8 +103,14 @@ internal static class RetiringRules
     private static void RetireEvses(Working state)
     {
         EvseId[] loose = [.. state.Of(Tables.LooseEvses).Rows.Keys.Take(LedgerLimits.RetiringMax)];
+        state.Work.BeginUnit();
         foreach (EvseId id in loose)
         {
+            if (state.Edition.BoundsWork && state.Work.UnitSteps >= LedgerLimits.TimerStepMax)
+            {
+                return;
+            }
+
             PutEvse published = state.Evses.Get(id).Published;
             LocationId site = published.Location;
             TariffNames.Change(state, published, now: null);

@@ -27,6 +27,15 @@ public enum DeadlineKind
     /// <summary>A trip on the waiting list takes offers again; the subject is the trip.</summary>
     Snooze = 7,
 
+    /// <summary>An offer to a waiting list continues; the subject is the EVSE.</summary>
+    WaitingOffer = 8,
+
+    /// <summary>A former member's trips end; the subject is company or company/trip.</summary>
+    FormerMemberTrips = 9,
+
+    /// <summary>A former member's EVSEs are withdrawn; the subject is the company.</summary>
+    FormerMemberEvses = 10,
+
     /// <summary>Silence decides a dispute; the subject is the session.</summary>
     Dispute = 20,
 

@@ -56,7 +56,7 @@ public abstract class Table(string name, bool isProven, int index)
 
     internal abstract object NoRows { get; }
 
-    internal abstract WorkingTable Open(object rows, Stack<WorkingTable> written);
+    internal abstract WorkingTable Open(object rows, Stack<WorkingTable> written, WorkMeter work);
 
     internal abstract int Count(object rows);
 
@@ -86,9 +86,11 @@ public sealed class Table<TKey, TValue> : Table
         int index,
         Codec<TKey> key,
         Codec<TValue> value,
-        Func<StateRows, IEnumerable<KeyValuePair<TKey, TValue>>>? derive)
+        Func<StateRows, IEnumerable<KeyValuePair<TKey, TValue>>>? derive,
+        Func<TValue, int>? sizeSteps = null)
         : base(name, derive is null, index)
     {
+        SizeSteps = sizeSteps;
         Key = key;
         Value = value;
         _derive = derive;
@@ -101,6 +103,9 @@ public sealed class Table<TKey, TValue> : Table
     public Codec<TValue> Value { get; }
 
     public override string KeyAllowed => Key.Allowed;
+
+    /// <summary>For rows that can be large: the steps that hashing one takes.</summary>
+    internal Func<TValue, int>? SizeSteps { get; }
 
     internal override object NoRows => ImmutableSortedDictionary<TKey, TValue>.Empty;
 
@@ -132,9 +137,9 @@ public sealed class Table<TKey, TValue> : Table
         return true;
     }
 
-    internal override WorkingTable Open(object rows, Stack<WorkingTable> written) =>
+    internal override WorkingTable Open(object rows, Stack<WorkingTable> written, WorkMeter work) =>
         new WorkingTable<TKey, TValue>(
-            this, (ImmutableSortedDictionary<TKey, TValue>)rows, written);
+            this, (ImmutableSortedDictionary<TKey, TValue>)rows, written, work);
 
     internal override int Count(object rows) =>
         ((ImmutableSortedDictionary<TKey, TValue>)rows).Count;

@@ -105,14 +105,18 @@ public static class Tables
     /// Open ones, those with unsettled money, and those that ended within
     /// <see cref="LedgerLimits.EndedStaysMs"/>.
     /// </summary>
-    public static Table<TripId, Trip> Trips { get; } = Proven("trip", TripId.Codec, Trip.Codec);
+    public static Table<TripId, Trip> Trips { get; } = Proven(
+        "trip",
+        TripId.Codec,
+        Trip.Codec,
+        trip => trip.Legs.Length * (6 + (2 * (trip.Waiting?.Others.Length ?? 0))));
 
     /// <summary>
     /// Bookings of legs that have not ended; at most <see cref="LedgerLimits.BookingsMax"/> of an
     /// EVSE.
     /// </summary>
     public static Table<EvseId, ImmutableArray<Booking>> Calendar { get; } =
-        Proven("calendar", EvseId.Codec, CalendarRules.RowCodec);
+        Proven("calendar", EvseId.Codec, CalendarRules.RowCodec, row => row.Length / 2);
 
     /// <summary>
     /// Legs that their owners broke, with what they owe for it. Of <see cref="Trips"/>.
@@ -133,8 +137,8 @@ public static class Tables
     /// Readings of the sessions that an OCPI tariff prices. Of <see cref="Trips"/>; at most
     /// <see cref="LedgerLimits.ReadingsMax"/> of a session.
     /// </summary>
-    public static Table<SessionId, SessionReadings> Readings { get; } =
-        Proven("session-readings", SessionId.Codec, SessionReadings.Codec);
+    public static Table<SessionId, SessionReadings> Readings { get; } = Proven(
+        "session-readings", SessionId.Codec, SessionReadings.Codec, row => row.Readings.Length / 4);
 
     /// <summary>How an OCPI tariff priced a session. Of <see cref="Trips"/>.</summary>
     public static Table<SessionId, CdrPrice> CdrPrices { get; } =
@@ -215,6 +219,18 @@ public static class Tables
     /// </summary>
     public static Table<ConductId, Conduct> Conducts { get; } =
         Proven("conduct", ConductId.Codec, Conduct.Codec);
+
+    /// <summary>
+    /// Free time that a block had no steps left to offer to every waiting trip; at most one row for
+    /// each EVSE, with a deadline.
+    /// </summary>
+    public static Table<EvseId, PendingOffer> PendingOffers { get; } =
+        Proven("pending-offer", EvseId.Codec, PendingOffer.Codec);
+
+    /// <summary>One row from edition 3 on: the edition that open matters were upgraded to.
+    /// </summary>
+    public static Table<int, int> UpgradedTo { get; } =
+        Proven("upgraded-to", s_onlyRow, Codecs.Int(3, Edition.Most));
 
     // Indexes, each with how it follows from the rows above.
 
@@ -335,12 +351,17 @@ public static class Tables
     public static Table<TariffId, int> TariffEvses { get; } =
         Index("tariff-evses", TariffId.Codec, Codecs.Int(1, int.MaxValue), Indexes.TariffEvses);
 
+    /// <summary>What each company has in the state; no row is empty.</summary>
+    public static Table<CompanyId, Footprint> Footprints { get; } =
+        Index("footprint", CompanyId.Codec, Footprint.Codec, Ledger.Footprints.Derive);
+
     /// <summary>All of the above.</summary>
     public static IReadOnlyList<Table> All => s_all;
 
     private static Table<TKey, TValue> Proven<TKey, TValue>(
-        string name, Codec<TKey> key, Codec<TValue> value)
-        where TKey : notnull => Add(new Table<TKey, TValue>(name, s_all.Count, key, value, null));
+        string name, Codec<TKey> key, Codec<TValue> value, Func<TValue, int>? sizeSteps = null)
+        where TKey : notnull =>
+        Add(new Table<TKey, TValue>(name, s_all.Count, key, value, null, sizeSteps));
 
     private static Table<TKey, TValue> Index<TKey, TValue>(
         string name,

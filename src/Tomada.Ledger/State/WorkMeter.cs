@@ -1,13 +1,38 @@
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Counts the work of a block in steps. A step is about a microsecond of CPU time, but it is
-/// counted and never measured, so every member gets the same number. Tables count their own reads
-/// and writes; a rule counts its loops.
+/// Counts the work of a block in steps. A step is at most about a microsecond of CPU time, but it
+/// is counted and never measured, so every member gets the same number. Proven tables count their
+/// writes; a rule counts its loops. The counts decide where a block ends, so they are part of the
+/// edition. Reads and indexes are not counted, and may change.
 /// </summary>
 internal sealed class WorkMeter
 {
+    /// <summary>Reading and logging a transaction, besides its size.</summary>
+    public const int TransactionSteps = 20;
+
+    public const int TransactionBytesPerStep = 16;
+
+    /// <summary>Checking an Ed25519 signature.</summary>
+    public const int SignatureSteps = 60;
+
+    /// <summary>Hashing a row into the state tree, with its indexes and invariants.</summary>
+    public const int RowSteps = 15;
+
+    /// <summary>Checking one leg against its EVSE, besides opening hours and price.</summary>
+    public const int LegSteps = 5;
+
+    /// <summary>A row is hashed once per block; a further write costs this fraction.</summary>
+    public const int RewritesPerHashing = 16;
+
+    private long _unitStart;
+
     public long Steps { get; private set; }
 
+    /// <summary>The steps of the current transaction, deadline or waiting trip.</summary>
+    public long UnitSteps => Steps - _unitStart;
+
     public void Add(long steps) => Steps += steps;
+
+    public void BeginUnit() => _unitStart = Steps;
 }

@@ -110,7 +110,7 @@ public sealed class Working
 
     public WorkingTable<TKey, TValue> Of<TKey, TValue>(Table<TKey, TValue> table)
         where TKey : notnull => (WorkingTable<TKey, TValue>)(
-        _tables[table.Index] ??= table.Open(_parent.Rows[table.Index], _written));
+        _tables[table.Index] ??= table.Open(_parent.Rows[table.Index], _written, Work));
 
     /// <summary>The work of this block so far.</summary>
     internal WorkMeter Work { get; } = new();

@@ -45,6 +45,7 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
     private readonly Table<TKey, TValue> _table;
     private readonly ImmutableSortedDictionary<TKey, TValue> _before;
     private readonly Stack<WorkingTable> _written;
+    private readonly WorkMeter _work;
 
     // Survives a roll-back: a row that was touched and restored is found equal at the end. Its own
     // order reaches nothing.
@@ -58,10 +59,12 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
     /// <param name="table">Which.</param>
     /// <param name="rows">Before the block.</param>
     /// <param name="written">Is told of each write, to take them back in order.</param>
+    /// <param name="work">Counts the writes to a proven table.</param>
     internal WorkingTable(
         Table<TKey, TValue> table, ImmutableSortedDictionary<TKey, TValue> rows,
-        Stack<WorkingTable> written)
+        Stack<WorkingTable> written, WorkMeter work)
     {
+        _work = work;
         _table = table;
         _before = rows;
         _rows = rows;
@@ -153,10 +156,25 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
         if (row.Change.IsNow != isNow
             || !EqualityComparer<TValue>.Default.Equals(row.Change.Now, now))
         {
+            Count(row, isNow, now);
             _newest = new Overwritten(row, row.Change.IsNow, row.Change.Now, _newest);
             _written.Push(this);
             Set(row, isNow, now);
         }
+    }
+
+    private void Count(TouchedRow row, bool isNow, TValue? now)
+    {
+        if (!_table.IsProven)
+        {
+            return;
+        }
+
+        int size = isNow ? _table.SizeSteps?.Invoke(now!) ?? 0 : 0;
+        _work.Add(row.IsCounted
+            ? 1 + (size / WorkMeter.RewritesPerHashing)
+            : WorkMeter.RowSteps + size);
+        row.IsCounted = true;
     }
 
     private void Set(TouchedRow row, bool isNow, TValue? now)
@@ -203,6 +221,8 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
 
         /// <summary>Whether the sorted rows may have it otherwise.</summary>
         public bool IsUnsorted { get; set; }
+
+        public bool IsCounted { get; set; }
 
         public TouchedRow? NextUnsorted { get; set; }
     }

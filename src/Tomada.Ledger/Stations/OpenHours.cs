@@ -74,9 +74,10 @@ public sealed record OpenHours(
         cuts.Add(window.From.UnixMs);
         foreach (Timestamp at in cuts.Select(ms => new Timestamp(ms)).Where(window.Contains))
         {
+            DateTime local = LocalClock.At(zone, at);
             bool isOpen = !Closed.Any(each => each.Contains(at))
                 && (Opened.Any(each => each.Contains(at))
-                    || Week.Any(span => span.Holds(LocalClock.At(zone, at))));
+                    || Week.Any(span => span.Holds(local)));
             if (!isOpen)
             {
                 return at;

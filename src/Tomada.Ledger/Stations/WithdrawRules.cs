@@ -17,16 +17,19 @@ internal static class WithdrawRules
 
         if (!known.IsWithdrawn)
         {
-            state.Evses.Put(body.Evse, known with
-            {
-                Availability = Availability.Inoperative,
-                AvailableUntil = state.Time,
-                Withdrawn = true,
-            });
+            Withdraw(state, known);
         }
 
         return Outcome.Applied;
     }
+
+    public static void Withdraw(Working state, Evse evse) =>
+        state.Evses.Put(evse.Published.Evse, evse with
+        {
+            Availability = Availability.Inoperative,
+            AvailableUntil = state.Time,
+            Withdrawn = true,
+        });
 
     public static Outcome Apply(Working state, TransactionContext context, WithdrawTariff body)
     {

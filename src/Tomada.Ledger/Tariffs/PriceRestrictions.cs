@@ -101,15 +101,19 @@ public sealed record PriceRestrictions(
 
     /// <summary>Whether the price applies to a stretch of a session.</summary>
     internal bool Hold(Stretch at) =>
-        HoldsTime(at.Local)
-        && (StartDate is not { } first || DateOnly.FromDateTime(at.Local) >= first)
-        && (EndDate is not { } end || DateOnly.FromDateTime(at.Local) < end)
-        && (Days.IsEmpty || Days.Contains(DayOf(at.Local)))
+        HoldLocally(at.Local)
         && IsWithin(at.BeforeWh, MinWh, MaxWh)
         && IsWithin(at.PowerW, MinPowerW, MaxPowerW)
         && IsWithin(at.AgeMs, MinDurationS * 1_000, MaxDurationS * 1_000)
         && (!NeedsCurrent
             || (at.CurrentMa is { } current && IsWithin(current, MinCurrentMa, MaxCurrentMa)));
+
+    /// <summary>Whether the restrictions on time of day, date and weekday hold.</summary>
+    internal bool HoldLocally(DateTime local) =>
+        HoldsTime(local)
+        && (StartDate is not { } first || DateOnly.FromDateTime(local) >= first)
+        && (EndDate is not { } end || DateOnly.FromDateTime(local) < end)
+        && (Days.IsEmpty || Days.Contains(DayOf(local)));
 
     private bool HoldsTime(DateTime local)
     {

@@ -66,6 +66,8 @@ public abstract record Body
     /// <summary>The kind's number, as in the encoding.</summary>
     public int KindNumber => s_codec.CaseOf(this).Number;
 
+    internal bool IsAboutMembers => KindNumber < 20;
+
     /// <summary>The number of a kind that has this name.</summary>
     public static int NumberOf(string kind) =>
         s_codec.Cases.Single(each => each.Name == kind).Number;

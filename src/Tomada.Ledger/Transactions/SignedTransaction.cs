@@ -46,6 +46,9 @@ public sealed class SignedTransaction
     /// <summary>Whether its signature covers others too.</summary>
     public bool IsSignedWithOthers => _among is not null;
 
+    /// <summary>Equal for the transactions that were signed together.</summary>
+    internal Digest SignatureHash => Digest.Of(_signature);
+
     public static SignedTransaction Sign(Transaction content, SignMessage sign) =>
         Sign(new UnsignedTransaction(content), sign);
 

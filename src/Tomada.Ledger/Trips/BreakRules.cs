@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
@@ -17,7 +18,8 @@ internal static class BreakRules
             return Outcome.Refused(ReasonCode.LegUnknown);
         }
 
-        if (said.Reason == BreakReason.NotUsed && leg.GivenUpAt is null)
+        bool isNoShow = said.Reason == BreakReason.NotUsed && leg.GivenUpAt is null;
+        if (isNoShow && !state.Edition.FreesBlockedEvses)
         {
             return Outcome.Refused(ReasonCode.NotUsedByRules);
         }
@@ -25,6 +27,7 @@ internal static class BreakRules
         Trip trip = state.Trips.Get(said.Leg.Trip);
         Outcome? refusal = RefuseLeg(state, context, leg, said)
             ?? RefuseTime(state, trip, said)
+            ?? (isNoShow ? RefuseEarly(state, trip, leg) : null)
             ?? RefuseSignature(state, context, body);
         if (refusal is not null)
         {
@@ -33,26 +36,40 @@ internal static class BreakRules
 
         if (said.Reason == BreakReason.NotUsed)
         {
+            // The fee counts until now, because the CPO can sell the rest of the window again.
+            TripRules.Replace(
+                state, said.Leg, leg with { GivenUpAt = leg.GivenUpAt ?? state.Time });
             NoShowRules.End(state, said.Leg);
             return Outcome.Applied;
         }
 
-        int permille = state.Rules.BreakPenaltyPermille ?? 0;
+        Break(
+            state, said.Leg, said.Reason, body.StationSignature is not null,
+            state.Rules.BreakPenaltyPermille ?? 0);
+        return Outcome.Applied;
+    }
+
+    /// <summary>Ends a confirmed leg as broken; its CPO owes that share of its price.</summary>
+    internal static void Break(
+        Working state, LegId id, BreakReason reason, bool isSigned, int permille)
+    {
+        Trip trip = state.Trips.Get(id.Trip);
+        Leg leg = TripProposals.WithPrice(state, trip, trip.Legs[id.Number - 1]);
+        TripRules.Replace(state, id, leg);
         BrokenLeg broken = new(
-            said.Leg,
+            id,
             leg.Owner,
             trip.Home,
-            said.Reason,
-            body.StationSignature is not null,
+            reason,
+            isSigned,
             state.Time,
             permille,
-            BrokenLeg.PenaltyOf(leg.Request, trip.Home, permille),
+            BrokenLeg.PenaltyOf(leg, trip.Home, permille),
             SettledIn: null);
-        state.Of(Tables.BrokenLegs).Put(said.Leg, broken);
+        state.Of(Tables.BrokenLegs).Put(id, broken);
         state.Emit(new LegBroken(broken));
-        TripRules.EndLeg(state, said.Leg, LegState.Broken);
+        TripRules.EndLeg(state, id, LegState.Broken);
         Charge(state, broken);
-        return Outcome.Applied;
     }
 
     // Nobody need accept it: the rules make it of what stands on the ledger, so it is netted next.
@@ -95,6 +112,14 @@ internal static class BreakRules
                 Outcome.Refused(ReasonCode.BrokenAfterEnd, leg.Number, leg.State.ToString()),
             _ => throw new UnreachableException(leg.State.ToString()),
         };
+    }
+
+    private static Outcome? RefuseEarly(Working state, Trip trip, Leg leg)
+    {
+        Timestamp from = NoShowRules.FreeFrom(trip, leg);
+        return state.Time < from
+            ? Outcome.Refused(ReasonCode.NoShowTooEarly, leg.Number, from)
+            : null;
     }
 
     private static Outcome? RefuseTime(Working state, Trip trip, LegBreak said)

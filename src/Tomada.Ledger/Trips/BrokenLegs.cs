@@ -21,7 +21,7 @@ public enum BreakReason
     StationUnreachable = 4,
 
     /// <summary>
-    /// The car did not come. The rules say it, or the owner of a leg that was given up.
+    /// The car did not come. The rules say it, or the CPO when it frees the EVSE.
     /// </summary>
     NotUsed = 5,
 }
@@ -82,7 +82,7 @@ public enum PenaltyState
 /// <param name="IsSigned">Whether the station's signature stands in the log.</param>
 /// <param name="At">Block time.</param>
 /// <param name="Permille">Of the rules at that time; 0 when they name no penalty.</param>
-/// <param name="Penalty">Of the owner: so much of the leg's price cap, rounded half-even to minor
+/// <param name="Penalty">Of the owner: so much of the leg's price, rounded half-even to minor
 /// units. Of the home: what the price list asks for a reservation that expires. Zero when a company
 /// breaks a leg of its own trip.</param>
 /// <param name="SettledIn">The period that netted it; absent when it has not been netted, or when
@@ -138,15 +138,13 @@ public sealed record BrokenLeg(
     public Timestamp OpenSince => StoodAt ?? At;
 
     /// <summary>What is owed for a leg; pure, so that anybody recomputes it (I7).</summary>
-    /// <param name="request">The leg as it was promised.</param>
+    /// <param name="leg">Its price counts, or its price cap before edition 3.</param>
     /// <param name="home">The trip's home company.</param>
     /// <param name="permille">0 to 1,000.</param>
-    public static Money PenaltyOf(LegRequest request, CompanyId home, int permille)
+    public static Money PenaltyOf(Leg leg, CompanyId home, int permille)
     {
-        Int128 product = request.Evse.Company == home
-            ? Int128.Zero
-            : (Int128)request.PriceCap.Amount * permille;
-        return new Money(
-            (long)TariffEngine.HalfEven(product, 1_000), request.PriceCap.Currency);
+        Money price = leg.Price ?? leg.Request.PriceCap;
+        Int128 product = leg.Owner == home ? Int128.Zero : (Int128)price.Amount * permille;
+        return price with { Amount = (long)TariffEngine.HalfEven(product, 1_000) };
     }
 }

@@ -32,7 +32,10 @@ internal static class CalendarRules
             at = FirstEndingAfter(row, booking.Window.From);
         }
 
-        if (row.Length == LedgerLimits.BookingsMax)
+        int most = state.Edition.BoundsWork
+            ? LedgerLimits.BoundedBookingsMax
+            : LedgerLimits.BookingsMax;
+        if (row.Length >= most)
         {
             return false;
         }
@@ -81,6 +84,14 @@ internal static class CalendarRules
         Count(state, evse, -1);
     }
 
+    /// <summary>Whether a booking overlaps the window.</summary>
+    public static bool IsTaken(Working state, EvseId evse, TimeWindow window)
+    {
+        ImmutableArray<Booking> row = RowOf(state, evse);
+        int at = FirstEndingAfter(row, window.From);
+        return at < row.Length && row[at].Window.Overlaps(window);
+    }
+
     /// <summary>Whether some of that time is nobody's.</summary>
     public static bool HasGap(Working state, EvseId evse, TimeWindow window)
     {
@@ -100,10 +111,12 @@ internal static class CalendarRules
     }
 
     /// <summary>
-    /// A hold whose deadline has passed is free, even when no sweep has come to it yet.
+    /// Before edition 3, a hold whose deadline has passed is free even when no sweep has come to it
+    /// yet. That work has no useful bound, so from edition 3 on only the sweep releases it.
     /// </summary>
     private static bool ExpireIfDue(Working state, Booking booking) =>
-        state.EffectCount < LedgerLimits.ExpiriesPerProposalMax
+        !state.Edition.BoundsWork
+        && state.EffectCount < LedgerLimits.ExpiriesPerProposalMax
         && TripRules.ExpireIfDue(state, booking.Leg.Trip);
 
     private static int IndexOf(ImmutableArray<Booking> row, LegId leg)

@@ -60,6 +60,22 @@ internal static class CancelRules
         End(state, Cancelable(state, trip, number), LegState.Replaced);
     }
 
+    /// <summary>Cancels a trip that is held or waits.</summary>
+    public static void CancelUndecided(Working state, Trip trip)
+    {
+        TripRules.Release(state, trip, TripState.Canceled);
+        state.Emit(new TripEnded(trip.Id, TripState.Canceled));
+    }
+
+    /// <summary>Cancels one leg or all, late where necessary; false if none is left.</summary>
+    public static bool TryCancelConfirmed(Working state, Trip trip, int? number)
+    {
+        ImmutableArray<LegId> legs = Cancelable(state, trip, number);
+        bool isLate = GiveUp(state, trip, number);
+        End(state, legs, LegState.Canceled);
+        return isLate || !legs.IsEmpty;
+    }
+
     private static Outcome ApplyHeld(Working state, Trip trip, CancelTrip body)
     {
         if (body.Leg is not null)
@@ -72,24 +88,21 @@ internal static class CancelRules
             return Outcome.Refused(ReasonCode.CanceledTooLate, trip.DecideBy);
         }
 
-        TripRules.Release(state, trip, TripState.Canceled);
-        state.Emit(new TripEnded(trip.Id, TripState.Canceled));
+        CancelUndecided(state, trip);
         return Outcome.Applied;
     }
 
     private static Outcome ApplyConfirmed(Working state, Trip trip, CancelTrip body)
     {
-        ImmutableArray<LegId> legs = Cancelable(state, trip, body.Leg);
-        if (!GiveUp(state, trip, body.Leg) && legs.IsEmpty)
+        if (TryCancelConfirmed(state, trip, body.Leg))
         {
-            return body.Leg is { } number
-                ? Outcome.Refused(
-                    ReasonCode.LegNotCancelable, number, trip.Legs[number - 1].State.ToString())
-                : Outcome.Refused(ReasonCode.TripNotCancelable, trip.State.ToString());
+            return Outcome.Applied;
         }
 
-        End(state, legs, LegState.Canceled);
-        return Outcome.Applied;
+        return body.Leg is { } number
+            ? Outcome.Refused(
+                ReasonCode.LegNotCancelable, number, trip.Legs[number - 1].State.ToString())
+            : Outcome.Refused(ReasonCode.TripNotCancelable, trip.State.ToString());
     }
 
     /// <summary>Marks what cannot be taken back any more; false when there is nothing.</summary>

@@ -53,7 +53,9 @@ internal static class ExtendRules
                     ReasonCode.WindowTaken, leg.Number, longer.Evse, longer.Window));
         if (refusal is null)
         {
-            Extend(state, trip, leg with { Request = longer });
+            // The CPO is not asked, so an extension does not raise its penalty.
+            Leg priced = TripProposals.WithPrice(state, trip, leg);
+            Extend(state, trip, priced with { Request = longer });
         }
 
         return refusal ?? Outcome.Applied;

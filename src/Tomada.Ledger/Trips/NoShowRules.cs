@@ -22,6 +22,13 @@ public static class NoShowRules
             state.Locations[state.Evses[leg.Request.Evse].Published.Location].TimeZone,
             state.Edition.PricesNoShowsByOcpi);
 
+    /// <summary>
+    /// Returns the time from which the CPO may free a leg whose driver has not arrived. A window
+    /// can begin before its trip is decided, and the driver cannot start until then.
+    /// </summary>
+    public static Timestamp FreeFrom(Trip trip, Leg leg) => new(
+        Math.Max(leg.Request.Window.From.UnixMs, trip.DecideBy.UnixMs) + LedgerLimits.NoShowMs);
+
     /// <summary>The leg ends without a session.</summary>
     internal static void End(Working state, LegId id)
     {

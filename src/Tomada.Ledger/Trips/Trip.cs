@@ -76,13 +76,16 @@ public enum LegState
 /// owner may free it.</param>
 /// <param name="ReplacedBy">The trip that was confirmed in its place. Edition 1 does not say it.
 /// </param>
+/// <param name="Price">What the rules computed that the leg can cost as its CPO accepted it; the
+/// CPO's penalty is a share of it. Absent before edition 3 and at the eMSP's own EVSEs.</param>
 public sealed record Leg(
     int Number,
     LegRequest Request,
     LegState State,
     int Attempt,
     Timestamp? GivenUpAt = null,
-    TripId? ReplacedBy = null)
+    TripId? ReplacedBy = null,
+    Money? Price = null)
 {
     public static Codec<Leg> Codec { get; } = RecordCodec<Leg>.Part()
         .Field(1, "number", x => x.Number, Codecs.Int(1, LegId.NumberMax))
@@ -90,7 +93,8 @@ public sealed record Leg(
         .Field(3, "state", x => x.State, Codecs.Enum<LegState>())
         .Field(4, "attempt", x => x.Attempt, Codecs.Int(0, SessionId.AttemptMax))
         .OptionalValue(5, "givenUpAt", x => x.GivenUpAt, Timestamp.Codec)
-        .OptionalValue(6, "replacedBy", x => x.ReplacedBy, TripId.Codec);
+        .OptionalValue(6, "replacedBy", x => x.ReplacedBy, TripId.Codec)
+        .OptionalValue(7, "price", x => x.Price, Money.Codec);
 
     /// <summary>The company whose EVSE it is.</summary>
     public CompanyId Owner => Request.Evse.Company;

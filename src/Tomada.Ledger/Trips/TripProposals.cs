@@ -51,7 +51,8 @@ internal static class TripProposals
     {
         for (int i = 0; i < legs.Length; i++)
         {
-            Outcome? refusal = RefuseWindow(state, legs, i)
+            Outcome? refusal = RefuseWork(state)
+                ?? RefuseWindow(state, legs, i)
                 ?? RefuseOffer(state, legs[i], i + 1)
                 ?? Book(state, new LegId(id, i + 1), legs[i]);
             if (refusal is not null)
@@ -79,7 +80,8 @@ internal static class TripProposals
     public static void Hold(Working state, Trip trip, long decideWithinMs)
     {
         Timestamp decideBy = new(state.Time.UnixMs + decideWithinMs);
-        state.Trips.Put(trip.Id, trip with { DecideBy = decideBy });
+        ImmutableArray<Leg> legs = [.. trip.Legs.Select(leg => WithPrice(state, trip, leg))];
+        state.Trips.Put(trip.Id, trip with { DecideBy = decideBy, Legs = legs });
         foreach (Leg leg in trip.Legs)
         {
             HoldRules.Put(
@@ -90,6 +92,17 @@ internal static class TripProposals
         state.Emit(new TripHeld(trip.Id, decideBy));
         CreditRules.TellIfNear(state, trip);
     }
+
+    /// <summary>Fixes the price that a penalty is computed from, unless the leg has one.</summary>
+    public static Leg WithPrice(Working state, Trip trip, Leg leg) =>
+        state.Edition.ChecksPriceCaps && leg.Price is null && leg.Owner != trip.Home
+            ? leg with { Price = LegPrice.ForPenalty(state, leg.Request) }
+            : leg;
+
+    public static Outcome? RefuseWork(Working state) =>
+        state.Edition.BoundsWork && state.Work.UnitSteps > LedgerLimits.TripStepsMax
+            ? Outcome.Refused(ReasonCode.TripTooComplex)
+            : null;
 
     private static Outcome? RefuseReplaced(Working state, CompanyId home, ProposeTrip body)
     {
@@ -154,6 +167,7 @@ internal static class TripProposals
 
     internal static Outcome? RefuseOffer(Working state, LegRequest leg, int number)
     {
+        state.Work.Add(WorkMeter.LegSteps);
         if (!state.Evses.TryGet(leg.Evse, out Evse? evse))
         {
             return Outcome.Refused(ReasonCode.EvseUnknown, number, leg.Evse);
@@ -170,14 +184,49 @@ internal static class TripProposals
                 ReasonCode.EvseNotOffered, number, leg.Evse, evse.AvailableUntil);
         }
 
-        PutLocation site = state.Locations.Get(evse.Published.Location);
-        if (site.Hours?.FirstClosed(leg.Window, site.TimeZone, state.Edition.TimeZones[^1])
-            is { } closed)
+        return RefuseLength(state, leg.Window, number)
+            ?? RefuseHours(state, state.Locations.Get(evse.Published.Location), leg.Window, number)
+            ?? RefusePrice(state, evse, leg, number);
+    }
+
+    /// <summary>Checks a leg without regard to whether its EVSE is available at that time.
+    /// </summary>
+    internal static Outcome? RefuseTerms(Working state, LegRequest leg, int number)
+    {
+        if (!state.Evses.TryGet(leg.Evse, out Evse? evse))
         {
-            return Outcome.Refused(
-                ReasonCode.SiteClosed, number, site.Location.ToString(), closed);
+            return Outcome.Refused(ReasonCode.EvseUnknown, number, leg.Evse);
         }
 
+        return RefuseWork(state)
+            ?? RefuseLength(state, leg.Window, number)
+            ?? RefusePrice(state, evse, leg, number);
+    }
+
+    private static Outcome? RefuseLength(Working state, TimeWindow window, int number) =>
+        state.Edition.FreesBlockedEvses
+        && window.Until.UnixMs - window.From.UnixMs > LedgerLimits.WindowMaxMs
+            ? Outcome.Refused(
+                ReasonCode.WindowTooLong, number, window, LedgerLimits.WindowMaxMs / 3_600_000)
+            : null;
+
+    private static Outcome? RefuseHours(
+        Working state, PutLocation site, TimeWindow window, int number)
+    {
+        if (site.Hours is not { } hours)
+        {
+            return null;
+        }
+
+        state.Work.Add(10 + (2 * (hours.Week.Length + hours.Opened.Length + hours.Closed.Length)));
+        return hours.FirstClosed(window, site.TimeZone, LocalClock.VersionOf(state.Edition))
+            is { } closed
+            ? Outcome.Refused(ReasonCode.SiteClosed, number, site.Location.ToString(), closed)
+            : null;
+    }
+
+    private static Outcome? RefusePrice(Working state, Evse evse, LegRequest leg, int number)
+    {
         Connector? plug = evse.Published.Connectors.FirstOrDefault(
             each => each.Number == leg.Connector);
         if (leg.Connector is { } asked && plug is null)
@@ -195,9 +244,20 @@ internal static class TripProposals
         Currency currency = state.Tariffs.TryGet(tariff, out Tariff? simple)
             ? simple.Currency
             : state.OcpiTariffs.Get(tariff).Currency;
-        return leg.PriceCap.Currency == currency && leg.PriceCap.Amount >= 0
-            ? null
-            : Outcome.Refused(ReasonCode.PriceCapWrong, number, leg.PriceCap, currency);
+        if (leg.PriceCap.Currency != currency || leg.PriceCap.Amount < 0)
+        {
+            return Outcome.Refused(ReasonCode.PriceCapWrong, number, leg.PriceCap, currency);
+        }
+
+        if (!state.Edition.ChecksPriceCaps)
+        {
+            return null;
+        }
+
+        Money price = LegPrice.Of(state, leg);
+        return leg.PriceCap.Amount < price.Amount
+            ? Outcome.Refused(ReasonCode.PriceCapTooLow, number, leg.PriceCap, price)
+            : null;
     }
 
     private static Outcome? Book(Working state, LegId id, LegRequest leg) =>

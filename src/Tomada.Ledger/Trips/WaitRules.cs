@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -126,6 +127,11 @@ internal static class WaitRules
             return refusal;
         }
 
+        if (state.Edition.ChecksPriceCaps && RefuseChoices(state, body) is { } invalid)
+        {
+            return invalid;
+        }
+
         WaitPlace place = new(body.Priority, state.Time, state.CountWaiting(), id);
         Trip trip = TripProposals.Make(state, id, home, body, body.Legs) with
         {
@@ -139,8 +145,14 @@ internal static class WaitRules
         };
         foreach (EvseId evse in WaitingList.EvsesOf(trip))
         {
-            int own = WaitingList.At(state, evse)
-                .Count(each => state.Trips.Get(each.Trip).Home == home);
+            ImmutableArray<WaitPlace> places = WaitingList.At(state, evse);
+            state.Work.Add(WorkMeter.LegSteps + (places.Length / 2));
+            if (TripProposals.RefuseWork(state) is { } complex)
+            {
+                return complex;
+            }
+
+            int own = places.Count(each => state.Trips.Get(each.Trip).Home == home);
             if (own >= LedgerLimits.WaitingPerCompanyMax)
             {
                 return Outcome.Refused(ReasonCode.WaitingExceeded, home, own, evse);
@@ -152,5 +164,30 @@ internal static class WaitRules
         Deadlines.Set(state, DeadlineKind.TripDecision, id.ToString(), until);
         state.Emit(new TripWaits(id, until));
         return Outcome.Applied;
+    }
+
+    /// <summary>
+    /// Checks what enters the state unbooked. Booking stops at the first leg that is taken, so it
+    /// may not have seen the others.
+    /// </summary>
+    private static Outcome? RefuseChoices(Working state, ProposeTrip body)
+    {
+        for (int i = 0; i < body.Legs.Length; i++)
+        {
+            if (TripProposals.RefuseTerms(state, body.Legs[i], i + 1) is { } refusal)
+            {
+                return refusal;
+            }
+
+            foreach (ImmutableArray<LegRequest> other in body.Wait!.Others)
+            {
+                if (!state.Evses.Contains(other[i].Evse))
+                {
+                    return Outcome.Refused(ReasonCode.EvseUnknown, i + 1, other[i].Evse);
+                }
+            }
+        }
+
+        return null;
     }
 }

@@ -17,6 +17,12 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
     /// </summary>
     public void Run()
     {
+        if (state.Edition.BoundsWork)
+        {
+            WaitOffers.Run(state, entries);
+            return;
+        }
+
         WorkingTable<EvseId, TimeWindow> offers = state.Of(Tables.FreeForWaiting);
         while (!offers.Rows.IsEmpty)
         {
@@ -35,7 +41,11 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
                     break;
                 }
 
-                Serve(state.Trips.Get(place.Trip), free);
+                if (TryServe(state, state.Trips.Get(place.Trip), free))
+                {
+                    entries.Add(new RuleEntry(state.TakeEffects()));
+                    _served++;
+                }
             }
 
             // Holds that had expired may have gone out of somebody's way, and freed more.
@@ -49,22 +59,33 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
         }
     }
 
-    private void Serve(Trip trip, ImmutableSortedDictionary<EvseId, TimeWindow> free)
+    /// <summary>Holds the trip's first choice that uses free time and can be booked.</summary>
+    public static bool TryServe(
+        Working state, Trip trip, ImmutableSortedDictionary<EvseId, TimeWindow> free)
     {
         // The deadline counts, not the sweep.
         if (trip.Waiting!.SnoozedUntil is not null || trip.DecideBy <= state.Time
             || !state.Members.Contains(trip.Home))
         {
-            return;
+            return false;
         }
 
+        state.Work.BeginUnit();
         int before = state.Writes;
         int choice = -1;
         foreach (ImmutableArray<LegRequest> legs in WaitingList.Choices(trip))
         {
             choice++;
+            state.Work.Add(legs.Length);
             if (!legs.Any(leg => free.TryGetValue(leg.Evse, out TimeWindow offered)
                 && leg.Window.Overlaps(offered)))
+            {
+                continue;
+            }
+
+            // The calendar is far cheaper to ask than opening hours and prices.
+            if (state.Edition.BoundsWork
+                && legs.Any(leg => CalendarRules.IsTaken(state, leg.Evse, leg.Window)))
             {
                 continue;
             }
@@ -80,12 +101,12 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
                         Legs = TripProposals.Held(legs),
                     },
                     trip.Waiting.DecideWithinMs);
-                entries.Add(new RuleEntry(state.TakeEffects()));
-                _served++;
-                return;
+                return true;
             }
 
             state.RollBackTo(before);
         }
+
+        return false;
     }
 }

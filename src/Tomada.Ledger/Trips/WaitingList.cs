@@ -9,6 +9,9 @@ namespace Tomada.Ledger;
 /// </summary>
 internal static class WaitingList
 {
+    /// <summary>Places of a list that are copied in one step of work.</summary>
+    private const int PlacesPerStep = 32;
+
     /// <summary>An EVSE's row: its trips by their places.</summary>
     public static Codec<ImmutableArray<WaitPlace>> RowCodec { get; } =
         RecordCodec<Row>.Versioned(1)
@@ -39,6 +42,7 @@ internal static class WaitingList
         foreach (EvseId evse in EvsesOf(trip))
         {
             ImmutableArray<WaitPlace> left = At(state, evse).Remove(trip.Waiting!.Place);
+            state.Work.Add(WorkMeter.LegSteps + (left.Length / PlacesPerStep));
             if (left.IsEmpty)
             {
                 state.Of(Tables.WaitingAt).Remove(evse);
@@ -64,12 +68,14 @@ internal static class WaitingList
         {
             WorkingTable<EvseId, TimeWindow> offers = state.Of(Tables.FreeForWaiting);
             offers.Put(evse, offers.TryGet(evse, out TimeWindow before)
-                ? new TimeWindow(
-                    before.From < free.From ? before.From : free.From,
-                    before.Until > free.Until ? before.Until : free.Until)
+                ? Spanning(before, free)
                 : free);
         }
     }
+
+    public static TimeWindow Spanning(TimeWindow one, TimeWindow other) => new(
+        one.From < other.From ? one.From : other.From,
+        one.Until > other.Until ? one.Until : other.Until);
 
     /// <summary>The same for all of its time, as when its owner offers it again.</summary>
     public static void OfferAll(Working state, EvseId evse) => Offer(

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Ledger;
+
+/// <summary>Free time of an EVSE that some waiting trips have not been offered yet.</summary>
+/// <param name="Window">The time that became free.</param>
+/// <param name="Next">The first place that has not had its turn.</param>
+public sealed record PendingOffer(TimeWindow Window, WaitPlace Next)
+{
+    public static Codec<PendingOffer> Codec { get; } = RecordCodec<PendingOffer>.Versioned(1)
+        .Field(1, "window", x => x.Window, TimeWindow.Codec)
+        .Field(2, "next", x => x.Next, WaitPlace.Codec);
+}
+
+/// <summary>
+/// Offers free time to the waiting list within a limit of steps. An offer that is not finished
+/// becomes a deadline, so it continues in a later block and takes turns with other timer work.
+/// </summary>
+internal static class WaitOffers
+{
+    /// <summary>Offers the time that became free since the last call.</summary>
+    public static void Run(Working state, List<Entry> entries)
+    {
+        WorkingTable<EvseId, TimeWindow> offers = state.Of(Tables.FreeForWaiting);
+        ImmutableSortedDictionary<EvseId, TimeWindow> free = offers.Rows;
+        if (free.IsEmpty)
+        {
+            return;
+        }
+
+        SortedSet<(WaitPlace Place, EvseId Evse)> turns = [];
+        foreach (EvseId evse in free.Keys)
+        {
+            offers.Remove(evse);
+            if (WaitingList.At(state, evse) is [var first, ..])
+            {
+                turns.Add((first, evse));
+            }
+        }
+
+        Serve(state, entries, free, turns);
+    }
+
+    /// <summary>Continues an offer that an earlier block did not finish.</summary>
+    public static void Resume(Working state, List<Entry> entries, EvseId evse)
+    {
+        PendingOffer offer = state.Of(Tables.PendingOffers).Get(evse);
+        state.Of(Tables.PendingOffers).Remove(evse);
+        Serve(
+            state,
+            entries,
+            ImmutableSortedDictionary<EvseId, TimeWindow>.Empty.Add(evse, offer.Window),
+            [(offer.Next, evse)]);
+    }
+
+    /// <summary>Goes through the lists of all offered EVSEs together, in the order of places.
+    /// </summary>
+    private static void Serve(
+        Working state,
+        List<Entry> entries,
+        ImmutableSortedDictionary<EvseId, TimeWindow> free,
+        SortedSet<(WaitPlace Place, EvseId Evse)> turns)
+    {
+        long end = Math.Min(
+            state.Work.Steps + LedgerLimits.TimerStepMax, LedgerLimits.BlockStepsMax);
+        WaitPlace? tried = null;
+        while (turns.Count > 0 && state.Work.Steps < end)
+        {
+            (WaitPlace place, EvseId evse) = turns.Min;
+            turns.Remove((place, evse));
+            state.Work.Add(WorkMeter.LegSteps);
+            if (!CalendarRules.HasGap(state, evse, free[evse]))
+            {
+                continue;
+            }
+
+            if (place != tried && state.Trips.TryGet(place.Trip, out Trip? trip)
+                && trip.State == TripState.Waiting && WaitServing.TryServe(state, trip, free))
+            {
+                entries.Add(new RuleEntry(state.TakeEffects()));
+            }
+
+            tried = place;
+            if (After(WaitingList.At(state, evse), place) is { } next)
+            {
+                turns.Add((next, evse));
+            }
+        }
+
+        foreach ((WaitPlace place, EvseId evse) in turns)
+        {
+            Postpone(state, evse, new PendingOffer(free[evse], place));
+        }
+    }
+
+    private static WaitPlace? After(ImmutableArray<WaitPlace> places, WaitPlace place)
+    {
+        int found = places.BinarySearch(place);
+        int next = found >= 0 ? found + 1 : ~found;
+        return next < places.Length ? places[next] : null;
+    }
+
+    private static void Postpone(Working state, EvseId evse, PendingOffer offer)
+    {
+        WorkingTable<EvseId, PendingOffer> pending = state.Of(Tables.PendingOffers);
+        if (pending.TryGet(evse, out PendingOffer? older))
+        {
+            pending.Put(evse, new PendingOffer(
+                WaitingList.Spanning(older.Window, offer.Window),
+                older.Next < offer.Next ? older.Next : offer.Next));
+            return;
+        }
+
+        pending.Put(evse, offer);
+        Deadlines.Set(state, DeadlineKind.WaitingOffer, evse.ToString(), state.Time);
+    }
+}
