@@ -36,6 +36,7 @@ internal static class CommandExamples
         "tomada company confirm-payment --data aratu payment.json",
         "tomada company deny-payment --data aratu payment.json",
         "tomada company vote-payment --data aratu vote.json",
+        "tomada company vote-write-off --data aratu vote.json",
         "tomada company set-credit-limit --data aratu limit.json",
         "tomada company dispute-cdr --data aratu dispute.json",
         "tomada company withdraw-dispute --data aratu session.json",

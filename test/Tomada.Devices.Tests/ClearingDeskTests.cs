@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Desks;
@@ -51,7 +52,8 @@ public sealed class ClearingDeskTests : IDisposable
         Assert.Equal(amount, _ledger.State.Cdrs[session].Total.Amount);
 
         ClearingDesk desk = new(
-            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask));
+            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
+            NullLogger.Instance);
         desk.Start(_ledger.State);
         desk.Work(TestContext.Current.CancellationToken);
         desk.Work(TestContext.Current.CancellationToken);

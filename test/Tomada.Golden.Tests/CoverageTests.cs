@@ -16,6 +16,8 @@ public class CoverageTests
     /// </summary>
     private static readonly string[] s_sinceTheLastRelease =
     [
+        nameof(VoteWriteOff), nameof(PaymentWrittenOff), "PaymentState.WrittenOff",
+        "DeadlineKind.UndatedCdrs",
     ];
 
     private static readonly AppliedBlock[] s_blocks =

@@ -135,6 +135,11 @@ internal sealed class EnglishPhrases : IPhrases
             "voted", "vote", $"that payment {each.Number} of period {each.Period} was done"),
         VotePayment each => new(
             "voted", "vote", $"that payment {each.Number} of period {each.Period} was not done"),
+        VoteWriteOff { Approves: true } each => new(
+            "voted", "vote", $"to write off payment {each.Number} of period {each.Period}"),
+        VoteWriteOff each => new(
+            "withdrew", "withdraw",
+            $"its vote to write off payment {each.Number} of period {each.Period}"),
         _ => null,
     };
 
@@ -203,6 +208,8 @@ internal sealed class EnglishPhrases : IPhrases
         PaymentDenied each =>
             $"members that are no party may vote until {each.Until}, and without them payment "
                 + $"{each.Number} of period {each.Period} counts as not done",
+        PaymentWrittenOff each =>
+            $"payment {each.Number} of period {each.Period} is written off, unpaid",
         LossesReturned each =>
             $"what was not paid of period {each.Period} is the loss of those to whom its debtors "
                 + $"had owed it, and {CountOf(each)} payments stand for it",

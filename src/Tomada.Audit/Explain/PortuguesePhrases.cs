@@ -136,6 +136,11 @@ internal sealed class PortuguesePhrases : IPhrases
         VotePayment each => new(
             "votou", "votar",
             $"que o pagamento {each.Number} do período {each.Period} não foi feito"),
+        VoteWriteOff { Approves: true } each => new(
+            "votou", "votar", $"pela baixa do pagamento {each.Number} do período {each.Period}"),
+        VoteWriteOff each => new(
+            "retirou", "retirar",
+            $"o voto pela baixa do pagamento {each.Number} do período {each.Period}"),
         _ => null,
     };
 
@@ -209,6 +214,8 @@ internal sealed class PortuguesePhrases : IPhrases
         PaymentDenied each =>
             $"os membros que não são parte podem votar até {each.Until}, e sem eles o pagamento "
                 + $"{each.Number} do período {each.Period} conta como não feito",
+        PaymentWrittenOff each =>
+            $"o pagamento {each.Number} do período {each.Period} foi baixado como perda",
         LossesReturned each =>
             $"o que não foi pago do período {each.Period} é perda daqueles a quem os devedores o "
                 + $"deviam, e {CountOf(each)} pagamentos o substituem",

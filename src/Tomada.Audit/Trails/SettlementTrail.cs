@@ -18,8 +18,10 @@ public sealed record SettledClaim(
 /// <summary>What became of a payment.</summary>
 /// <param name="Payment">As the period instructed it, or as it was when losses returned.</param>
 /// <param name="ReportedAt">Entry in which its payer reported it; null: not yet.</param>
-/// <param name="ConfirmedAt">Entry in which its payee confirmed it; null: not yet.</param>
-public sealed record SettledPayment(Payment Payment, long? ReportedAt, long? ConfirmedAt);
+/// <param name="ConfirmedAt">Entry in which its payee or a vote confirmed it; null: not yet.</param>
+/// <param name="WrittenOffAt">Entry in which a quorum wrote it off; null if none did.</param>
+public sealed record SettledPayment(
+    Payment Payment, long? ReportedAt, long? ConfirmedAt, long? WrittenOffAt = null);
 
 /// <summary>A settlement as the log has it.</summary>
 /// <param name="Report">What was checked, and what was wrong.</param>
@@ -172,23 +174,36 @@ public static class SettlementTrail
                             : new SettledPayment(each, null, null);
                 }
 
+                TakeEnds(block.Entries[i], block.FirstIndex + i);
                 if (block.Entries[i] is not TransactionEntry { Outcome.IsApplied: true })
                 {
                     continue;
                 }
 
-                switch (block.Transactions[i]?.Content.Body)
+                if (block.Transactions[i]?.Content.Body is ReportPayment said
+                    && said.Period == number)
                 {
-                    case ReportPayment said when said.Period == number:
-                        _payments[said.Number] =
-                            _payments[said.Number] with { ReportedAt = block.FirstIndex + i };
+                    _payments[said.Number] =
+                        _payments[said.Number] with { ReportedAt = block.FirstIndex + i };
+                }
+            }
+        }
+
+        /// <summary>Notes the payments that an entry confirmed or wrote off.</summary>
+        private void TakeEnds(Entry entry, long index)
+        {
+            foreach (Effect effect in EffectsOf(entry))
+            {
+                switch (effect)
+                {
+                    case PaymentConfirmed end when end.Period == number:
+                        _payments[end.Number] = _payments[end.Number] with { ConfirmedAt = index };
                         break;
-                    case ConfirmPayment said when said.Period == number:
-                        _payments[said.Number] =
-                            _payments[said.Number] with { ConfirmedAt = block.FirstIndex + i };
+                    case PaymentWrittenOff end when end.Period == number:
+                        _payments[end.Number] = _payments[end.Number] with { WrittenOffAt = index };
                         break;
                     default:
-                        // It is of something else.
+                        // It ends no payment of this period.
                         break;
                 }
             }
@@ -211,7 +226,7 @@ public static class SettlementTrail
                     Index: each.Index));
             }
 
-            if (!Netting.Positions(Claims.Select(each => each.Claim))
+            if (!Netting.Positions(Netting.WithPosition(Closed!, Claims.Select(each => each.Claim)))
                 .SequenceEqual(Closed!.Positions))
             {
                 findings.Add(FindingClass.Rules, $"period {number} does not net its claims");

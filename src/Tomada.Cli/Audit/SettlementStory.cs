@@ -42,19 +42,20 @@ internal static class SettlementStory
         foreach (SettledPayment each in settlement.Payments)
         {
             yield return Text(words.Pays, each.Payment.From, each.Payment.To, each.Payment.Amount)
-                + " " + (each.Payment.State == PaymentState.Returned
-                    ? Text(words.Returned, each.Payment.From)
-                    : each.Payment.Kind == PaymentKind.Cover && each.ReportedAt is null
-                    ? words.Cover
-                    : each.Payment.Kind == PaymentKind.Loss && each.ReportedAt is null
-                    ? words.Loss
-                    : each.ConfirmedAt is { } confirmed
-                    ? Text(words.Confirmed, each.ReportedAt, confirmed)
-                    : each.ReportedAt is { } reported
-                    ? Text(words.Reported, reported)
-                    : words.Unpaid);
+                + " " + StateOf(each, words);
         }
     }
+
+    private static string StateOf(SettledPayment settled, SettlementWords words) => settled switch
+    {
+        { Payment.State: PaymentState.Returned } => Text(words.Returned, settled.Payment.From),
+        { WrittenOffAt: { } entry } => Text(words.WrittenOff, entry),
+        { ConfirmedAt: { } entry } => Text(words.Confirmed, settled.ReportedAt, entry),
+        { ReportedAt: { } entry } => Text(words.Reported, entry),
+        { Payment.Kind: PaymentKind.Cover } => words.Cover,
+        { Payment.Kind: PaymentKind.Loss } => words.Loss,
+        _ => words.Unpaid,
+    };
 
     /// <summary>What each company owes less what it is owed; the differences cancel out.</summary>
     private static IEnumerable<string> Left(SettlementReport settlement, SettlementWords words)
@@ -120,7 +121,8 @@ internal sealed record SettlementWords(
     string Unpaid,
     string Returned,
     string Loss,
-    string Cover)
+    string Cover,
+    string WrittenOff)
 {
     public static SettlementWords English { get; } = new(
         "Period {0} was open from {1} until {2}. Entry {3} closed it, with {4} claims.",
@@ -140,7 +142,8 @@ internal sealed record SettlementWords(
         "not reported yet.",
         "not paid in time; it is the loss of those to whom {0} had owed it.",
         "its share of what was not paid; not reported yet.",
-        "makes whole whom netting had paired with a debtor that did not pay; not reported yet.");
+        "makes whole whom netting had paired with a debtor that did not pay; not reported yet.",
+        "not paid; written off by a quorum in entry {0}.");
 
     public static SettlementWords Portuguese { get; } = new(
         "O período {0} ficou aberto de {1} a {2}. A entrada {3} o fechou, com {4} lançamentos.",
@@ -160,5 +163,6 @@ internal sealed record SettlementWords(
         "ainda não informado.",
         "não pago no prazo; é perda daqueles a quem {0} o devia.",
         "a sua parte do que não foi pago; ainda não informado.",
-        "cobre quem a compensação ligou a um devedor que não pagou; ainda não informado.");
+        "cobre quem a compensação ligou a um devedor que não pagou; ainda não informado.",
+        "não pago; baixado como perda por um quórum na entrada {0}.");
 }

@@ -97,7 +97,8 @@ internal static class MoneyCommand
                 yield return string.Create(
                     CultureInfo.InvariantCulture,
                     $"period {each.Number}, payment {open.Number}: {open.From} pays {open.To} "
-                    + $"{open.Amount}; {Stands(open)}{Late(money, each.Number, open.Number)}");
+                    + $"{open.Amount}; {Stands(open)}{Late(money, each.Number, open.Number)}")
+                    + WriteOffVotes(money, each.Number, open.Number);
             }
         }
 
@@ -111,8 +112,11 @@ internal static class MoneyCommand
         from open in Optional(money, "disputes")
         let dispute = ReadOne(open.GetProperty("dispute"), Dispute.Codec)
         let until = open.GetProperty("until").GetString()
+        let why = EnergyCheck.IsReasonOf(dispute)
+            ? " because the EVSE cannot deliver that energy in that time"
+            : ""
         select $"dispute about {dispute.Session}: {dispute.Debtor} admits {dispute.Admitted} of "
-            + $"{dispute.Total}; " + (dispute.State == DisputeState.AwaitsOwner
+            + $"{dispute.Total}{why}; " + (dispute.State == DisputeState.AwaitsOwner
                 ? $"{dispute.Creditor} answers until {until}, or credits it by its silence"
                 : $"the other members vote until {until}, or the charge stands");
 
@@ -128,15 +132,24 @@ internal static class MoneyCommand
 
     private static string Late(JsonElement money, int period, int payment)
     {
-        JsonElement late = money.TryGetProperty("overdue", out JsonElement all)
-            ? all.EnumerateArray().FirstOrDefault(each =>
-                each.GetProperty("period").GetInt32() == period
-                && each.GetProperty("payment").GetProperty("number").GetInt32() == payment)
-            : default;
+        JsonElement late = Find(money, "overdue", period, payment);
         return late.ValueKind == JsonValueKind.Object
             ? $"; OVERDUE since {late.GetProperty("due").GetString()}"
             : "";
     }
+
+    private static string WriteOffVotes(JsonElement money, int period, int payment)
+    {
+        JsonElement open = Find(money, "open", period, payment);
+        JsonElement[] votes =
+            open.ValueKind == JsonValueKind.Object ? Optional(open, "writeOffVotes") : [];
+        return votes.Length > 0 ? $"; votes to write it off: {string.Join(", ", votes)}" : "";
+    }
+
+    private static JsonElement Find(JsonElement money, string list, int period, int payment) =>
+        Optional(money, list).FirstOrDefault(each =>
+            each.GetProperty("period").GetInt32() == period
+            && each.GetProperty("payment").GetProperty("number").GetInt32() == payment);
 
     internal static string Stands(Payment payment) => payment.ReferenceHash is not null
         ? $"{payment.From} says that it is paid, {payment.To} has not confirmed it"

@@ -34,6 +34,9 @@ internal enum BankWord
 
     /// <summary>It names a payment that this company neither makes nor gets.</summary>
     UnknownReference = 9,
+
+    /// <summary>Money moved for a payment that the ledger has written off.</summary>
+    WrittenOff = 10,
 }
 
 /// <summary>One finding.</summary>
@@ -106,6 +109,7 @@ internal static class PaymentMatching
             payment switch
             {
                 { State: PaymentState.Confirmed } => BankWord.KnownBefore,
+                { State: PaymentState.WrittenOff } => BankWord.WrittenOff,
                 // Other payments stand for it, so this money went astray.
                 { State: PaymentState.Returned } => BankWord.UnknownReference,
                 { ReferenceHash: null } =>

@@ -260,6 +260,8 @@ internal static class PaymentsCommand
             BankWord.TooMuch => $"TOO MUCH: {found.Booked} instead of {payment!.Amount}",
             BankWord.Twice => $"TWICE: {found.Booked} in all; {found.Booked - payment!.Amount} are "
                 + $"to go back to {payment.From}",
+            BankWord.WrittenOff => $"WRITTEN OFF: {found.Booked} was booked for a payment that "
+                + "the members wrote off; record it in your own books",
             BankWord.OtherCurrency =>
                 $"OTHER CURRENCY: {found.Booked} instead of {payment!.Amount}",
             _ => $"UNKNOWN REFERENCE: {found.Booked}, for no payment between this company and "

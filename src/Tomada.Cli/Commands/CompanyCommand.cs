@@ -96,6 +96,10 @@ internal static class CompanyCommand
             DenyPayment.Codec,
             "Says that a reported payment has not come; members that are no party decide."),
         Submit("vote-payment", VotePayment.Codec, "Decides about a payment of two others."),
+        Submit(
+            "vote-write-off",
+            VoteWriteOff.Codec,
+            "Votes to write off an unpaid payment of another company; a quorum decides."),
     ];
 
     private static Command Submit<T>(string name, Codec<T> codec, string what)

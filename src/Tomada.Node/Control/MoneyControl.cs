@@ -102,6 +102,15 @@ internal static class MoneyControl
             PaymentContest.Codec.WriteJson(json, contest);
         }
 
+        if (state.Edition.WritesOffPayments)
+        {
+            ImmutableArray<CompanyId> votes =
+                state.Of(Tables.WriteOffVotes).GetValueOrDefault(id)?.Companies ?? [];
+            Array(
+                json, "writeOffVotes", votes.Where(state.Members.ContainsKey),
+                CompanyId.Codec.WriteJson);
+        }
+
         json.WriteEndObject();
     }
 

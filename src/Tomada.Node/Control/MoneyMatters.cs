@@ -30,6 +30,7 @@ internal static class MoneyMatters
         json.WriteString("until", each.Until.ToString());
         json.WritePropertyName("dispute");
         Dispute.Codec.WriteJson(json, each.Dispute);
+        json.WriteBoolean("impossibleEnergy", EnergyCheck.IsReasonOf(each.Dispute));
         if (each.Dispute.Session.Session is { } session
             && state.Cdrs.TryGetValue(session, out Cdr? cdr))
         {

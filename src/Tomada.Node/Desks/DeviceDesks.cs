@@ -67,7 +67,7 @@ public sealed class DeviceDesks : IAsyncDisposable
         _conflicts = new ConflictDesk(
             _ledger, broker, store, _submitter, _stations, options.Wall);
         _charging = new ChargingDesk(_ledger, _submitter, _stations, options.Wall);
-        _clearing = new ClearingDesk(_ledger, _submitter);
+        _clearing = new ClearingDesk(_ledger, _submitter, options.Logger);
         ReceiptDesk receipts = new(broker, store, options.Receipts);
         PlanDesk plans = new(
             _ledger,
@@ -365,7 +365,7 @@ public sealed class DeviceDesks : IAsyncDisposable
         {
             _stations.On(effect);
             _conflicts.On(effect);
-            _clearing.On(effect);
+            _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect);
             if (effect is RulesChanged)

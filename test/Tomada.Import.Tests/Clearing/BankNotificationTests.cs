@@ -62,6 +62,18 @@ public class BankNotificationTests
     }
 
     [Fact]
+    public void Money_for_a_written_off_payment_needs_a_person_and_confirms_nothing()
+    {
+        List<BankEntry> booked = Read("04", Entry("<Sts>BOOK</Sts>", "CRDT", "100.00", "a1"));
+
+        BankFinding found = Assert.Single(
+            PaymentMatching.Of(s_payee, booked, _ => PaymentIn(PaymentState.WrittenOff)));
+
+        Assert.Equal((BankWord.WrittenOff, true), (found.Word, found.NeedsCare));
+        Assert.Null(PaymentsCommand.BodyOf(found));
+    }
+
+    [Fact]
     public void A_reference_among_words_is_found()
     {
         string entry = Entry("<Sts>BOOK</Sts>", "CRDT", "100.00", "a1").Replace(

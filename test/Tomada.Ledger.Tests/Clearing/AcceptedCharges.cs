@@ -9,16 +9,18 @@ namespace Tomada.Ledger.Tests.Clearing;
 /// </summary>
 internal static class AcceptedCharges
 {
-    /// <summary>More than two blocks net.</summary>
-    public const int Count = (2 * LedgerLimits.NettingStepMax) + 1;
+    /// <summary>How many one block nets.</summary>
+    public static int StepOf(LedgerState state) =>
+        state.Edition.BoundsWork ? ClearingLimits.NettingStepMax : LedgerLimits.NettingStepMax;
 
     /// <summary>The trip of each.</summary>
     public static TripId TripAt(int number) => new(Digest.Of(BitConverter.GetBytes(number)));
 
-    public static LedgerState AddTo(LedgerState state)
+    /// <summary>Adds so many; by default one more than two blocks net.</summary>
+    public static LedgerState AddTo(LedgerState state, int? count = null)
     {
         Working working = new(state, state.Time);
-        for (int i = 0; i < Count; i++)
+        for (int i = 0; i < (count ?? (2 * StepOf(state)) + 1); i++)
         {
             CompanyId home = LedgerWorld.Companies[i % 3];
             EvseId evse = LedgerWorld.Evse(LedgerWorld.Companies[(i + 1 + (i % 2)) % 3]);

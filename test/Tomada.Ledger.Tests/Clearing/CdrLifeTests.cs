@@ -8,7 +8,7 @@ public class CdrLifeTests
 {
     private static readonly EvseId s_b = LedgerWorld.Evse(LedgerWorld.B);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void An_acknowledged_CDR_is_accepted_and_moves_from_suspense_to_clearing()
@@ -65,8 +65,9 @@ public class CdrLifeTests
     }
 
     [Fact]
-    public void Silence_after_the_acknowledgement_accepts()
+    public void In_edition_2_silence_after_the_acknowledgement_accepts()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         Plug plug = Charged();
         Acknowledge(plug, LedgerWorld.A);
         Timestamp silence =
@@ -82,8 +83,9 @@ public class CdrLifeTests
     }
 
     [Fact]
-    public void Without_an_acknowledgement_silence_accepts_nothing()
+    public void In_edition_2_silence_without_an_acknowledgement_accepts_nothing()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         Plug plug = Charged();
 
         _world.AppendAt(_world.State.Time.Plus(TimeSpan.FromDays(30)));

@@ -196,6 +196,8 @@ public class ClearingHistoryTests
 
         world.AppendAt(world.State.Time.Plus(TimeSpan.FromDays(3)));
         world.Submit(LedgerWorld.A, new ClosePeriod(world.State.Periods.Keys.Last()));
+        // Where the rules set a period length, the period ends only when that is over.
+        world.AppendAt(world.State.Time.Plus(TimeSpan.FromHours(1)));
         foreach ((int period, Payment payment) in Payments(world).ToArray())
         {
             world.Submit(payment.From, new ReportPayment(period, payment.Number, Reference));

@@ -173,13 +173,16 @@ public class ClearingInvariantsTests
 
     [Fact]
     public void I8_only_a_disputed_CDR_is_credited() => Broken("I8", state =>
+    {
+        Deadlines.Clear(state, DeadlineKind.CdrSilence, _issued.Id.ToString());
         state.Cdrs.Put(
             _issued.Id,
             _issued.Cdr with
             {
                 State = CdrState.Credited,
                 AcknowledgedAt = _issued.Cdr.IssuedAt,
-            }));
+            });
+    });
 
     [Fact]
     public void I9_a_disputed_CDR_is_not_accepted() => Broken("I9", state =>

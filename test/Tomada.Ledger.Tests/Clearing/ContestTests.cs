@@ -1,4 +1,3 @@
-using Tomada.Ledger.Tests.Charging;
 using Tomada.Primitives;
 using Xunit;
 
@@ -13,17 +12,7 @@ public class ContestTests
     private static readonly CompanyId s_d = LedgerWorld.Others[0];
     private static readonly CompanyId s_e = LedgerWorld.Others[1];
 
-    private readonly LedgerWorld _world = LedgerWorld.OfFive(
-        Rules.Default with { PaymentMs = (long)s_day.TotalMilliseconds });
-
-    public ContestTests()
-    {
-        Plug plug = Plug.Charged(_world, LedgerWorld.A, LedgerWorld.Evse(LedgerWorld.B), 0);
-        _world.Submit(LedgerWorld.A, new AcknowledgeCdr(plug.Id));
-        _world.Submit(LedgerWorld.A, new AcceptCdr(plug.Id));
-        _world.Submit(LedgerWorld.A, new ClosePeriod(1));
-        Say(LedgerWorld.A, new ReportPayment(1, 1, s_reference));
-    }
+    private LedgerWorld _world = Reported(Edition.Newest.Number);
 
     private PaymentState State => _world.State.Periods[1].Payments[0].State;
 
@@ -158,8 +147,45 @@ public class ContestTests
     }
 
     [Fact]
-    public void Who_was_found_not_to_have_paid_needs_its_creditors_word()
+    public void A_new_report_is_judged_again_and_the_bar_stands_meanwhile()
     {
+        Say(LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
+        Say(LedgerWorld.C, new VotePayment(1, 1, true));
+        Pass(3 * s_day);
+        Refused(ReasonCode.PaymentInOtherState, s_d, new VotePayment(1, 1, true));
+
+        Say(LedgerWorld.A, new ReportPayment(1, 1, s_evidence));
+        Say(s_e, new VotePayment(1, 1, false));
+        Pass(30 * s_day);
+        Assert.Equal((PaymentState.Overdue, true), (State, IsBarred));
+
+        Say(s_d, new VotePayment(1, 1, true));
+        Assert.Equal((PaymentState.Confirmed, false), (State, IsBarred));
+        Assert.Equal(PeriodState.Final, _world.State.Periods[1].State);
+    }
+
+    [Fact]
+    public void Further_reports_erase_no_votes_and_start_no_deadline()
+    {
+        Say(LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
+        Say(s_d, new VotePayment(1, 1, false));
+        Say(s_e, new VotePayment(1, 1, false));
+        for (byte i = 0; i < 3; i++)
+        {
+            Say(LedgerWorld.A, new ReportPayment(1, 1, Digest.Of([i])));
+            Say(LedgerWorld.C, new VotePayment(1, 1, true));
+            Assert.Null(_world.State.NextDeadline);
+        }
+
+        Assert.Equal((PaymentState.Overdue, true), (State, IsBarred));
+        Assert.Equal(3, Assert.Single(_world.State.Of(Tables.PaymentContests)).Value.Votes.Length);
+        Say(LedgerWorld.B, new ConfirmPayment(1, 1, Digest.Of([2])));
+    }
+
+    [Fact]
+    public void In_edition_2_a_debtor_found_not_to_have_paid_needs_its_creditor()
+    {
+        _world = Reported(edition: 2);
         Say(LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
         Say(s_d, new VotePayment(1, 1, false));
         Say(s_e, new VotePayment(1, 1, false));
@@ -193,6 +219,16 @@ public class ContestTests
         Assert.Equal(PaymentState.Confirmed, State);
         Assert.Null(_world.State.NextDeadline);
         Refused(ReasonCode.PaymentInOtherState, LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
+    }
+
+    private static LedgerWorld Reported(int edition)
+    {
+        LedgerWorld world = LedgerWorld.OfFive(
+            Rules.Default with { PaymentMs = (long)s_day.TotalMilliseconds, Edition = edition });
+        world.Accepted(LedgerWorld.A, LedgerWorld.B, 0);
+        world.Apply(LedgerWorld.A, new ClosePeriod(1));
+        world.Apply(LedgerWorld.A, new ReportPayment(1, 1, s_reference));
+        return world;
     }
 
     private void Pass(TimeSpan time) => _world.AppendAt(_world.State.Time.Plus(time));

@@ -62,8 +62,9 @@ public class DueCdrsTests
     }
 
     [Fact]
-    public void A_period_is_named_while_it_has_room_for_the_positions()
+    public void In_edition_2_a_period_is_named_while_it_has_room_for_the_positions()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         Working state = new(_world.State, _world.State.Time);
         for (int i = 0; i < LedgerLimits.PeriodPositionsMax / 2; i++)
         {

@@ -40,6 +40,7 @@ public class PeriodScheduleTests
         {
             Period first = state.Periods.Get(1);
             state.Periods.Put(2, first with { Number = 2 });
+            state.Of(Tables.OpenPeriod).Put(Tables.OnlyRow, 2);
             state.Periods.Put(1, first with { State = PeriodState.CutOff, Until = state.Time });
         });
         Assert.Equal(PeriodState.Open, state.Periods.Get(2).State);
@@ -70,6 +71,7 @@ public class PeriodScheduleTests
         Period first = state.Periods.Get(1);
         state.Periods.Remove(1);
         state.Periods.Put(number, first with { Number = number });
+        state.Of(Tables.OpenPeriod).Put(Tables.OnlyRow, number);
     }
 
     private static Timestamp? NextEnd(Working state) =>

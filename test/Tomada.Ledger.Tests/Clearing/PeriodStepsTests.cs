@@ -5,16 +5,18 @@ using Xunit;
 namespace Tomada.Ledger.Tests.Clearing;
 
 /// <summary>More was accepted than one block nets.</summary>
-public class PeriodStepsTests
+public abstract class PeriodStepsTests
 {
-    private const int Claims = AcceptedCharges.Count;
-
     private static readonly Digest s_reference = Digest.Of([1]);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private readonly LedgerWorld _world;
     private LedgerState _state;
 
-    public PeriodStepsTests() => _state = AcceptedCharges.AddTo(_world.State);
+    private PeriodStepsTests(int edition)
+    {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = edition });
+        _state = AcceptedCharges.AddTo(_world.State);
+    }
 
     [Fact]
     public void Each_block_nets_a_bounded_part_and_all_of_them_what_one_would()
@@ -22,7 +24,7 @@ public class PeriodStepsTests
         OpenPeriod whole = OpenPeriod.Of(_state);
 
         Assert.Equal(new PeriodCutOff(1), Close(1).Effects[0]);
-        Assert.Equal(Claims - LedgerLimits.NettingStepMax, Waiting);
+        Assert.Equal(AcceptedCharges.StepOf(_state) + 1, Waiting);
         Assert.Equal((PeriodState.CutOff, PeriodState.Open), (StateOf(1), StateOf(2)));
         Assert.Equal(_state.Time, _state.NextDeadline);
         Assert.Equal(
@@ -152,5 +154,35 @@ public class PeriodStepsTests
         change(working);
         (StateRows rows, StateTree tree) = working.Finish();
         return _state.With(Indexes.Complete(rows), tree);
+    }
+
+    public sealed class Edition2() : PeriodStepsTests(2);
+
+    public sealed class Edition3() : PeriodStepsTests(3)
+    {
+        [Fact]
+        public void A_step_reads_a_bounded_number_of_records_that_do_not_qualify()
+        {
+            _state = AcceptedCharges.AddTo(_world.State, ClearingLimits.NettingScanMax + 1);
+            Timestamp late = _state.Time.Plus(TimeSpan.FromSeconds(1.5));
+            _state = With(working =>
+            {
+                foreach (Cdr cdr in _state.Cdrs.Values.SkipLast(1))
+                {
+                    working.Cdrs.Put(cdr.Session, cdr with { AcceptedAt = late });
+                }
+            });
+
+            Close(1);
+            Assert.Equal(ClearingLimits.NettingScanMax + 1, Waiting);
+
+            Close(2);
+            while (_state.NextDeadline is not null)
+            {
+                Next();
+            }
+
+            Assert.Equal(0, Waiting);
+        }
     }
 }

@@ -46,14 +46,43 @@ public class PeriodsByRuleTests
     [Fact]
     public void Closing_by_hand_moves_no_later_end()
     {
-        Accepted(_world);
-        _world.Submit(LedgerWorld.C, new ClosePeriod(1));
-        Assert.NotEqual(s_midnight, _world.State.NextDeadline);
-        Accepted(_world, 2);
+        LedgerWorld world = LedgerWorld.WithStations(s_daily with { Edition = 2 });
+        Accepted(world);
+        world.Submit(LedgerWorld.C, new ClosePeriod(1));
+        Assert.NotEqual(s_midnight, world.State.NextDeadline);
+        Accepted(world, 2);
 
-        Assert.Equal(s_midnight, _world.State.NextDeadline);
-        _world.AppendAt(s_midnight);
-        Assert.Equal(s_midnight, _world.State.Periods[2].Until);
+        Assert.Equal(s_midnight, world.State.NextDeadline);
+        world.AppendAt(s_midnight);
+        Assert.Equal(s_midnight, world.State.Periods[2].Until);
+    }
+
+    [Fact]
+    public void A_period_is_closed_by_hand_only_after_its_full_length()
+    {
+        Assert.Equal(ReasonCode.PeriodTooShort, Close(_world, 1));
+        _world.AppendAt(LedgerWorld.Start.Plus(TimeSpan.FromDays(1)));
+        Assert.Null(Close(_world, 1));
+        Assert.Equal(ReasonCode.PeriodTooShort, Close(_world, 2));
+    }
+
+    [Theory]
+    [InlineData(3, 2 * DayMs, ReasonCode.PeriodTooSoon)]
+    [InlineData(3, null, null)]
+    [InlineData(2, 2 * DayMs, null)]
+    public void A_payment_time_alone_allows_a_few_closings_a_day(
+        int edition, long? paymentMs, ReasonCode? reason)
+    {
+        LedgerWorld world = LedgerWorld.WithStations(
+            Rules.Default with { Edition = edition, PaymentMs = paymentMs });
+        for (int period = 1; period <= ClearingLimits.ManualClosingsMax; period++)
+        {
+            Assert.Null(Close(world, period));
+        }
+
+        Assert.Equal(reason, Close(world, world.State.OpenPeriodNumber));
+        world.AppendAt(world.State.Time.Plus(TimeSpan.FromDays(1)));
+        Assert.Null(Close(world, world.State.OpenPeriodNumber));
     }
 
     [Fact]
@@ -150,6 +179,9 @@ public class PeriodsByRuleTests
         world.Submit(LedgerWorld.A, new AcceptCdr(plug.Id));
         return plug;
     }
+
+    private static ReasonCode? Close(LedgerWorld world, int period) =>
+        world.Submit(LedgerWorld.C, new ClosePeriod(period)).Outcome.Reason?.Code;
 
     private static void Vote(LedgerWorld world, Rules rules)
     {

@@ -40,7 +40,7 @@ public class RetiringTests
         _world.Append();
 
         Assert.True(_world.State.Trips.ContainsKey(plug.Id.Leg.Trip));
-        Assert.Equal(CdrState.Issued, plug.Cdr.State);
+        Assert.Equal(CdrState.Accepted, plug.Cdr.State);
     }
 
     [Fact]

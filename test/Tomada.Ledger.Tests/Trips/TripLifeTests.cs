@@ -180,18 +180,22 @@ public class TripLifeTests
         Invariants.CheckChanged(state);
     }
 
-    [Fact]
-    public void Money_of_an_expired_hold_is_free_though_no_sweep_has_come_to_it()
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(3, ReasonCode.CreditExceeded)]
+    public void Only_edition_2_frees_the_money_of_an_expired_hold_before_the_sweep(
+        int edition, ReasonCode? reason)
     {
-        LedgerWorld world = LedgerWorld.WithStations(Rules.Default with { CreditLimit = 5_000 });
+        LedgerWorld world = LedgerWorld.WithStations(
+            Rules.Default with { CreditLimit = 5_000, Edition = edition });
         TripId expired = world.Hold(LedgerWorld.A, LedgerWorld.Leg(s_b, 2));
         Working state = new(world.State, world.State.Trips[expired].DecideBy);
         TransactionContext context = new(
             new TransactionId(Digest.Of([9])), LedgerWorld.A, LedgerWorld.Verify);
 
         Assert.Equal(
-            Outcome.Applied,
-            Dispatch.Apply(state, context, LedgerWorld.Trip(LedgerWorld.Leg(s_c, 2))));
+            reason,
+            Dispatch.Apply(state, context, LedgerWorld.Trip(LedgerWorld.Leg(s_c, 2))).Reason?.Code);
     }
 
     private TripId HoldTwo() =>

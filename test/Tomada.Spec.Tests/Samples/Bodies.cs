@@ -131,6 +131,7 @@ internal static class Bodies
         })),
         (Sample.B, new PublishPage(Page)),
         (Sample.B, new AcceptLegs([Sample.Leg, new(new TripId(Sample.Text("another trip")), 2)])),
+        (Sample.C, new VoteWriteOff(1, 1, true)),
     ];
 
     private static IEnumerable<(CompanyId Sender, Body Body)> Membership()

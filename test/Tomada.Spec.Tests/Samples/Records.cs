@@ -211,6 +211,7 @@ internal static class Records
         new PeriodCutOff(1),
         new LossesReturned(1, [Lost]),
         new PaymentDenied(1, 1, Dispute.At.Plus(TimeSpan.FromDays(3))),
+        new PaymentWrittenOff(1, 1),
     ];
 
     public static IEnumerable<Entry> Entries()

@@ -115,6 +115,7 @@ internal static class Format
         Of("VoteDispute", VoteDispute.Codec),
         Of("DenyPayment", DenyPayment.Codec),
         Of("VotePayment", VotePayment.Codec),
+        Of("VoteWriteOff", VoteWriteOff.Codec),
     ];
 
     public static IReadOnlyList<KnownType> Log { get; } =
@@ -167,6 +168,7 @@ internal static class Format
         Of("PeriodCutOff", PeriodCutOff.Codec),
         Of("LossesReturned", LossesReturned.Codec),
         Of("PaymentDenied", PaymentDenied.Codec),
+        Of("PaymentWrittenOff", PaymentWrittenOff.Codec),
     ];
 
     public static IReadOnlyList<KnownType> State { get; } =
@@ -204,6 +206,7 @@ internal static class Format
         Of("Payment", Payment.Codec),
         Of("PaymentId", PaymentId.Codec),
         Of("PaymentContest", PaymentContest.Codec),
+        Of("WriteOffVotes", WriteOffVotes.Codec),
         Of("PaymentVote", PaymentVote.Codec),
         Of("GrossId", GrossId.Codec),
         Of("GrossDebts", GrossDebts.Codec),

@@ -182,6 +182,7 @@ internal sealed class StateVectors
             new PaymentId(1, 1),
             new PaymentContest(
                 Sample.Text("the bank's statement"), [new PaymentVote(Sample.C, true)], null));
+        rows.Add(Tables.WriteOffVotes, new PaymentId(1, 1), new WriteOffVotes([Sample.C]));
         rows.Add(
             Tables.CreditLimits,
             new DebtorId(Sample.B, Sample.A),

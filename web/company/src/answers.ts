@@ -103,7 +103,14 @@ export interface OpenPayment {
   reference: string;
   referenceHash: string;
   /** Absent while nobody has denied it or voted on it. */
-  contest?: { denial?: string; votes: { company: string; isPaid: boolean }[]; endedAt?: string };
+  contest?: {
+    denial?: string;
+    votes: { company: string; isPaid: boolean }[];
+    endedAt?: string;
+    reportedAgainAt?: string;
+  };
+  /** The members that voted to write it off. Absent before edition 3. */
+  writeOffVotes?: string[];
 }
 
 export interface Bill {
@@ -165,7 +172,7 @@ export interface Accounts {
   payments: Payment[];
   forecast: Position[];
   open: OpenPayment[];
-  disputes: { until: string; dispute: Dispute; cdr?: Bill }[];
+  disputes: { until: string; dispute: Dispute; cdr?: Bill; impossibleEnergy?: boolean }[];
   limits: Limit[];
 }
 

@@ -1,5 +1,5 @@
 // What needs somebody of the staff now, the most urgent first.
-import type { Facts, Limit, Money, Payment } from './answers';
+import type { Facts, Limit, Money, OpenPayment, Payment } from './answers';
 import type { Key } from './i18n/en';
 import { sitesOf, type Fault, type Site } from './sites';
 
@@ -85,6 +85,10 @@ export const isReported = ({ state }: Payment) => state === 'REPORTED' || state 
 export const isConfirmable = (payment: Payment): boolean =>
   isReported(payment) || (payment.state === 'OVERDUE' && payment.referenceHash !== undefined);
 
+/** Whether the members that are no party can vote on whether it was paid. */
+export const isJudged = ({ payment, contest }: OpenPayment): boolean =>
+  payment.state === 'CONTESTED' || contest?.reportedAgainAt !== undefined;
+
 function ofMoney({ accounts, network: { self } }: Facts, nowMs: number): Matter[] {
   const at = '#/money';
   const payments = (accounts?.open ?? []).flatMap((open): Matter[] => {
@@ -92,7 +96,7 @@ function ofMoney({ accounts, network: { self } }: Facts, nowMs: number): Matter[
     const late = Date.parse(due) < nowMs;
     const money = payment.amount;
     if (payment.from !== self && payment.to !== self) {
-      return payment.state === 'CONTESTED' && !contest?.votes.some((vote) => vote.company === self)
+      return isJudged(open) && !contest?.votes.some((vote) => vote.company === self)
         ? [{
             tone: 'wait', text: 'now.judgePayment',
             values: { company: payment.from, companyOther: payment.to }, money, at,

@@ -27,6 +27,6 @@ internal static class TransactionRoles
         typeof(ClosePeriod), typeof(ReportPayment), typeof(ConfirmPayment), typeof(SetCreditLimit),
         typeof(AcknowledgeCdr), typeof(AcceptCdr),
         typeof(DisputeCdr), typeof(WithdrawDispute), typeof(CreditCdr), typeof(UpholdCdr),
-        typeof(VoteDispute), typeof(DenyPayment), typeof(VotePayment),
+        typeof(VoteDispute), typeof(DenyPayment), typeof(VotePayment), typeof(VoteWriteOff),
     ];
 }

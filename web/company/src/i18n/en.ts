@@ -195,6 +195,8 @@ export const en = {
   'dispute.total': 'The bill',
   'dispute.admitted': 'It admits to owe',
   'dispute.evidence': 'Its evidence (SHA-256)',
+  'dispute.impossibleEnergy': 'Disputed automatically: the EVSE cannot deliver this energy in this '
+    + 'time. The admitted amount pays for the most that it can deliver.',
   'dispute.until': 'Time until',
   'dispute.youAnswer': 'You answer. Your silence takes the bill back.',
   'dispute.ownerAnswers': '{company} answers. Its silence takes the bill back.',
@@ -243,6 +245,14 @@ export const en = {
   'pay.deny': 'It has not come',
   'pay.denyMeans': 'The other members decide. Name what you show them, as your bank’s '
     + 'statement. Without votes it counts as not paid.',
+  'pay.voteAgainMeans': 'The debtor reported this payment again. It counts as paid once more than '
+    + 'half of the members that are no party vote that it was paid.',
+  'pay.writeOff': 'Vote to write off',
+  'pay.writeOffMeans': 'Once a quorum has voted, the payment is closed unpaid and {company} bears '
+    + 'the loss of {amount}. This cannot be undone.',
+  'pay.keep': 'Withdraw write-off vote',
+  'pay.keepMeans': 'Your vote to write off the {amount} owed to {company} no longer counts.',
+  'pay.writeOffVotes': 'Votes to write off: {names}',
   'pay.voteYes': 'It was paid',
   'pay.voteNo': 'It was not paid',
   'pay.voteMeans': 'More than half of the members that are no party decide at once what was '

@@ -193,6 +193,8 @@ export const pt: Record<Key, string> = {
   'dispute.total': 'A conta',
   'dispute.admitted': 'Admite dever',
   'dispute.evidence': 'Sua prova (SHA-256)',
+  'dispute.impossibleEnergy': 'Contestada automaticamente: o ponto de recarga não consegue '
+    + 'entregar essa energia nesse tempo. O valor admitido paga o máximo que ele entrega.',
   'dispute.until': 'Prazo até',
   'dispute.youAnswer': 'Você responde. Seu silêncio retira a conta.',
   'dispute.ownerAnswers': '{company} responde. Seu silêncio retira a conta.',
@@ -241,6 +243,14 @@ export const pt: Record<Key, string> = {
   'pay.deny': 'Não chegou',
   'pay.denyMeans': 'Os outros membros decidem. Indique o que você mostra a eles, como o '
     + 'extrato do seu banco. Sem votos conta como não pago.',
+  'pay.voteAgainMeans': 'A devedora informou este pagamento de novo. Ele conta como pago quando '
+    + 'mais da metade dos membros que não são parte votar que foi pago.',
+  'pay.writeOff': 'Votar pela baixa',
+  'pay.writeOffMeans': 'Com os votos de um quórum, o pagamento é encerrado sem ser pago e '
+    + '{company} arca com a perda de {amount}. Isso não pode ser desfeito.',
+  'pay.keep': 'Retirar voto pela baixa',
+  'pay.keepMeans': 'Seu voto pela baixa de {amount} devidos a {company} deixa de contar.',
+  'pay.writeOffVotes': 'Votos pela baixa: {names}',
   'pay.voteYes': 'Foi pago',
   'pay.voteNo': 'Não foi pago',
   'pay.voteMeans': 'Mais da metade dos membros que não são parte decide na hora o que foi '

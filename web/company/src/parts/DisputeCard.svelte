@@ -7,8 +7,14 @@
   import Evidence from './Evidence.svelte';
   import When from './When.svelte';
 
-  interface Props { dispute: Dispute; until: string; bill: Bill | undefined; self: string }
-  const { dispute, until, bill, self }: Props = $props();
+  interface Props {
+    dispute: Dispute;
+    until: string;
+    bill: Bill | undefined;
+    impossibleEnergy: boolean;
+    self: string;
+  }
+  const { dispute, until, bill, impossibleEnergy, self }: Props = $props();
 
   const reasons: Record<string, Key> = {
     LESS_ENERGY: 'reason.LESS_ENERGY', LESS_TIME: 'reason.LESS_TIME',
@@ -61,6 +67,9 @@
     <dt>{$t('dispute.until')}</dt>
     <dd><When at={until} /></dd>
   </dl>
+  {#if impossibleEnergy}
+    <p>{$t('dispute.impossibleEnergy')}</p>
+  {/if}
   <p>{next}</p>
   <div class="deeds">
     {#if isOwner && waitsForOwner}

@@ -2,7 +2,7 @@
   import { isDigest } from '../../../shared/format';
   import type { OpenPayment } from '../answers';
   import { cash, control, ledgerMs, named, t } from '../world';
-  import { isConfirmable, isReported } from '../matters';
+  import { isConfirmable, isJudged, isReported } from '../matters';
   import Deed from './Deed.svelte';
   import Evidence from './Evidence.svelte';
   import When from './When.svelte';
@@ -11,8 +11,10 @@
   const { open, self }: Props = $props();
 
   const isOwn = ({ payment }: OpenPayment) => payment.from === self || payment.to === self;
-  const shown = $derived(
-    open.filter((each) => isOwn(each) || each.payment.state === 'CONTESTED'));
+  const mayWriteOff = $derived(({ payment, due, writeOffVotes }: OpenPayment) =>
+    writeOffVotes !== undefined && payment.from !== self
+    && (writeOffVotes.length > 0 || Date.parse(due) < $ledgerMs));
+  const shown = $derived(open.filter((each) => isOwn(each) || isJudged(each) || mayWriteOff(each)));
   let evidence = $state('');
   const stateOf = $derived(({ payment, due, contest }: OpenPayment) =>
     contest?.denial !== undefined && isReported(payment) ? $t('pay.denied')
@@ -28,7 +30,7 @@
   {:else}
     <ul class="rows">
       {#each shown as each (`${each.period} ${each.payment.number}`)}
-        {@const { payment, period, reference, referenceHash, contest } = each}
+        {@const { payment, period, reference, referenceHash, contest, writeOffVotes = [] } = each}
         <li>
           <p>
             <strong
@@ -45,6 +47,11 @@
             {$t('pay.period', { n: period })} · {$t('pay.due')} <When at={each.due} /> ·
             {$t('pay.reference')} <code>{reference}</code>
           </p>
+          {#if writeOffVotes.length > 0}
+            <p class="soft small">
+              {$t('pay.writeOffVotes', { names: writeOffVotes.map((id) => $named(id)).join(', ') })}
+            </p>
+          {/if}
           <div class="deeds">
             {#if payment.from === self && !isReported(payment)}
               <Deed
@@ -84,18 +91,30 @@
                   <Evidence bind:hash={evidence} />
                 </Deed>
               {/if}
-            {:else if payment.from !== self}
+            {:else if payment.from !== self && isJudged(each)}
               {#each [true, false] as isPaid (isPaid)}
                 {#if contest?.votes.find((vote) => vote.company === self)?.isPaid !== isPaid}
                   <Deed
                     label={$t(isPaid ? 'pay.voteYes' : 'pay.voteNo')}
-                    meaning={$t('pay.voteMeans')}
+                    meaning={$t(contest?.reportedAgainAt ? 'pay.voteAgainMeans' : 'pay.voteMeans')}
                     needs="money"
                     act={() => control.submit(
                       'VotePayment', { period, number: payment.number, isPaid })}
                   />
                 {/if}
               {/each}
+            {/if}
+            {#if mayWriteOff(each)}
+              {@const approves = !writeOffVotes.includes(self)}
+              <Deed
+                label={$t(approves ? 'pay.writeOff' : 'pay.keep')}
+                meaning={$t(approves ? 'pay.writeOffMeans' : 'pay.keepMeans', {
+                  amount: $cash(payment.amount), company: $named(payment.to),
+                })}
+                needs="money"
+                act={() => control.submit(
+                  'VoteWriteOff', { period, number: payment.number, approves })}
+              />
             {/if}
           </div>
         </li>

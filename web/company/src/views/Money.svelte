@@ -23,8 +23,8 @@
     <section class="card">
       <h2>{$t('dispute.title')}</h2>
       <div class="stack">
-        {#each disputes as { dispute, until, cdr } (dispute.session)}
-          <DisputeCard {dispute} {until} bill={cdr} {self} />
+        {#each disputes as { dispute, until, cdr, impossibleEnergy = false } (dispute.session)}
+          <DisputeCard {dispute} {until} bill={cdr} {impossibleEnergy} {self} />
         {/each}
       </div>
     </section>

@@ -148,6 +148,7 @@ export const en = {
   'state.RETURNED': 'not paid, and shared as a loss',
   'state.SETTLED': 'settled',
   'state.UNUSED': 'unused',
+  'state.WRITTEN_OFF': 'not paid, and written off',
   'state.WAITING': 'waiting',
 
   'filter.label': 'Narrow the list',

@@ -149,6 +149,7 @@ export const pt: Record<Key, string> = {
   'state.RETURNED': 'não pago, e dividido como perda',
   'state.SETTLED': 'liquidado',
   'state.UNUSED': 'não usado',
+  'state.WRITTEN_OFF': 'não pago, e baixado como perda',
   'state.WAITING': 'em espera',
 
   'filter.label': 'Filtrar a lista',

@@ -28,6 +28,7 @@
     'OVERDUE',
     'CONTESTED',
     'RETURNED',
+    'WRITTEN_OFF',
     'DISPUTED',
     'OUTOFORDER',
     'OUT_OF_ORDER',

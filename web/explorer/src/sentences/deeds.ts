@@ -210,4 +210,8 @@ export const deeds: Record<string, Deed> = {
     part<Contract['LedgerVotePayment']>()({ period: integer, number: integer, isPaid: truth }),
     ({ period, number, isPaid }) => [isPaid ? 'votePaid' : 'voteUnpaid', { period, number }],
   ),
+  VoteWriteOff: deed(
+    part<Contract['LedgerVoteWriteOff']>()({ period: integer, number: integer, approves: truth }),
+    ({ period, number, approves }) => [approves ? 'voteWriteOff' : 'voteKeep', { period, number }],
+  ),
 };

@@ -119,6 +119,7 @@ export const effects: Record<string, Consequence> = {
     (body, tell) => tell.say('periodClosed', { n: body.period.payments.length }),
   ),
   PaymentConfirmed: effect(paid, (body, tell) => tell.say('paymentDone', body)),
+  PaymentWrittenOff: effect(paid, (body, tell) => tell.say('paymentWrittenOff', body)),
   PaymentLate: effect(
     part<Contract['LedgerPaymentLate']>()({ period: integer, number: integer, state: text }),
     (body, tell) => tell.say(body.state === 'OVERDUE' ? 'paymentLate' : 'paymentContested', body),

@@ -48,6 +48,9 @@ export const en = {
   confirmPayment:
     '{who} [confirmed|tried to confirm] that payment {number} of period {period} has come',
   denyPayment: '{who} [denied|tried to deny] that payment {number} of period {period} has come',
+  voteWriteOff: '{who} [voted|tried to vote] to write off payment {number} of period {period}',
+  voteKeep:
+    '{who} [withdrew|tried to withdraw] its vote to write off payment {number} of period {period}',
   votePaid: '{who} [voted|tried to vote] that payment {number} of period {period} was done',
   voteUnpaid: '{who} [voted|tried to vote] that payment {number} of period {period} was not done',
   limit: '{who} [let|tried to let] {company} owe it at most {amount}',
@@ -95,6 +98,7 @@ export const en = {
   disputeOver: 'the dispute is over, and {amount} is owed',
   periodClosed: 'all debts shrink to {n} payments',
   paymentDone: 'payment {number} of period {period} is done',
+  paymentWrittenOff: 'payment {number} of period {period} is written off, unpaid',
   paymentLate: 'payment {number} of period {period} is late',
   paymentContested: 'payment {number} of period {period} was reported, and nobody confirmed it',
   paymentDenied:

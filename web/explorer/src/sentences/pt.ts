@@ -48,6 +48,9 @@ export const pt: Record<Phrase, string> = {
     '{who} [confirmou|tentou confirmar] que o pagamento {number} do período {period} chegou',
   denyPayment:
     '{who} [negou|tentou negar] que o pagamento {number} do período {period} chegou',
+  voteWriteOff: '{who} [votou|tentou votar] pela baixa do pagamento {number} do período {period}',
+  voteKeep:
+    '{who} [retirou|tentou retirar] o voto pela baixa do pagamento {number} do período {period}',
   votePaid:
     '{who} [votou|tentou votar] que o pagamento {number} do período {period} foi feito',
   voteUnpaid:
@@ -98,6 +101,7 @@ export const pt: Record<Phrase, string> = {
   disputeOver: 'a contestação terminou, e deve-se {amount}',
   periodClosed: 'todas as dívidas se reduzem a {n} pagamentos',
   paymentDone: 'o pagamento {number} do período {period} está feito',
+  paymentWrittenOff: 'o pagamento {number} do período {period} foi baixado como perda',
   paymentLate: 'o pagamento {number} do período {period} está atrasado',
   paymentContested:
     'o pagamento {number} do período {period} foi informado, e ninguém o confirmou',

@@ -40,6 +40,7 @@
     'ConfirmPayment',
     'DenyPayment',
     'VotePayment',
+    'VoteWriteOff',
     'PutLocation',
     'PutEvse',
     'PutTariff',

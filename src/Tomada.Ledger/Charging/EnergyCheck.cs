@@ -1,0 +1,108 @@
+using System.Text;
+using Tomada.Primitives;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// Checks whether an EVSE could have delivered the energy of a CDR in its time. This is no rule of
+/// the ledger: the eMSP's node uses it to decide whether to accept or dispute.
+/// </summary>
+public static class EnergyCheck
+{
+    /// <summary>Energy that is always plausible, in Wh: meters report in steps.</summary>
+    public const long ToleranceWh = 1_000;
+
+    /// <summary>Allowance for meter error and high grid voltage, in percent.</summary>
+    public const int TolerancePercent = 10;
+
+    /// <summary>Allowance for a station's clock, in ms. Times the clock factor.</summary>
+    public const long ToleranceMs = 10_000;
+
+    /// <summary>Most power over AC, in W: three phases of 63 A at 480 V, rounded up.</summary>
+    public const int AcPowerMaxW = 55_000;
+
+    /// <summary>Most power over CHAdeMO, in W: 600 A at 1,500 V.</summary>
+    public const int ChademoPowerMaxW = 900_000;
+
+    /// <summary>Most power over any other DC connector, in W.</summary>
+    public const int DcPowerMaxW = 1_500_000;
+
+    private const long HourMs = 60 * 60 * 1_000;
+
+    /// <summary>
+    /// Returns the power of the EVSE's strongest connector, in W. The CPO chooses what it
+    /// publishes, so the value is limited to what such a connector can physically carry.
+    /// </summary>
+    public static int PowerOf(PutEvse evse) =>
+        evse.Connectors.Max(connector => Math.Min(connector.MaxPowerW, CeilingOf(connector)));
+
+    /// <summary>Returns the most energy that is plausible, tolerances included, in Wh.</summary>
+    public static long MostWh(int powerW, TimeWindow period, int clockFactor)
+    {
+        long durationMs = period.Until.UnixMs - period.From.UnixMs + (ToleranceMs * clockFactor);
+        Int128 energy = (Int128)powerW * durationMs * (100 + TolerancePercent) / (100 * HourMs);
+        return (long)energy + ToleranceWh;
+    }
+
+    /// <summary>
+    /// Returns the dispute for a CDR with impossible energy. It admits the price of the most energy
+    /// that is plausible. Returns null if the CDR is plausible or the excess costs nothing.
+    /// </summary>
+    /// <param name="state">The ledger, which contains the CDR.</param>
+    /// <param name="cdr">The CDR to check.</param>
+    /// <param name="powerW">From <see cref="PowerOf"/>.</param>
+    public static DisputeCdr? DisputeOf(LedgerState state, Cdr cdr, int powerW)
+    {
+        long mostWh = MostWh(powerW, cdr.Period, state.Clock.Factor);
+        if (!Books.Moves(cdr) || cdr.EnergyWh <= mostWh)
+        {
+            return null;
+        }
+
+        Money admitted = CostWith(state, cdr, mostWh);
+        return admitted.Amount < cdr.Total.Amount
+            ? new DisputeCdr(
+                cdr.Session, DisputeReason.LessEnergy, EvidenceOf(cdr.Session), admitted)
+            : null;
+    }
+
+    /// <summary>Returns whether a dispute names this check as its evidence.</summary>
+    public static bool IsReasonOf(Dispute dispute) =>
+        dispute.Evidence == EvidenceOf(dispute.Session);
+
+    // The facts are on the ledger, so a fixed sentence is enough, and every member recognizes it.
+    private static Digest EvidenceOf(ChargeId charge) => Digest.Of(Encoding.ASCII.GetBytes(
+        $"The EVSE cannot deliver the energy of session {charge} in its time."));
+
+    private static int CeilingOf(Connector connector) => connector switch
+    {
+        { Standard: ConnectorStandard.Chademo } => ChademoPowerMaxW,
+        { Standard: ConnectorStandard.Iec62196T2, PowerType: not PowerType.Dc } => AcPowerMaxW,
+        _ => DcPowerMaxW,
+    };
+
+    /// <summary>Prices the session again with all its readings scaled down.</summary>
+    private static Money CostWith(LedgerState state, Cdr cdr, long energyWh)
+    {
+        Session session = state.Sessions[cdr.Session];
+        LegId leg = cdr.Session.Leg;
+        LegRequest request = state.Trips[leg.Trip].Legs[leg.Number - 1].Request;
+        long startWh = session.Start.MeterWh;
+        session = session with { LastMeterWh = startWh + energyWh };
+        if (!state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
+        {
+            return CdrRules.Compute(
+                session, request, state.Tariffs[cdr.Tariff], cdr.IssuedAt, cdr.IdlePermille).Total;
+        }
+
+        SessionReadings readings = state.Of(Tables.Readings)[cdr.Session];
+        readings = readings with { Readings = [.. readings.Readings.Select(Scale)] };
+        return CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille)
+            .Cdr.Total;
+
+        TimedReading Scale(TimedReading reading) => reading with
+        {
+            MeterWh = startWh + ((reading.MeterWh - startWh) * energyWh / cdr.EnergyWh),
+        };
+    }
+}
