@@ -77,6 +77,11 @@ internal static class ClearingMoves
     public static void Close(Turn turn)
     {
         int open = turn.State.OpenPeriodNumber;
+        if (turn.State.Rules.PeriodMs is { } length && !turn.Dice.OneIn(4))
+        {
+            turn.AdvanceTo(turn.State.Periods[open].From.UnixMs + length + turn.Dice.Of(-1, 0, 0));
+        }
+
         turn.Send(turn.AnyMember, new ClosePeriod(turn.Or(open, 1, open + 1)));
     }
 
@@ -109,6 +114,17 @@ internal static class ClearingMoves
             Judge(
                 turn, payment.From, payment.To,
                 isPaid => new VotePayment(period, payment.Number, isPaid));
+        }
+    }
+
+    public static void WriteOff(Turn turn)
+    {
+        foreach ((int period, Payment payment) in PickPayment(
+            turn, PaymentState.Overdue, PaymentState.Contested, PaymentState.Instructed))
+        {
+            turn.SendByMost(
+                turn.State.Members.Keys,
+                new VoteWriteOff(period, payment.Number, !turn.Dice.OneIn(8)));
         }
     }
 

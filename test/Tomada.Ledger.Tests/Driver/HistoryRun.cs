@@ -14,6 +14,7 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
     /// <summary>A history that needs more blocks than this to come to rest never does.</summary>
     private const int SilentBlocksMax = 2_000;
 
+    private const int SettlingRoundsMax = 8;
     private const int BlockIntervalMs = 150;
     private const int Lanes = 8;
 
@@ -41,7 +42,7 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
             }
 
             Flush(new Dice(0));
-            StaySilent();
+            Finish();
             return null;
         }
         catch (Exception error)
@@ -115,6 +116,31 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
         return block;
     }
 
+    /// <summary>
+    /// From edition 3 on, silence ends everything but debts, and paying those ends the rest.
+    /// </summary>
+    private void Finish()
+    {
+        StaySilent();
+        if (_state.Edition.Number < 3)
+        {
+            return;
+        }
+
+        SilenceChecks.CheckAfterSilence(_state);
+        for (int round = 0; round < SettlingRoundsMax && !_state.Trips.IsEmpty; round++)
+        {
+            foreach (Move move in Scripts.SettleAll)
+            {
+                Take(new Step(move, round, round, IsCareless: false, JoinsNext: false));
+            }
+
+            StaySilent();
+        }
+
+        SilenceChecks.CheckAfterSettling(_state);
+    }
+
     /// <summary>Sends nothing more, and lets every deadline pass.</summary>
     private void StaySilent()
     {
@@ -130,8 +156,6 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
                 break;
             }
         }
-
-        SilenceChecks.Check(_state);
     }
 
     private IEnumerable<SignedTransaction> Sign(Dice dice) =>

@@ -44,7 +44,7 @@ internal static class MemberMoves
         {
             Version = now.Version + turn.Or(1, 0, 2),
         };
-        Most(turn, turn.State.Members.Keys, new SetRules(
+        turn.SendByMost(turn.State.Members.Keys, new SetRules(
             turn.Or(rules, rules with { Edition = null }, rules with { Edition = 2 })));
     }
 
@@ -78,7 +78,7 @@ internal static class MemberMoves
         foreach (Digest id in turn.State.Proposals.OrderBy(each => each.Value.ProposedAt)
             .TakeLast(turn.Dice.Of(1, 1, 3)).Select(each => each.Key))
         {
-            Most(turn, turn.State.Members.Keys, new VoteMember(id, !turn.Dice.OneIn(8)));
+            turn.SendByMost(turn.State.Members.Keys, new VoteMember(id, !turn.Dice.OneIn(8)));
         }
     }
 
@@ -90,7 +90,7 @@ internal static class MemberMoves
         {
             if (MemberChanges.IsApproved(state.Members, proposal) || turn.Errs())
             {
-                Most(turn, MemberChanges.After(state.Members, proposal.Change).Keys, new Ready(
+                turn.SendByMost(MemberChanges.After(state.Members, proposal.Change).Keys, new Ready(
                     id,
                     turn.Or(state.Height, 0, state.Height + 1),
                     turn.Or(state.Tip, Digest.Zero),
@@ -156,13 +156,5 @@ internal static class MemberMoves
             new KeyChange.IdentityKey(key, proof),
             new KeyChange.VotingKey(key, proof),
             new KeyChange.TlsKey(turn.Dice.Digest()))));
-    }
-
-    private static void Most(Turn turn, IEnumerable<CompanyId> senders, Body body)
-    {
-        foreach (CompanyId sender in senders.Where(_ => !turn.Dice.OneIn(12)))
-        {
-            turn.Send(sender, body);
-        }
     }
 }

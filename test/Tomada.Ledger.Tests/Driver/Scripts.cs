@@ -29,8 +29,8 @@ internal static class Scripts
         RemoveTariff, RemoveLocation, Propose, ProposeWaiting, ProposeReplacement, Accept, Reject,
         Cancel, Snooze, Extend, Break, FreeNoShow, Start, Meter, End, Acknowledge, Approve,
         OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
-        JudgePayment, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules, Rotate,
-        Accuse, SetPage, ToDeadline, ToLegBoundary,
+        JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
+        Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -46,6 +46,9 @@ internal static class Scripts
     /// <summary>More waiting trips than one block can serve.</summary>
     public static Move[] CrowdedList() =>
         [PublishLocations, PublishEvses, Offer, ProposeToServe, WaitForAll, Restart];
+
+    /// <summary>What honest companies do to pay all that they owe.</summary>
+    public static Move[] SettleAll { get; } = [YearAhead, Close, PayAll, ConfirmAll];
 
     private static Move[] Reserve => [Offer, Propose, Accept];
 
@@ -90,14 +93,15 @@ internal static class Scripts
         .. dice.Of<Move[]>(
             [Confirm], [Confirm], [ToPaymentDeadline, JudgePayment, ToPaymentDeadline],
             [Deny, JudgePayment, ToPaymentDeadline, Pay, .. Some(dice, Deny, JudgePayment)]),
-        .. Some(dice, PayAll, ConfirmAll),
+        .. Some(dice, dice.Of<Move>(PayAll, WriteOff), ConfirmAll),
     ];
 
     /// <summary>Several companies owe each other, and a payment is never made.</summary>
     private static Move[] Default(Dice dice) =>
     [
         .. Reserve, Break, .. Reserve, Break, .. Reserve, Break, Close, ToPaymentDeadline,
-        ToPaymentDeadline, .. Some(dice, ToPaymentDeadline, Pay, Deny), PayAll, ConfirmAll,
+        ToPaymentDeadline, .. Some(dice, ToPaymentDeadline, Pay, Deny, WriteOff), PayAll,
+        ConfirmAll,
     ];
 
     private static Move[] ChangeStation(Dice dice) => dice.Of<Move[]>(
@@ -118,7 +122,14 @@ internal static class Scripts
         .. Station,
     ];
 
-    private static Move[] ChangeRules(Dice dice) => [.. Some(dice, VoteOnRules), VoteOnRules];
+    /// <summary>The rules change, often while a leg, a session or a CDR is open.</summary>
+    private static Move[] ChangeRules(Dice dice)
+    {
+        Move[] charge = Charge(dice);
+        int at = dice.Int(0, charge.Length);
+        Move[] rest = dice.OneIn(2) ? charge[at..] : [];
+        return [.. charge[..at], .. Some(dice, VoteOnRules), VoteOnRules, .. rest];
+    }
 
     private static Move[] Govern(Dice dice) =>
         [dice.Of<Move>(Rotate, RotateAll), .. Some(dice, ToDeadline, Accuse, SetPage, LimitCredit)];

@@ -12,13 +12,8 @@ namespace Tomada.Ledger.Tests.Driver;
 /// </summary>
 internal static class SilenceChecks
 {
-    public static void Check(LedgerState state)
+    public static void CheckAfterSilence(LedgerState state)
     {
-        if (state.Edition.Number < 3)
-        {
-            return;
-        }
-
         None("deadline", state.Of(Tables.Deadlines).Keys);
         None("hold", state.Holds.Values);
         None("booking", state.Calendar.Values.SelectMany(each => each));
@@ -38,6 +33,19 @@ internal static class SilenceChecks
             None("clearing account", state.Accounts.Where(each =>
                 each.Key.Kind == AccountKind.Clearing && each.Value.Debits != each.Value.Credits));
         }
+    }
+
+    /// <summary>Checks that companies that pay, former members too, leave nothing behind.</summary>
+    public static void CheckAfterSettling(LedgerState state)
+    {
+        Require(
+            state.Of(Tables.Debts).IsEmpty,
+            "every debt can be paid",
+            state.Of(Tables.Debts).FirstOrDefault());
+        Require(
+            state.Trips.IsEmpty,
+            "every trip leaves the state after it is paid",
+            state.Trips.Keys.FirstOrDefault());
     }
 
     private static void None<T>(string what, IEnumerable<T> open) =>

@@ -57,6 +57,15 @@ internal sealed class Turn(LedgerState state, Timestamp now, Step step)
     public void Send(CompanyId sender, Body body) =>
         Sent.Add((Errs() ? Dice.Of(History.Companies.AsSpan()) : sender, body));
 
+    /// <summary>Sends the same transaction from nearly all of the companies.</summary>
+    public void SendByMost(IEnumerable<CompanyId> senders, Body body)
+    {
+        foreach (CompanyId sender in senders.Where(_ => !Dice.OneIn(12)))
+        {
+            Send(sender, body);
+        }
+    }
+
     /// <summary>Signs a message as the EVSE's charging station.</summary>
     public byte[] SignAt(EvseId evse, byte[] message)
     {
