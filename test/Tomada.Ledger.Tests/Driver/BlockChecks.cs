@@ -13,9 +13,16 @@ internal sealed record Proposal(SignedTransaction[] Transactions, Timestamp Time
 /// <summary>Checks that no block can halt or fork the ledger.</summary>
 internal static class BlockChecks
 {
-    /// <summary>Work that is due must make an entry, or leaders would propose in vain.</summary>
+    /// <summary>A step is about a microsecond, and a block may take 100 ms.</summary>
+    private const int StepsMax = 100_000;
+
+    /// <summary>A block must do some of the work that is due, and not too much.</summary>
     public static void CheckProgress(LedgerState before, Proposal proposal, AppliedBlock block)
     {
+        Require(
+            !before.Edition.BoundsWork || block.Steps <= StepsMax,
+            "the work of a block is bounded",
+            $"It took {block.Steps} steps.");
         if (!block.IsEmpty)
         {
             return;

@@ -28,14 +28,55 @@ internal sealed class EconomicChecks
             CheckPenalty(block.After, each.Broken);
         }
 
-        foreach (Trip trip in block.After.Trips.Values.Where(each => each.ProposedAt >= _since
-            && each.State is TripState.Held or TripState.Confirmed))
+        foreach (BreakLeg freed in block.Entries.Zip(block.Transactions)
+            .Where(each => each.First is TransactionEntry { Outcome.IsApplied: true })
+            .Select(each => each.Second!.Content.Body).OfType<BreakLeg>())
         {
-            Require(
-                trip.Legs.All(leg => leg.Request.Window.Length <= TimeSpan.FromHours(24)),
-                "no reservation is longer than 24 hours",
-                trip.Id);
+            CheckNoShow(before, freed.Break, block.Seal.Time, effects);
         }
+
+        bool isEndingTrips = block.After.Of(Tables.Deadlines).Keys
+            .Any(each => each.Subject.Kind == DeadlineKind.FormerMemberTrips);
+        foreach (Booking booking in block.After.Calendar.Values.SelectMany(each => each))
+        {
+            CheckBooking(block.After, booking, isEndingTrips);
+        }
+    }
+
+    private void CheckBooking(LedgerState state, Booking booking, bool isEndingTrips)
+    {
+        Trip trip = state.Trips[booking.Leg.Trip];
+        Leg leg = trip.Legs[booking.Leg.Number - 1];
+        Require(
+            trip.ProposedAt < _since || booking.Window.Length <= TimeSpan.FromHours(24),
+            "no reservation is longer than 24 hours",
+            booking);
+        if (isEndingTrips || booking.Window.From <= state.Time || leg.State == LegState.Charging)
+        {
+            return;
+        }
+
+        Require(
+            state.Members.ContainsKey(trip.Home) || leg.GivenUpAt is not null,
+            "a former member blocks no EVSE",
+            booking);
+    }
+
+    private static void CheckNoShow(
+        LedgerState before, LegBreak freed, Timestamp time, Effect[] effects)
+    {
+        Leg? leg = before.Trips.GetValueOrDefault(freed.Leg.Trip)?.Legs[freed.Leg.Number - 1];
+        if (freed.Reason != BreakReason.NotUsed
+            || leg is not { State: LegState.Confirmed, GivenUpAt: null }
+            || effects.Contains(new LegGivenUp(freed.Leg)))
+        {
+            return;
+        }
+
+        Require(
+            time.Since(leg.Request.Window.From) >= TimeSpan.FromMinutes(15),
+            "a CPO waits 15 minutes for the driver",
+            freed);
     }
 
     private void CheckCdr(LedgerState state, Cdr cdr)

@@ -128,7 +128,7 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
         }
 
         SilenceChecks.CheckAfterSilence(_state);
-        for (int round = 0; round < SettlingRoundsMax && !_state.Trips.IsEmpty; round++)
+        for (int round = 0; round < SettlingRoundsMax && IsUnsettled(); round++)
         {
             foreach (Move move in Scripts.SettleAll)
             {
@@ -139,6 +139,8 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
         }
 
         SilenceChecks.CheckAfterSettling(_state);
+
+        bool IsUnsettled() => !_state.Trips.IsEmpty || !_state.Of(Tables.Debts).IsEmpty;
     }
 
     /// <summary>Sends nothing more, and lets every deadline pass.</summary>

@@ -36,7 +36,7 @@ internal static class TimeMoves
         {
             (long from, long until) =
                 (leg.Request.Window.From.UnixMs, leg.Request.Window.Until.UnixMs);
-            long noShow = from + (15 * Turn.MinuteMs);
+            long noShow = NoShowRules.FreeFrom(leg.Trip, leg.Leg).UnixMs;
             long boundary = turn.Dice.Of(from - turn.State.Rules.LeadMs, from, noShow, until);
             turn.AdvanceTo(boundary + turn.Dice.Int(-1, 1));
         }
