@@ -23,7 +23,8 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
     /// <summary>Of so many seeds, the first two fill blocks with thousands of legs.</summary>
     private const int CrowdedEvery = 200;
 
-    private const int StepsMax = 500;
+    private const int StepsMin = 200;
+    private const int StepsMax = 800;
 
     /// <summary>The founders come from the first five; the others can only be admitted.</summary>
     public static ImmutableArray<CompanyId> Companies { get; } =
@@ -51,7 +52,8 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
         rules = isSimulated ? rules : rules with { ClockFactor = 1 };
         return new History(seed, Found(founders, rules, isSimulated), [
             .. Dice.List(founders + 1, () => InOrder(dice, Scripts.Station)).SelectMany(x => x),
-            .. Interleave(dice).Take(StepsMax)]);
+            .. Interleave(dice).Take(dice.Int(StepsMin, StepsMax)),
+            .. InOrder(dice, dice.OneIn(4) ? [] : Scripts.Upgrade)]);
     }
 
     private static Genesis Found(int founders, Rules rules, bool isSimulated)

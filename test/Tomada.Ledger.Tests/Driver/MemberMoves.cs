@@ -33,19 +33,31 @@ internal static class MemberMoves
         };
     }
 
-    /// <summary>Lets most members vote for the subject's rules, often of the next edition.
+    /// <summary>Lets most members vote for the subject's rules, at times of the next edition.
     /// </summary>
     public static void VoteOnRules(Turn turn)
     {
         Dice agreed = turn.SubjectDice;
         Rules now = turn.State.Rules;
         int next = Math.Min(turn.State.Edition.Number + 1, Edition.Newest.Number);
-        Rules rules = AnyRules(agreed, agreed.OneIn(2) ? next : now.Edition) with
+        Rules rules = AnyRules(agreed, agreed.OneIn(4) ? next : now.Edition) with
         {
             Version = now.Version + turn.Or(1, 0, 2),
         };
         turn.SendByMost(turn.State.Members.Keys, new SetRules(
             turn.Or(rules, rules with { Edition = null }, rules with { Edition = 2 })));
+    }
+
+    /// <summary>Lets all members vote for the next edition, if there is one.</summary>
+    public static void RaiseEdition(Turn turn)
+    {
+        Rules now = turn.State.Rules;
+        int next = turn.State.Edition.Number + 1;
+        SetRules vote = new(now with { Version = now.Version + 1, Edition = next });
+        if (next <= Edition.Newest.Number)
+        {
+            turn.Sent.AddRange(turn.State.Members.Keys.Select(member => (member, (Body)vote)));
+        }
     }
 
     public static void ProposeChange(Turn turn)

@@ -47,6 +47,10 @@ internal static class Scripts
     public static Move[] CrowdedList() =>
         [PublishLocations, PublishEvses, Offer, ProposeToServe, WaitForAll, Restart];
 
+    /// <summary>Raises the edition to the newest, with whatever is open.</summary>
+    public static Move[] Upgrade { get; } =
+        [.. Enumerable.Repeat<Move>(RaiseEdition, Edition.Newest.Number)];
+
     /// <summary>What honest companies do to pay all that they owe.</summary>
     public static Move[] SettleAll { get; } = [YearAhead, Close, PayAll, ConfirmAll];
 
