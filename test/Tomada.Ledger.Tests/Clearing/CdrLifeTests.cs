@@ -1,6 +1,7 @@
 using Tomada.Ledger.Tests.Charging;
 using Tomada.Primitives;
 using Xunit;
+using static Tomada.Ledger.Tests.Clearing.ClearingSteps;
 
 namespace Tomada.Ledger.Tests.Clearing;
 
@@ -97,7 +98,7 @@ public class CdrLifeTests
     [Fact]
     public void Exposure_counts_holds_and_every_kind_of_payable()
     {
-        _world.Hold(LedgerWorld.A, LedgerWorld.Leg(s_b, 40, 700));
+        _world.Hold(LedgerWorld.A, LegWithCap(s_b, 40, 700));
         Assert.Equal(700, Exposure(LedgerWorld.A));
         Plug plug = Charged();
         _world.AppendAt(plug.Window.Until);
@@ -119,7 +120,7 @@ public class CdrLifeTests
     public void A_receivable_in_suspense_does_not_pay_for_a_hold()
     {
         Plug.Charged(_world, LedgerWorld.B, LedgerWorld.Evse(LedgerWorld.A), 0);
-        _world.Hold(LedgerWorld.A, LedgerWorld.Leg(s_b, 2, 700));
+        _world.Hold(LedgerWorld.A, LegWithCap(s_b, 2, 700));
 
         Assert.Equal(700, Exposure(LedgerWorld.A));
     }
@@ -131,9 +132,9 @@ public class CdrLifeTests
         Plug.Charged(world, LedgerWorld.A, s_b, 0);
 
         TransactionEntry tooMuch =
-            world.Submit(LedgerWorld.A, LedgerWorld.Trip(LedgerWorld.Leg(s_b, 2, 2_001)));
+            world.Submit(LedgerWorld.A, LedgerWorld.Trip(LegWithCap(s_b, 2, 2_001)));
         TransactionEntry enough =
-            world.Submit(LedgerWorld.A, LedgerWorld.Trip(LedgerWorld.Leg(s_b, 2, 2_000)));
+            world.Submit(LedgerWorld.A, LedgerWorld.Trip(LegWithCap(s_b, 2, 2_000)));
 
         Refused(OutcomeCode.LimitExceeded, tooMuch);
         Assert.Equal(Outcome.Applied, enough.Outcome);

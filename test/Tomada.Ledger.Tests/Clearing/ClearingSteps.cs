@@ -18,6 +18,10 @@ internal static class ClearingSteps
     public static ReasonCode? ReasonOf(this LedgerWorld world, CompanyId company, Body body) =>
         world.Submit(company, body).Outcome.Reason?.Code;
 
+    /// <summary>Returns a leg with so little energy that any price cap covers it.</summary>
+    public static LegRequest LegWithCap(EvseId evse, int slot, long cap) =>
+        LedgerWorld.Leg(evse, slot, cap) with { EnergyWh = 1 };
+
     /// <summary>Makes an accepted CDR, by default of 40.00.</summary>
     public static Plug Accepted(
         this LedgerWorld world, CompanyId home, CompanyId owner, int slot, long energyWh = 20_000)

@@ -1,6 +1,7 @@
 using Tomada.Ledger.Tests.Charging;
 using Tomada.Primitives;
 using Xunit;
+using static Tomada.Ledger.Tests.Clearing.ClearingSteps;
 
 namespace Tomada.Ledger.Tests.Clearing;
 
@@ -15,9 +16,9 @@ public class CreditLimitTests
     public void A_creditor_bounds_what_a_debtor_may_owe_it_and_the_refusal_names_all_of_it()
     {
         Limit(LedgerWorld.B, LedgerWorld.A, 6_000);
-        _world.Hold(LedgerWorld.A, LedgerWorld.Leg(s_b, 0, 4_000));
+        _world.Hold(LedgerWorld.A, LegWithCap(s_b, 0, 4_000));
 
-        Outcome tooMuch = Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 1, 2_001)).Outcome;
+        Outcome tooMuch = Ask(LedgerWorld.A, LegWithCap(s_b, 1, 2_001)).Outcome;
 
         Assert.Equal(OutcomeCode.LimitExceeded, tooMuch.Code);
         Assert.Equal(ReasonCode.CreditorLimitExceeded, tooMuch.Reason?.Code);
@@ -25,7 +26,7 @@ public class CreditLimitTests
             "br-bbb lets br-aaa owe it 60.00 BRL; it owes 40.00 BRL, and 20.01 BRL more are "
                 + "too much",
             tooMuch.Detail);
-        Assert.True(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 1, 2_000)).Outcome.IsApplied);
+        Assert.True(Ask(LedgerWorld.A, LegWithCap(s_b, 1, 2_000)).Outcome.IsApplied);
     }
 
     [Fact]
@@ -36,7 +37,7 @@ public class CreditLimitTests
 
         Assert.Equal(
             ReasonCode.CreditorLimitExceeded,
-            Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 0, 1)).Outcome.Reason?.Code);
+            Ask(LedgerWorld.A, LegWithCap(s_b, 0, 1)).Outcome.Reason?.Code);
         Assert.True(Ask(LedgerWorld.A, LedgerWorld.Leg(s_c, 0)).Outcome.IsApplied);
         Assert.True(Ask(LedgerWorld.C, LedgerWorld.Leg(s_b, 0)).Outcome.IsApplied);
     }
@@ -51,16 +52,16 @@ public class CreditLimitTests
         Assert.Equal(
             ReasonCode.CreditExceeded,
             Ask(
-                LedgerWorld.A, world, LedgerWorld.Leg(s_b, 0, 9_000),
-                LedgerWorld.Leg(s_c, 1, 5_001)).Outcome.Reason?.Code);
+                LedgerWorld.A, world, LegWithCap(s_b, 0, 9_000),
+                LegWithCap(s_c, 1, 5_001)).Outcome.Reason?.Code);
         Assert.True(
             Ask(
-                LedgerWorld.A, world, LedgerWorld.Leg(s_b, 0, 9_000),
-                LedgerWorld.Leg(s_c, 1, 5_000)).Outcome.IsApplied);
+                LedgerWorld.A, world, LegWithCap(s_b, 0, 9_000),
+                LegWithCap(s_c, 1, 5_000)).Outcome.IsApplied);
         Limit(LedgerWorld.B, LedgerWorld.A, null, world: world);
         Assert.Equal(
             ReasonCode.CreditExceeded,
-            Ask(LedgerWorld.A, world, LedgerWorld.Leg(s_b, 2, 1)).Outcome.Reason?.Code);
+            Ask(LedgerWorld.A, world, LegWithCap(s_b, 2, 1)).Outcome.Reason?.Code);
         Assert.Empty(world.State.Of(Tables.CreditLimits));
     }
 
@@ -70,11 +71,11 @@ public class CreditLimitTests
         long most = LedgerLimits.CreditorLimitMax;
         Limit(LedgerWorld.B, LedgerWorld.A, most);
 
-        Assert.True(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 0, most - 1)).Outcome.IsApplied);
+        Assert.True(Ask(LedgerWorld.A, LegWithCap(s_b, 0, most - 1)).Outcome.IsApplied);
         Assert.Equal(
             ReasonCode.CreditorLimitExceeded,
-            Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 1, 2)).Outcome.Reason?.Code);
-        Assert.True(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 1, 1)).Outcome.IsApplied);
+            Ask(LedgerWorld.A, LegWithCap(s_b, 1, 2)).Outcome.Reason?.Code);
+        Assert.True(Ask(LedgerWorld.A, LegWithCap(s_b, 1, 1)).Outcome.IsApplied);
         Assert.Throws<InvariantBrokenException>(
             () => Limit(LedgerWorld.B, LedgerWorld.A, most + 1));
     }
@@ -87,7 +88,7 @@ public class CreditLimitTests
         Assert.Equal(
             ReasonCode.CreditorLimitExceeded,
             Ask(
-                LedgerWorld.A, LedgerWorld.Leg(s_b, 0, 3_000), LedgerWorld.Leg(s_b, 1, 3_001))
+                LedgerWorld.A, LegWithCap(s_b, 0, 3_000), LegWithCap(s_b, 1, 3_001))
                 .Outcome.Reason?.Code);
     }
 
@@ -96,12 +97,12 @@ public class CreditLimitTests
     {
         Limit(LedgerWorld.B, LedgerWorld.A, 10_000);
 
-        Assert.Empty(Told(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 0, 7_999))));
+        Assert.Empty(Told(Ask(LedgerWorld.A, LegWithCap(s_b, 0, 7_999))));
         Assert.Equal(
             [new CreditNearLimit(
                 LedgerWorld.B, LedgerWorld.A, 8_000, new Money(10_000, Currency.Brl))],
-            Told(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 1, 1))));
-        Assert.Empty(Told(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 2, 1))));
+            Told(Ask(LedgerWorld.A, LegWithCap(s_b, 1, 1))));
+        Assert.Empty(Told(Ask(LedgerWorld.A, LegWithCap(s_b, 2, 1))));
         Assert.Equal(
             8_001,
             Assert.Single(Told(Limit(LedgerWorld.B, LedgerWorld.A, 9_000))).Owed);
@@ -110,7 +111,7 @@ public class CreditLimitTests
     [Fact]
     public void What_is_owed_stays_counted_until_the_creditor_has_confirmed_its_payment()
     {
-        _world.Hold(LedgerWorld.A, LedgerWorld.Leg(s_b, 40, 700));
+        _world.Hold(LedgerWorld.A, LegWithCap(s_b, 40, 700));
         Assert.Equal(700, Owed(LedgerWorld.B, LedgerWorld.A));
         Plug plug = Plug.Charged(_world, LedgerWorld.A, s_b, 0);
         Assert.Equal(4_000, Owed(LedgerWorld.B, LedgerWorld.A));
@@ -119,14 +120,14 @@ public class CreditLimitTests
         _world.Submit(LedgerWorld.C, new ClosePeriod(1));
         Assert.Equal(4_000, Owed(LedgerWorld.B, LedgerWorld.A));
         Limit(LedgerWorld.B, LedgerWorld.A, 4_000);
-        Assert.False(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 30, 1)).Outcome.IsApplied);
+        Assert.False(Ask(LedgerWorld.A, LegWithCap(s_b, 30, 1)).Outcome.IsApplied);
 
         _world.Submit(LedgerWorld.A, new ReportPayment(1, 1, Digest.Of([1])));
         Assert.Equal(4_000, Owed(LedgerWorld.B, LedgerWorld.A));
         _world.Submit(LedgerWorld.B, new ConfirmPayment(1, 1, Digest.Of([1])));
 
         Assert.Empty(_world.State.Of(Tables.Debts));
-        Assert.True(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 30, 1)).Outcome.IsApplied);
+        Assert.True(Ask(LedgerWorld.A, LegWithCap(s_b, 30, 1)).Outcome.IsApplied);
     }
 
     [Fact]
@@ -136,7 +137,7 @@ public class CreditLimitTests
         Limit(LedgerWorld.B, LedgerWorld.A, 100);
 
         Assert.Equal(4_000, Owed(LedgerWorld.A, LedgerWorld.B));
-        Assert.False(Ask(LedgerWorld.A, LedgerWorld.Leg(s_b, 3, 101)).Outcome.IsApplied);
+        Assert.False(Ask(LedgerWorld.A, LegWithCap(s_b, 3, 101)).Outcome.IsApplied);
     }
 
     [Fact]

@@ -17,8 +17,8 @@ public class PenaltyDisputeTests
 
     public PenaltyDisputeTests()
     {
-        _leg = new LegId(_world.Confirm(
-            LedgerWorld.A, LedgerWorld.Leg(LedgerWorld.Evse(LedgerWorld.B), 0)), 1);
+        LegRequest request = LedgerWorld.Leg(LedgerWorld.Evse(LedgerWorld.B), 0);
+        _leg = new LegId(_world.Confirm(LedgerWorld.A, request with { EnergyWh = 25_000 }), 1);
         Say(LedgerWorld.B, BreakLegTests.Break(_world, _leg));
         Assert.Equal(1_000, Broken.Penalty.Amount);
     }
