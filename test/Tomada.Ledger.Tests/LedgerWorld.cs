@@ -245,6 +245,38 @@ internal sealed class LedgerWorld
         Assert.DoesNotContain(company, State.Members.Keys);
     }
 
+    /// <summary>Appends blocks until no timer work is due; returns how many it took.</summary>
+    public int Drain()
+    {
+        int blocks = 0;
+        for (; State.NextDeadline <= State.Time; blocks++)
+        {
+            Assert.False(Append().IsEmpty);
+        }
+
+        return blocks;
+    }
+
+    /// <summary>Sends any number of transactions, in as many blocks as they need.</summary>
+    public void SubmitAll(CompanyId company, IEnumerable<Body> bodies)
+    {
+        foreach (Body[] some in bodies.Chunk(LedgerLimits.LaneWindow))
+        {
+            SignedTransaction[] left = [.. some.Select(body => Transaction(company, body))];
+            while (left.Length > 0)
+            {
+                AppliedBlock block = Append(left);
+                Assert.All(
+                    block.Entries.OfType<TransactionEntry>(),
+                    entry => Assert.Equal(Outcome.Applied, entry.Outcome));
+                TransactionId[] entered =
+                    [.. block.Transactions.OfType<SignedTransaction>().Select(each => each.Id)];
+                Assert.NotEmpty(entered);
+                left = [.. left.ExceptBy(entered, each => each.Id)];
+            }
+        }
+    }
+
     /// <summary>
     /// Publishes everything. What refers to something stands in a later block: the order within a
     /// block is no sender's choice.

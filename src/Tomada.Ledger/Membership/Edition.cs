@@ -119,7 +119,7 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether what has ended leaves the state after a while.</summary>
     public bool LetsGoOfWhatEnded => Number >= 2;
 
-    /// <summary>Whether every tariff content that nothing names is removed from the state.</summary>
+    /// <summary>Whether every tariff content that nothing names leaves the state.</summary>
     public bool RemovesEveryLooseTariff => Number >= 3;
 
     /// <summary>Whether the work of a block is limited by counted steps.</summary>

@@ -10,7 +10,7 @@ namespace Tomada.Ledger;
 public static class ReasonSentences
 {
     /// <summary>
-    /// Reasons that came after edition 1, but those about money: <see cref="ClearingReasons"/>.
+    /// Reasons of edition 2, except those about money: <see cref="ClearingReasons"/>.
     /// </summary>
     private static readonly FrozenDictionary<ReasonCode, ReasonForm> s_later =
         new Dictionary<ReasonCode, ReasonForm>
@@ -55,25 +55,6 @@ public static class ReasonSentences
             [ReasonCode.NothingMore] = new(
                 OutcomeCode.OutOfRules,
                 "leg {leg}: it has as much already; time, energy and price cap only grow"),
-            [ReasonCode.TimeZoneUnknown] = new(
-                OutcomeCode.OutOfRules,
-                "timeZone: {zone} is not an IANA time zone; use a name such as America/Sao_Paulo"),
-            [ReasonCode.CurrencyUnknown] = new(
-                OutcomeCode.OutOfRules,
-                "currency: {currency} is not an ISO 4217 currency; use a code such as BRL or EUR"),
-            [ReasonCode.QuotaExceeded] = new(
-                OutcomeCode.LimitExceeded, "{company} has reached its limit of {limit} {kind}"),
-            [ReasonCode.PriceCapTooLow] = new(
-                OutcomeCode.OutOfRules,
-                "leg {leg}: the price cap {cap} is too low; the reserved energy and time can cost "
-                    + "{price}"),
-            [ReasonCode.WindowTooLong] = new(
-                OutcomeCode.OutOfRules, "leg {leg}: {window} is longer than {hours} hours"),
-            [ReasonCode.NoShowTooEarly] = new(
-                OutcomeCode.WrongState, "leg {leg}: the driver can still arrive until {until}"),
-            [ReasonCode.TripTooComplex] = new(
-                OutcomeCode.LimitExceeded,
-                "the trip takes too much work to check; send fewer legs or choices"),
         }.ToFrozenDictionary();
 
     public static string English(Reason reason) => reason.Fill(FormOf(reason.Code).Text);
@@ -91,6 +72,7 @@ public static class ReasonSentences
 
     internal static ReasonForm FormOf(ReasonCode code) =>
         s_later.GetValueOrDefault(code)
+        ?? SafeguardReasons.Forms.GetValueOrDefault(code)
         ?? ClearingReasons.Forms.GetValueOrDefault(code)
         ?? FirstEdition.Forms[code];
 }

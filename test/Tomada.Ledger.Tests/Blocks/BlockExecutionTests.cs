@@ -9,7 +9,7 @@ public class BlockExecutionTests
 {
     private static readonly EvseId s_b = LedgerWorld.Evse(LedgerWorld.B);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void A_block_s_seal_says_where_it_stands_and_what_it_holds()
@@ -189,6 +189,7 @@ public class BlockExecutionTests
     [Fact]
     public void A_block_takes_as_many_transactions_as_fit_and_the_rest_waits()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         SignedTransaction[] many =
         [
             .. Enumerable.Range(0, LedgerLimits.BlockTransactionsMax + 1).Select(i =>

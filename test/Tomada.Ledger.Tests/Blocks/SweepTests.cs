@@ -10,7 +10,9 @@ public class SweepTests
     // Each ends in an entry of more than 4 kB: together more than a sweep may take.
     private const int Count = 500;
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    // From edition 3 on, the limit of steps is reached before the limit of bytes.
+    private readonly LedgerWorld _world =
+        LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
 
     [Fact]
     public void What_makes_long_entries_is_swept_by_several_blocks()

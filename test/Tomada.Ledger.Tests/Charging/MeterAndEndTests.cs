@@ -49,13 +49,13 @@ public class MeterAndEndTests
     [Fact]
     public void The_price_cap_binds_the_owner()
     {
-        Plug plug = Charging(capAmount: 3_999);
+        Plug plug = Charging(capAmount: 4_000);
 
-        plug.End(1, plug.At(minutes: 11), 20_000);
+        plug.End(1, plug.At(minutes: 11), 20_005);
 
-        Assert.Equal(new Money(3_999, Currency.Brl), plug.Cdr.Total);
-        Assert.Equal(40_000_000, Assert.Single(plug.Cdr.Lines).CostMicros);
-        Assert.Equal((3_999, 0), Suspense(LedgerWorld.B));
+        Assert.Equal(new Money(4_000, Currency.Brl), plug.Cdr.Total);
+        Assert.Equal(40_010_000, Assert.Single(plug.Cdr.Lines).CostMicros);
+        Assert.Equal((4_000, 0), Suspense(LedgerWorld.B));
     }
 
     [Fact]
@@ -77,9 +77,10 @@ public class MeterAndEndTests
         LedgerWorld world = LedgerWorld.WithStations();
         Assert.True(world.Submit(LedgerWorld.B, new PutTariff(
             LedgerWorld.TariffOf(LedgerWorld.B), tariff)).Outcome.IsApplied);
+        // The station will deliver twice the reserved energy, so the window reaches the cap.
+        LegRequest leg = LedgerWorld.Leg(s_b, 0, capAmount: 4_000);
         TripId trip = world.Confirm(
-            LedgerWorld.A,
-            LedgerWorld.Leg(s_b, 0, capAmount: 4_000) with { Tariff = tariff.Hash() });
+            LedgerWorld.A, leg with { Tariff = tariff.Hash(), EnergyWh = 10_000 });
         Plug plug = Plug.Of(world, new LegId(trip, 1), s_b, 0);
         world.AppendAt(plug.At(minutes: 2));
         plug.Begin();

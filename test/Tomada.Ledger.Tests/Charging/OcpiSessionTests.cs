@@ -162,7 +162,12 @@ public class OcpiSessionTests
     {
         tariff ??= s_tariff;
         Assert.True(Put(tariff).IsApplied);
-        LegRequest leg = LedgerWorld.Leg(s_b, 1, capAmount) with { Tariff = tariff.Hash() };
+        // So little energy that a low cap is accepted; the station delivers more.
+        LegRequest leg = LedgerWorld.Leg(s_b, 1, capAmount) with
+        {
+            Tariff = tariff.Hash(),
+            EnergyWh = 500,
+        };
         TripId trip = _world.Confirm(LedgerWorld.A, leg);
         Plug plug = Plug.Of(_world, new LegId(trip, 1), s_b, 1);
         _world.AppendAt(plug.At(minutes: 2));

@@ -318,7 +318,8 @@ public class MembershipTests
     [Fact]
     public void Who_left_ends_what_is_open_begins_nothing_and_is_done_when_it_is_paid()
     {
-        LedgerWorld world = LedgerWorld.WithStations();
+        // From edition 3 on, the removal itself ends a future leg.
+        LedgerWorld world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         TripId trip = world.Confirm(
             LedgerWorld.A, LedgerWorld.Leg(LedgerWorld.Evse(LedgerWorld.C), 0));
         LegId leg = new(trip, 1);

@@ -114,7 +114,7 @@ public class RetiringTests
     {
         const int Trips = LedgerLimits.RetiringMax + 1;
         LedgerWorld world = LedgerWorld.WithStations(
-            Rules.Default with { CreditLimit = Money.AmountMax });
+            Rules.Default with { CreditLimit = Money.AmountMax, Edition = 2 });
         world.Append([.. Enumerable.Range(0, Trips).Select(i => world.Transaction(
             LedgerWorld.A,
             LedgerWorld.Trip(LedgerWorld.Leg(

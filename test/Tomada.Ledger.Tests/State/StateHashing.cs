@@ -33,6 +33,8 @@ internal static class StateHashing
         Add(leaves, state, Tables.DeadlineTimes);
         Add(leaves, state, Tables.FreeForWaiting);
         Add(leaves, state, Tables.Conducts);
+        Add(leaves, state, Tables.PendingOffers);
+        Add(leaves, state, Tables.UpgradedTo);
         return StateTree.Empty.Apply(leaves).Root;
     }
 

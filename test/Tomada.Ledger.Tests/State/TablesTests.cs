@@ -13,8 +13,8 @@ public class TablesTests
             "location", "evse", "tariff", "tariff-content", "ocpi-tariff-content",
             "trip", "calendar", "broken-leg", "session", "cdr", "session-readings",
             "cdr-price", "charged-until", "hold", "account", "period", "gross-debt",
-            "payment-contest", "write-off-votes",
-            "credit-limit", "dispute", "deadline", "free-for-waiting", "conduct",
+            "payment-contest", "write-off-votes", "credit-limit", "dispute", "deadline",
+            "free-for-waiting", "conduct", "pending-offer", "upgraded-to",
         ],
         Tables.All.Where(table => table.IsProven).Select(table => table.Name));
 

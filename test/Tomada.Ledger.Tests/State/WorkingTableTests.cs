@@ -25,7 +25,8 @@ public sealed class WorkingTableTests
             ImmutableSortedDictionary<int, int> before =
                 ImmutableSortedDictionary<int, int>.Empty.Add(1, 1).Add(2, 2);
             Stack<WorkingTable> written = [];
-            WorkingTable<int, int> table = new(Tables.PeriodClaims, before, written, new WorkMeter());
+            WorkingTable<int, int> table =
+                new(Tables.PeriodClaims, before, written, new WorkMeter());
             ImmutableSortedDictionary<int, int> plain = before;
             Stack<(int Writes, ImmutableSortedDictionary<int, int> Rows)> marks = [];
             foreach ((Deed deed, int key, int value) in deeds)

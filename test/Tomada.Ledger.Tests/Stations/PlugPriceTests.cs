@@ -24,7 +24,7 @@ public class PlugPriceTests
         Assert.Equal(Outcome.Applied, _world.Submit(
             LedgerWorld.B, evse with { Connectors = [.. evse.Connectors, second] }).Outcome);
 
-        LegRequest leg = LedgerWorld.Leg(s_evse, 0);
+        LegRequest leg = LedgerWorld.Leg(s_evse, 0, capAmount: 50_000);
         Assert.Equal(ReasonCode.TariffChanged, Ask(leg with { Connector = 2 }));
         Assert.Equal(ReasonCode.TariffChanged, Ask(leg with { Tariff = s_dearer.Hash() }));
         Assert.Equal(ReasonCode.ConnectorUnknown, Ask(leg with { Connector = 3 }));

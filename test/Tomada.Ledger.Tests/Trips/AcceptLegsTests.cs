@@ -83,7 +83,7 @@ public class AcceptLegsTests
         SignedTransaction[] asked =
         [
             .. Enumerable.Range(0, LedgerLimits.AcceptedLegsMax + 1).Select(slot => _world
-                .Transaction(LedgerWorld.A, LedgerWorld.Trip(LedgerWorld.Leg(s_ofB, slot, 1)))),
+                .Transaction(LedgerWorld.A, LedgerWorld.Trip(LedgerWorld.Leg(s_ofB, slot)))),
         ];
         _world.Append(asked);
         TripId[] trips = [.. asked.Select(each => new TripId(each.Id.Digest))];

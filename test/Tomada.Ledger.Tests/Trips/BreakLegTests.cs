@@ -32,11 +32,11 @@ public class BreakLegTests
         Assert.False(_world.State.Holds.ContainsKey(first));
         Assert.False(_world.State.Calendar.ContainsKey(s_evse));
 
-        // 200 thousandths of 50.01: 10.002, which rounds to 10.00.
+        // 200 thousandths of the price of 40.00; the cap of 50.01 does not count.
         Money penalty = _world.State.Of(Tables.BrokenLegs)[first].Penalty;
-        Assert.Equal(new Money(1_000, Currency.Brl), penalty);
-        Assert.Equal(1_000, Balance(LedgerWorld.A));
-        Assert.Equal(-1_000, Balance(LedgerWorld.B));
+        Assert.Equal(new Money(800, Currency.Brl), penalty);
+        Assert.Equal(800, Balance(LedgerWorld.A));
+        Assert.Equal(-800, Balance(LedgerWorld.B));
         _world.Confirm(LedgerWorld.C, LedgerWorld.Leg(s_evse, 2));
     }
 
@@ -63,7 +63,7 @@ public class BreakLegTests
         Payment payment = Assert.Single(_world.State.Periods[1].Payments);
         Assert.Equal([payment], open.Payments);
         Assert.Equal(
-            (LedgerWorld.B, LedgerWorld.A, new Money(1_000, Currency.Brl)),
+            (LedgerWorld.B, LedgerWorld.A, new Money(800, Currency.Brl)),
             (payment.From, payment.To, payment.Amount));
         Assert.Equal(1, _world.State.Of(Tables.BrokenLegs)[leg].SettledIn);
         Assert.Empty(_world.State.Of(Tables.OpenPenalties));
@@ -111,7 +111,7 @@ public class BreakLegTests
 
         _world.Submit(LedgerWorld.B, Break(_world, leg));
 
-        Assert.Equal(5_000, _world.State.Of(Tables.BrokenLegs)[leg].Penalty.Amount);
+        Assert.Equal(4_000, _world.State.Of(Tables.BrokenLegs)[leg].Penalty.Amount);
     }
 
     [Fact]

@@ -8,7 +8,7 @@ public class ExtendTests
 {
     private static readonly EvseId s_evse = LedgerWorld.Evse(LedgerWorld.B);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void A_reserved_stop_gets_free_time_behind_it_and_nobody_else_gets_that()
@@ -114,8 +114,9 @@ public class ExtendTests
     }
 
     [Fact]
-    public void No_stop_gets_longer_than_the_horizon_however_often_it_is_extended()
+    public void In_edition_2_no_stop_gets_longer_than_the_horizon()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         LegId leg = new(_world.Confirm(LedgerWorld.A, LedgerWorld.Leg(s_evse, 0)), 1);
         TimeSpan horizon = TimeSpan.FromMilliseconds(_world.State.Rules.HorizonMs, 0);
         ExtendLeg longest = More(leg, 1) with { Until = LedgerWorld.Slot(0).From.Plus(horizon) };

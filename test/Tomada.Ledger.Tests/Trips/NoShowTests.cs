@@ -50,7 +50,9 @@ public class NoShowTests
     [Fact]
     public void Never_cost_more_than_the_driver_agreed_to()
     {
-        (LedgerWorld world, _) = Missed(LedgerWorld.A, s_tariff, capAmount: 500);
+        // Only edition 2 accepts a cap below the fee.
+        (LedgerWorld world, _) = Missed(
+            LedgerWorld.A, s_tariff, capAmount: 500, Rules.Default with { Edition = 2 });
         Assert.Equal(500, Assert.Single(world.State.Of(Tables.BrokenLegs).Values).Penalty.Amount);
     }
 
@@ -93,9 +95,9 @@ public class NoShowTests
     }
 
     [Fact]
-    public void No_owner_says_that_nobody_came()
+    public void In_edition_2_no_CPO_reports_a_no_show()
     {
-        LedgerWorld world = LedgerWorld.WithStations();
+        LedgerWorld world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         LegId leg = new(world.Confirm(LedgerWorld.A, LedgerWorld.Leg(s_evse, 1)), 1);
         LegBreak said = new(leg, s_evse, BreakReason.NotUsed, world.State.Time);
         Assert.Equal(

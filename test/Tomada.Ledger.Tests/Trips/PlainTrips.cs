@@ -10,6 +10,9 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
     /// <summary>A broken leg costs a fifth of its price cap.</summary>
     private const int PenaltyPart = 5;
 
+    // Every leg is proposed for 20 kWh at 2.00, and extensions do not raise the penalty.
+    private const long PriceCents = 4_000;
+
     private readonly HashSet<string> _emergencies = [];
     private int _places;
 
@@ -173,7 +176,7 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
             return false;
         }
 
-        leg.Owes = trip.Home == leg.Owner ? 0 : -capCents / PenaltyPart;
+        leg.Owes = trip.Home == leg.Owner ? 0 : -PriceCents / PenaltyPart;
         return Done();
     }
 

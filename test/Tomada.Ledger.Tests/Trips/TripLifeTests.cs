@@ -8,7 +8,7 @@ public class TripLifeTests
     private static readonly EvseId s_b = LedgerWorld.Evse(LedgerWorld.B);
     private static readonly EvseId s_c = LedgerWorld.Evse(LedgerWorld.C);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void The_last_acceptance_confirms_every_leg_in_its_block()
@@ -163,8 +163,9 @@ public class TripLifeTests
     }
 
     [Fact]
-    public void A_window_of_an_expired_hold_is_free_though_no_sweep_has_come_to_it()
+    public void In_edition_2_the_window_of_an_expired_hold_is_free_before_the_sweep()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         TripId expired = _world.Hold(
             LedgerWorld.A, LedgerWorld.Leg(s_b, 2), LedgerWorld.Leg(s_c, 4));
         Working state = new(_world.State, _world.State.Trips[expired].DecideBy);

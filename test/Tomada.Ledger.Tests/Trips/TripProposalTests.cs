@@ -8,7 +8,7 @@ public class TripProposalTests
     private static readonly EvseId s_b = LedgerWorld.Evse(LedgerWorld.B);
     private static readonly EvseId s_c = LedgerWorld.Evse(LedgerWorld.C);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void Every_leg_is_held_with_its_window_and_its_money()
@@ -29,8 +29,9 @@ public class TripProposalTests
     }
 
     [Fact]
-    public void Holds_that_passed_in_great_number_are_swept_before_their_time_is_given_away()
+    public void In_edition_2_many_expired_holds_are_swept_before_their_time_is_given_away()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         // All expire at once, more than a block sweeps and an entry could tell.
         int count = LedgerLimits.SweepMax + LedgerLimits.EffectsMax + 1;
         Timestamp first = LedgerWorld.Slot(0).From;
@@ -140,8 +141,9 @@ public class TripProposalTests
         OutcomeCode.TariffChanged, LedgerWorld.Leg(s_b, 2) with { Tariff = Digest.Zero });
 
     [Fact]
-    public void A_price_cap_is_zero_or_more_in_the_tariff_s_currency()
+    public void In_edition_2_a_price_cap_is_zero_or_more_in_the_tariff_s_currency()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
         LegRequest leg = LedgerWorld.Leg(s_b, 2);
         Refused(OutcomeCode.OutOfRules, leg with { PriceCap = new Money(5_000, Currency.Eur) });
         Refused(OutcomeCode.OutOfRules, leg with { PriceCap = new Money(-1, Currency.Brl) });

@@ -86,11 +86,11 @@ public class WaitingCrowdTests
 
     /// <summary>
     /// Each EVSE is taken for days, and as many wait for a time of their own there as may; with the
-    /// transactions that give it all back.
+    /// transactions that give it all back. Only edition 2 fits all that into one block.
     /// </summary>
     private static (LedgerWorld World, SignedTransaction[] Cancels) Crowded(Rules rules)
     {
-        LedgerWorld world = LedgerWorld.WithStations(rules);
+        LedgerWorld world = LedgerWorld.WithStations(rules with { Edition = 2 });
         TimeWindow days = new(s_from, s_from.Plus(TimeSpan.FromDays(2)));
         TripId[] taken = [.. Evses.Select(
             evse => world.Confirm(LedgerWorld.B, Leg(evse, days, capAmount: 0)))];

@@ -208,7 +208,7 @@ public class WaitingTests
 
         Assert.DoesNotContain(LedgerWorld.C, _world.State.Members.Keys);
         _world.Submit(LedgerWorld.A, new CancelTrip(holder));
-        Assert.Equal(TripState.Waiting, _world.State.Trips[left].State);
+        Assert.Equal(TripState.Canceled, _world.State.Trips[left].State);
         Assert.Equal(TripState.Held, _world.State.Trips[next].State);
     }
 

@@ -1,0 +1,158 @@
+using System.Collections.Immutable;
+using Tomada.Primitives;
+using Xunit;
+using static Tomada.Ledger.Tests.LedgerWorld;
+
+namespace Tomada.Ledger.Tests.Blocks;
+
+/// <summary>The work of a block is bounded, and what does not fit is done later.</summary>
+public class WorkLimitTests
+{
+    /// <summary>The limit, and the one transaction that may go beyond it.</summary>
+    private const long StepsMax = LedgerLimits.BlockStepsMax + (2 * LedgerLimits.TripStepsMax);
+
+    private static readonly EvseId s_evse = Evse(B);
+
+    private readonly LedgerWorld _world = WithStations(
+        Rules.Default with { DecisionMaxMs = Rules.DecisionMostMs });
+
+    [Fact]
+    public void A_flood_of_one_member_leaves_room_for_the_others()
+    {
+        // Trips of this class go last in a block.
+        SignedTransaction last = _world.Transaction(
+            C, Trip(Leg(s_evse, 0)) with { Priority = PriorityClass.Flexible });
+
+        AppliedBlock block = _world.Append([.. Flood(A, 1_000), last]);
+
+        Assert.InRange(block.Entries.Length, 400, 999);
+        Assert.InRange(block.Steps, LedgerLimits.SharedStepsMax, LedgerLimits.BlockStepsMax);
+        Assert.Equal(last.Id, block.Transactions[^1]!.Id);
+    }
+
+    [Fact]
+    public void A_block_with_more_work_than_the_limit_is_rejected()
+    {
+        LedgerState before = _world.State;
+        SignedTransaction[] flood = Flood(A, 1_000);
+        AppliedBlock full = _world.Append(flood);
+        TransactionEntry extra = new(flood.MaxBy(each => each.Id)!.Encoded, Outcome.Applied, []);
+        int count = full.Entries.Length;
+        Block larger = new(full.Block.Entries.Insert(count, Entry.Codec.Encode(extra)));
+
+        Assert.False(BlockExecution.TryApply(before, larger, Verify, out _, out string? why));
+        Assert.Equal($"the rules make {count} entries of it, not {count + 1}", why);
+    }
+
+    [Fact]
+    public void Deadlines_and_cleanup_that_fall_due_at_once_take_several_blocks()
+    {
+        _world.SubmitAll(A, Enumerable.Range(0, 600).Select(
+            slot => Trip(Leg(Evse(B, 1 + (slot % 2)), slot / 2))));
+
+        _world.AppendAt(_world.State.Time.Plus(TimeSpan.FromMinutes(1)));
+        Assert.InRange(_world.Drain(), 2, 10);
+        Assert.Empty(_world.State.Holds);
+
+        _world.AppendAt(_world.State.Time.Plus(TimeSpan.FromDays(8)));
+        Assert.InRange(_world.State.Trips.Count, 1, 599);
+        _world.Append();
+        Assert.Empty(_world.State.Trips);
+    }
+
+    [Fact]
+    public void Costly_waiting_trips_delay_a_later_one_but_not_the_block()
+    {
+        _world.Submit(B, Site(B) with { Hours = ManySpans() });
+        TripId holder = _world.Confirm(B, Leg(s_evse, 0));
+        // Each choice is free but for the credit, which is checked last.
+        ImmutableArray<LegRequest> costly = [Leg(s_evse, 0, capAmount: 100_000_001)];
+        _world.SubmitAll(A, Enumerable.Repeat(
+            Waiting(costly, LedgerLimits.ChoicesMax), LedgerLimits.WaitingPerCompanyMax));
+        TripId honest = Assert.IsType<TripWaits>(Assert.Single(
+            _world.Submit(C, Waiting([Leg(s_evse, 0)], 0)).Effects)).Trip;
+
+        _world.Submit(B, new CancelTrip(holder));
+        Assert.Equal(TripState.Waiting, _world.State.Trips[honest].State);
+        Snapshots.AssertComesBack(_world);
+
+        // A block that serves nobody still has an entry, or it would never be decided.
+        Assert.IsType<DeadlineRan>(Assert.Single(
+            Assert.IsType<RuleEntry>(Assert.Single(_world.Append().Entries)).Effects));
+        while (_world.State.Of(Tables.PendingOffers).ContainsKey(s_evse))
+        {
+            _world.AppendAt(new Timestamp(_world.State.Time.UnixMs + 1));
+        }
+
+        Assert.Equal(TripState.Held, _world.State.Trips[honest].State);
+        Assert.All(_world.Blocks, block => Assert.InRange(block.Steps, 0, StepsMax));
+    }
+
+    [Fact]
+    public void A_crowd_is_served_in_its_order_over_several_blocks()
+    {
+        LegRequest day = Leg(s_evse, 0) with { Window = Slot(0) with { Until = Slot(47).Until } };
+        TripId holder = _world.Confirm(B, day);
+        foreach (CompanyId company in new[] { A, C })
+        {
+            _world.SubmitAll(company, Enumerable.Range(0, 96).Select(i => Waiting(
+                [day with { Window = Quarter(i) }], 0)));
+        }
+
+        _world.Submit(B, new CancelTrip(holder));
+        Assert.InRange(_world.Drain(), 1, 10);
+
+        Assert.All(
+            _world.State.Trips.Values.Where(trip => trip.Id != holder),
+            trip => Assert.Equal(trip.Home == A ? TripState.Held : TripState.Waiting, trip.State));
+    }
+
+    [Fact]
+    public void A_trip_that_takes_too_much_work_to_check_is_rejected()
+    {
+        _world.Submit(B, Site(B) with { Hours = ManySpans() });
+        _world.Confirm(B, Leg(s_evse, 15));
+        ImmutableArray<LegRequest> legs = [.. Enumerable.Range(0, 16).Select(i => Leg(s_evse, i))];
+
+        Assert.Equal(
+            ReasonCode.TripTooComplex,
+            _world.Submit(A, Waiting(legs, LedgerLimits.ChoicesMax)).Outcome.Reason?.Code);
+        Assert.Equal(Outcome.Applied, _world.Submit(A, Waiting(legs, 2)).Outcome);
+    }
+
+    [Fact]
+    public void A_calendar_has_a_limited_number_of_bookings()
+    {
+        LegRequest[] legs =
+        [
+            .. Enumerable.Range(0, LedgerLimits.BoundedBookingsMax + 1)
+                .Select(i => Leg(Evse(A), 0) with { Window = Quarter(i) }),
+        ];
+        _world.SubmitAll(A, legs[1..].Chunk(16).Select(
+            some => Trip(some) with { DecideWithinMs = Rules.DecisionMostMs }));
+
+        Assert.Equal(ReasonCode.WindowTaken, _world.Submit(A, Trip(legs[0])).Outcome.Reason?.Code);
+    }
+
+    private static TimeWindow Quarter(int number) => new(
+        Slot(0).From.Plus(TimeSpan.FromMinutes(15 * number)),
+        Slot(0).From.Plus(TimeSpan.FromMinutes(15 * (number + 1))));
+
+    private static ProposeTrip Waiting(ImmutableArray<LegRequest> legs, int others) =>
+        Trip([.. legs]) with
+        {
+            Wait = new WaitRequest(Slot(0).From, [.. Enumerable.Repeat(legs, others)]),
+        };
+
+    /// <summary>Open day and night, in as many overlapping spans as a location may have.</summary>
+    private static OpenHours ManySpans() => new(
+        [
+            .. Enumerable.Range(0, LedgerLimits.OpenSpansMax).Select(
+                i => new OpenSpan((Weekday)(1 + (i % 7)), i < 7 ? 0 : i, OpenSpan.DayMinutes)),
+        ],
+        [],
+        []);
+
+    private SignedTransaction[] Flood(CompanyId company, int count) =>
+        [.. Enumerable.Range(0, count).Select(_ => _world.Transaction(company, Site(company)))];
+}
