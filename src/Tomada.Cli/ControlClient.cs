@@ -148,13 +148,15 @@ internal sealed class ControlClient : IDisposable
     }
 
     /// <summary>A change of the members or of a key, as a transaction: its end.</summary>
-    public async Task<SubmitAnswer> ChangeAsync(
-        string verb, JsonObject order, CancellationToken stop)
-    {
-        using HttpResponseMessage response = await PostAsync(
+    public Task<SubmitAnswer> ChangeAsync(string verb, JsonObject order, CancellationToken stop) =>
+        DecideAsync(
             $"/control/v1/network/{verb}", Encoding.UTF8.GetBytes(order.ToJsonString()), stop);
-        return (await response.Content.ReadFromJsonAsync(NodeJson.Default.SubmitAnswer, stop))!;
-    }
+
+    /// <summary>Ends the current reservation of an EVSE as a no-show.</summary>
+    public Task<SubmitAnswer> FreeAsync(string evse, CancellationToken stop) => DecideAsync(
+        "/control/v1/no-shows",
+        Encoding.UTF8.GetBytes(new JsonObject { ["evse"] = evse }.ToJsonString()),
+        stop);
 
     /// <summary>Submits a transaction and waits for its end.</summary>
     public Task<SubmitAnswer> SubmitAsync(Body body, CancellationToken stop) =>
@@ -162,12 +164,8 @@ internal sealed class ControlClient : IDisposable
 
     /// <param name="json">{"kind": …, "body": …} in UTF-8.</param>
     /// <param name="stop">Stops waiting.</param>
-    public async Task<SubmitAnswer> SubmitJsonAsync(byte[] json, CancellationToken stop)
-    {
-        using HttpResponseMessage response =
-            await PostAsync("/control/v1/transactions", json, stop);
-        return (await response.Content.ReadFromJsonAsync(NodeJson.Default.SubmitAnswer, stop))!;
-    }
+    public Task<SubmitAnswer> SubmitJsonAsync(byte[] json, CancellationToken stop) =>
+        DecideAsync("/control/v1/transactions", json, stop);
 
     /// <summary>Enrols a device: its secret, shown once.</summary>
     public Task<EnrolAnswer> EnrolAsync(string kind, string id, CancellationToken stop) =>
@@ -194,6 +192,13 @@ internal sealed class ControlClient : IDisposable
         "/control/v1/devices/authority", NodeJson.Default.TextAnswer, stop))!.Text;
 
     public void Dispose() => _http.Dispose();
+
+    /// <summary>Posts a request that becomes a transaction, and waits for its result.</summary>
+    private async Task<SubmitAnswer> DecideAsync(string path, byte[] json, CancellationToken stop)
+    {
+        using HttpResponseMessage response = await PostAsync(path, json, stop);
+        return (await response.Content.ReadFromJsonAsync(NodeJson.Default.SubmitAnswer, stop))!;
+    }
 
     private static IReadOnlyList<Body> Read(JsonElement all) =>
         [.. all.EnumerateArray().Select(each =>

@@ -37,6 +37,8 @@ internal sealed class EnglishPhrases : IPhrases
         SnoozeTrip each => new(
             "snoozed", "snooze", $"the waiting trip {each.Trip} until {each.Until}"),
         ExtendLeg each => new("extended", "extend", $"the leg {each.Leg} until {each.Until}"),
+        BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
+            "freed", "free", $"{each.Evse}, because nobody came for the leg {each.Leg}"),
         BreakLeg { Break: var each } => new(
             "broke", "break",
             $"the leg {each.Leg} at {each.Evse}, as {ReasonOf(each.Reason)}"),
@@ -149,6 +151,7 @@ internal sealed class EnglishPhrases : IPhrases
         MemberProposed => "the change is open for votes",
         MemberApproved => "a quorum stands behind the change",
         MembersChanged each => $"the members changed, {ChangeOf(each.Concluded.Change)}",
+        DeadlineRan => "scheduled work of the rules ran",
         MemberChangeWaits => "the change waits until enough are ready",
         MemberProposalEnded each => $"the proposal ended as {each.End}",
         EquivocationProven each => $"{each.Guilt.Guilty} is proven guilty",

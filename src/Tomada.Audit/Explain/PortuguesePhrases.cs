@@ -37,6 +37,8 @@ internal sealed class PortuguesePhrases : IPhrases
         SnoozeTrip each => new(
             "adiou", "adiar", $"a viagem em espera {each.Trip} até {each.Until}"),
         ExtendLeg each => new("estendeu", "estender", $"o trecho {each.Leg} até {each.Until}"),
+        BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
+            "liberou", "liberar", $"{each.Evse}, porque ninguém veio para o trecho {each.Leg}"),
         BreakLeg { Break: var each } => new(
             "quebrou", "quebrar",
             $"o trecho {each.Leg} em {each.Evse}, porque {ReasonOf(each.Reason)}"),
@@ -150,6 +152,7 @@ internal sealed class PortuguesePhrases : IPhrases
         MemberProposed => "a mudança está aberta a votos",
         MemberApproved => "um quórum apoia a mudança",
         MembersChanged each => $"os membros mudaram: {ChangeOf(each.Concluded.Change)}",
+        DeadlineRan => "uma tarefa agendada das regras foi executada",
         MemberChangeWaits => "a mudança espera até que bastantes estejam prontos",
         MemberProposalEnded each => each.End switch
         {

@@ -42,6 +42,7 @@ internal static class CompanyCommand
                 "withdraw-evse",
                 WithdrawEvse.Codec,
                 "Takes an EVSE off the ledger; its bookings stand. put-evse brings it back."),
+            FreeEvse(),
             Submit(
                 "set-rules",
                 SetRules.Codec,
@@ -116,6 +117,27 @@ internal static class CompanyCommand
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             return Content.Tell(await control.SubmitAsync(body, stop));
+        });
+        return command;
+    }
+
+    private static Command FreeEvse()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Argument<string> evse = new("evse") { Description = "The ID of one of your EVSEs." };
+        Command command = new("free-evse", """
+            Ends the current reservation of an EVSE when the driver is more than 15 minutes late.
+            You pay no penalty, and the eMSP owes your tariff's no-show fee until now.
+            Example: tomada company free-evse dc-1 --data aratu
+            """)
+        {
+            evse, data,
+        };
+        command.SetAction(async (parsed, stop) =>
+        {
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            return Content.Tell(await control.FreeAsync(parsed.GetRequiredValue(evse), stop));
         });
         return command;
     }

@@ -55,6 +55,10 @@ public sealed record Rules(
     /// <summary>The most that <see cref="DecisionMaxMs"/> may be: an hour.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
 
+    /// <summary>The longest reservation window, extensions included.</summary>
+    public long WindowMaxMs =>
+        Ledger.Edition.Of(this).FreesBlockedEvses ? LedgerLimits.WindowMaxMs : HorizonMs;
+
     private const long MinuteMs = 60_000;
     private const long DayMs = 24 * 60 * MinuteMs;
 

@@ -40,6 +40,7 @@ internal static class ControlApi
         control.MapPublished(status);
         control.MapPrices(status);
         control.MapSessions(status);
+        control.MapNoShows(status);
         control.MapRules(status);
         control.MapMoney(status);
         control.MapNetwork(status);

@@ -20,9 +20,9 @@ internal static class Extending
             : trip.State != TripState.Confirmed
             ? (ReplyCode.Conflict, $"body.leg: its trip is {trip.State}, not confirmed")
             : request.Until.UnixMs - trip.Legs[request.Leg.Number - 1].Request.Window.From.UnixMs
-                > state.Rules.HorizonMs
+                > state.Rules.WindowMaxMs
             ? (ReplyCode.Invalid,
-                $"body.until: a stop has {state.Rules.HorizonMs / 86_400_000} days at the most")
+                $"body.until: a stop lasts at most {state.Rules.WindowMaxMs / 3_600_000} hours")
             : null;
 
     /// <summary>Null when the leg has as much already.</summary>
@@ -66,6 +66,7 @@ internal static class Extending
         [
             .. (from more in DeskLimits.MoreOffered
                let until = before.Window.Until.Plus(more)
+               where until.UnixMs - before.Window.From.UnixMs <= state.Rules.WindowMaxMs
                where until <= latest && (next is null || until <= next.Request.Window.From)
                let longer = Make(state, new LegId(trip.Id, leg.Number), leg, until, null)
                where longer is not null

@@ -31,10 +31,10 @@ internal static class ReservationMaking
                     $"body.legs[{i}].connector: {leg.Evse} has no plug {plug}");
             }
 
-            if (leg.Window.Until.UnixMs - leg.Window.From.UnixMs > state.Rules.HorizonMs)
+            if (leg.Window.Until.UnixMs - leg.Window.From.UnixMs > state.Rules.WindowMaxMs)
             {
                 return (ReplyCode.Invalid, $"body.legs[{i}].window: {leg.Window}; allowed are "
-                    + $"{state.Rules.HorizonMs / 86_400_000} days at the most");
+                    + $"{state.Rules.WindowMaxMs / 3_600_000} hours at the most");
             }
         }
 

@@ -149,7 +149,8 @@ export const deeds: Record<string, Deed> = {
       break: part<Contract['LedgerLegBreak']>()({ leg: text, evse: text, reason: text }),
     }),
     ({ break: { leg, evse, reason } }, tell) => [
-      'breakLeg', { stop: tell.stop(leg), place: tell.name(evse), why: tell.why(reason) },
+      reason === 'NOT_USED' ? 'freeLeg' : 'breakLeg',
+      { stop: tell.stop(leg), place: tell.name(evse), why: tell.why(reason) },
     ],
   ),
 

@@ -29,6 +29,7 @@ export const effects: Record<string, Consequence> = {
   ),
   MemberApproved: always('memberApproved'),
   MembersChanged: always('membersChanged'),
+  DeadlineRan: always('deadlineRan'),
   MemberChangeWaits: always('memberWaits'),
   MemberProposalEnded: always('proposalEnded'),
   EquivocationProven: effect(
