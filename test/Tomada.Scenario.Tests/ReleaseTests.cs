@@ -4,16 +4,21 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>
-/// What was promised to the users of the first release, tried with its real program. It is built
-/// from the history, so these tests are for a long check.
+/// Tests today's program together with the real programs of earlier releases. The rolling upgrade
+/// from the latest release is part of every check, and the rest needs <c>./check --long</c>.
 /// </summary>
 public sealed class ReleaseTests : IAsyncLifetime
 {
     private const int TestMs = 4 * Waiting.TestMs;
     private const int LeftBehind = 1;
+    private const string LongOnly = "this test runs in ./check --long";
 
     private readonly List<Company> _newcomers = [];
     private OutsideNetwork _network = new();
+
+    public static TheoryData<string> Releases => ReleasedProgram.All;
+
+    public static TheoryData<string> CheckedReleases => ReleasedProgram.Checked;
 
     private Company A => _network.A;
 
@@ -33,11 +38,13 @@ public sealed class ReleaseTests : IAsyncLifetime
         await _network.DisposeAsync();
     }
 
-    [Fact(Timeout = TestMs)]
-    public async Task An_old_car_station_and_command_line_work_with_todays_nodes()
+    [Theory(Timeout = TestMs)]
+    [MemberData(nameof(Releases))]
+    public async Task An_old_car_station_and_command_line_work_with_todays_nodes(string release)
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
         CancellationToken stop = TestContext.Current.CancellationToken;
-        string old = await FirstRelease.ProgramAsync(stop);
+        string old = await ReleasedProgram.BuildAsync(release, stop);
         await _network.DisposeAsync();
         _network = new OutsideNetwork { Stations = old };
         await _network.UpAsync();
@@ -66,11 +73,14 @@ public sealed class ReleaseTests : IAsyncLifetime
         }
     }
 
-    [Fact(Timeout = TestMs)]
-    public async Task Old_and_new_programs_found_and_join_until_the_edition_is_raised()
+    [Theory(Timeout = TestMs)]
+    [MemberData(nameof(Releases))]
+    public async Task Old_and_new_programs_found_and_join_until_the_edition_is_raised(
+        string release)
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
         CancellationToken stop = TestContext.Current.CancellationToken;
-        string old = await FirstRelease.ProgramAsync(stop);
+        string old = await ReleasedProgram.BuildAsync(release, stop);
         string today = A.Program;
         foreach (Company founder in (Company[])[A, B])
         {
@@ -92,14 +102,16 @@ public sealed class ReleaseTests : IAsyncLifetime
         Assert.Contains("leave behind: br-ddd.", refused.Output, StringComparison.Ordinal);
 
         await d.UpdateAsync(today, stop);
-        await RaiseAsync([A, B, C], d, stop);
+        await EditionVote.RaiseToNewestAsync([A, B, C], d, stop);
     }
 
-    [Fact(Timeout = TestMs)]
-    public async Task Nodes_update_one_by_one_under_a_load_of_trips_and_raise_the_edition()
+    [Theory(Timeout = TestMs)]
+    [MemberData(nameof(CheckedReleases))]
+    public async Task Nodes_update_one_by_one_under_a_load_of_trips_and_raise_the_edition(
+        string release)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        string old = await FirstRelease.ProgramAsync(stop);
+        string old = await ReleasedProgram.BuildAsync(release, stop);
         string today = A.Program;
         await _network.DisposeAsync();
         _network = new OutsideNetwork { Nodes = old, Stations = old };
@@ -110,6 +122,9 @@ public sealed class ReleaseTests : IAsyncLifetime
             new(_network, B, charger: 2) { Day = 2 },
             new(_network, C, charger: 1) { Day = 10 },
         ];
+
+        // Each company has a confirmed trip from the time when only old nodes ran.
+        await Task.WhenAll(loads.Select(each => each.ConfirmAsync(stop)));
         foreach (Company updated in _network.All)
         {
             // Who asks is not who is away: it would only learn nothing.
@@ -128,9 +143,12 @@ public sealed class ReleaseTests : IAsyncLifetime
         using CancellationTokenSource raised =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task[] last = [.. loads.Select(each => each.RunAsync(raised.Token, stop))];
-        await RaiseAsync([A, B], C, stop);
+        await EditionVote.RaiseToNewestAsync([A, B], C, stop);
         await raised.CancelAsync();
         await Task.WhenAll(last);
+
+        // The stations of the old release also accept trips under the newest rules.
+        await Task.WhenAll(loads.Select(each => each.ConfirmAsync(stop)));
         await CheckAsync([.. loads.SelectMany(each => each.Answers)], stop);
     }
 
@@ -162,26 +180,6 @@ public sealed class ReleaseTests : IAsyncLifetime
             Ended ended = await OutsideProcess.RunAsync(stop, ["audit", .. line]);
             Assert.True(ended.ExitCode == 0, $"{line[0]}: {ended}");
         }
-    }
-
-    /// <summary>Votes by the command line until the other one sees the next edition.</summary>
-    private static async Task RaiseAsync(Company[] voters, Company other, CancellationToken stop)
-    {
-        foreach (Company voter in voters)
-        {
-            await Waiting.UntilAsync(
-                $"{voter.Id} to have heard that everybody is ready",
-                () => voter.RunAsync(stop, "network", "upgrade", "--dry-run"),
-                ended => ended.ExitCode == 0,
-                stop);
-            await voter.OrderAsync(stop, "upgrade");
-        }
-
-        await Waiting.UntilAsync(
-            $"{other.Id} to follow the next edition",
-            async () => (await other.ControlAsync("/control/v1/network", null, stop)).Json,
-            seen => seen["upgrade"]!["edition"]!.GetValue<int>() > 1,
-            stop);
     }
 
     private async Task JoinAsync(Company company, Company[] members, CancellationToken stop)

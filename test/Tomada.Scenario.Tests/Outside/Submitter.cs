@@ -12,6 +12,9 @@ internal sealed class Submitter(OutsideNetwork network, Company at, int charger)
     private const int WindowMinutes = 15;
     private const int DayMinutes = 24 * 60;
 
+    // The windows of a load stay within a week, where they cannot meet those of a later one.
+    private const int LoadTripsMax = 7 * DayMinutes / WindowMinutes;
+
     private int _trips;
 
     /// <summary>Days until its first window; who submits beside it has another one.</summary>
@@ -36,20 +39,27 @@ internal sealed class Submitter(OutsideNetwork network, Company at, int charger)
         }
     }
 
-    /// <summary>One after the other is confirmed, until it is enough.</summary>
+    /// <summary>Confirms up to two trips per second, until the caller has enough.</summary>
     public async Task RunAsync(CancellationToken enough, CancellationToken stop)
     {
-        while (!enough.IsCancellationRequested)
+        using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(500));
+        while (!enough.IsCancellationRequested && _trips < LoadTripsMax)
         {
-            await SubmitAsync(1, stop);
-            JsonNode trip = await Waiting.UntilAsync(
-                "the owners to answer",
-                async () => (await at.GetAsync($"/v1/trips/{Answers[^1].Id}", stop)).Json,
-                seen => seen["state"]?.GetValue<string>() is "CONFIRMED" or "REFUSED" or "EXPIRED",
-                stop);
-            Assert.True(
-                trip["state"]!.GetValue<string>() == "CONFIRMED", trip["reason"]?.ToString());
+            await ConfirmAsync(stop);
+            await pace.WaitForNextTickAsync(stop);
         }
+    }
+
+    /// <summary>Proposes a trip and waits until it is confirmed.</summary>
+    public async Task ConfirmAsync(CancellationToken stop)
+    {
+        await SubmitAsync(1, stop);
+        JsonNode trip = await Waiting.UntilAsync(
+            "the owners to answer",
+            async () => (await at.GetAsync($"/v1/trips/{Answers[^1].Id}", stop)).Json,
+            seen => seen["state"]?.GetValue<string>() is "CONFIRMED" or "REFUSED" or "EXPIRED",
+            stop);
+        Assert.True(trip["state"]!.GetValue<string>() == "CONFIRMED", trip["reason"]?.ToString());
     }
 
     private async Task<JsonNode> NextTripAsync(CancellationToken stop)

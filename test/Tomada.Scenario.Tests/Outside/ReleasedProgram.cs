@@ -1,0 +1,56 @@
+namespace Tomada.Scenario.Tests.Outside;
+
+/// <summary>
+/// The programs of earlier releases, built from the history of this checkout. Companies still run
+/// them, and their cars and stations were made for them.
+/// </summary>
+internal static class ReleasedProgram
+{
+    private const string Latest = "80d72838";
+
+    private static readonly SemaphoreSlim s_building = new(1);
+
+    /// <summary>The revisions of all releases.</summary>
+    public static TheoryData<string> All => ["1f07707", Latest];
+
+    /// <summary>All releases for <c>./check --long</c>, and otherwise the latest.</summary>
+    public static TheoryData<string> Checked => IsLongCheck ? All : [Latest];
+
+    public static bool IsLongCheck => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
+
+    /// <summary>
+    /// Builds a release, or reuses its build, and returns the path of its program. Skips the test
+    /// if the history lacks that release.
+    /// </summary>
+    public static async Task<string> BuildAsync(string release, CancellationToken stop)
+    {
+        Ended top = await GitAsync(stop, "rev-parse", "--show-toplevel");
+        Assert.SkipUnless(
+            top.ExitCode == 0, $"release {release} is built from git, and this is not a checkout");
+        Ended known = await GitAsync(stop, "cat-file", "-e", $"{release}^{{tree}}");
+        Assert.SkipUnless(
+            known.ExitCode == 0,
+            $"release {release} is not in this clone; run 'git fetch --unshallow' to test with it");
+        await s_building.WaitAsync(stop);
+        try
+        {
+            await using OutsideProcess build = OutsideProcess.Start(
+                Path.Combine(top.Output.Trim(), "test", "golden", "build-release.sh"), [release]);
+            Ended built = await build.EndAsync(stop);
+            Assert.True(built.ExitCode == 0, built.Errors);
+            return Path.Combine(
+                built.Output.Trim(), "artifacts", "bin", "Tomada.Cli", "release", "tomada.dll");
+        }
+        finally
+        {
+            s_building.Release();
+        }
+    }
+
+    private static async Task<Ended> GitAsync(CancellationToken stop, params string[] arguments)
+    {
+        await using OutsideProcess git = OutsideProcess.Start(
+            "git", ["-C", AppContext.BaseDirectory, .. arguments]);
+        return await git.EndAsync(stop);
+    }
+}
