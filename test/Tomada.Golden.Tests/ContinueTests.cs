@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Cryptography;
 using MQTTnet;
 using Tomada.Consensus;
 using Tomada.Ledger;
@@ -57,8 +56,7 @@ public class ContinueTests
         using Unpacked unpacked = release.Unpack();
         using CancellationTokenSource patience = new(Waiting.TestMs);
         CancellationToken stop = patience.Token;
-        Company[] all = [.. unpacked.Companies.Select(each => Settle(unpacked, each))];
-        Meet(all);
+        Company[] all = StoredNodes.Prepare(unpacked);
         try
         {
             foreach (Company company in all)
@@ -163,27 +161,4 @@ public class ContinueTests
 
     private static int OpenPeriodOf(Release release) =>
         release.Network[^1].After.Periods.Values.Single(x => x.State == PeriodState.Open).Number;
-
-    /// <summary>Puts a company's data directory where its process is started over it.</summary>
-    private static Company Settle(Unpacked unpacked, string id)
-    {
-        Company company = new(id, Path.Combine(unpacked.Path, "running"));
-        Directory.CreateDirectory(company.Folder);
-        Directory.Move(unpacked[id], company.Data);
-        return company;
-    }
-
-    /// <summary>A group of their own, so that no other run of this test is met.</summary>
-    private static void Meet(Company[] all)
-    {
-        string group = new IPAddress([239, 255, .. RandomNumberGenerator.GetBytes(2)]).ToString();
-        int port = RandomNumberGenerator.GetInt32(20_000, 32_000);
-        foreach (Company company in all)
-        {
-            JsonNode config = JsonNode.Parse(File.ReadAllText(company.Configuration))!;
-            config["multicast"]!["group"] = group;
-            config["multicast"]!["port"] = port;
-            File.WriteAllText(company.Configuration, config.ToJsonString());
-        }
-    }
 }

@@ -2,13 +2,16 @@ using Tomada.Golden;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-// make.sh passes the folder for the golden data, an empty work folder, and the part to make.
+// make.sh passes the folder for the golden data, an empty work folder, the part to make, and the
+// sources of the release.
 string target = Directory.CreateDirectory(args[0]).FullName;
 string work = Directory.CreateDirectory(args[1]).FullName;
 return args[2] switch
 {
     "chains" => MakeChains(),
     "network" => await MakeNetworkAsync(),
+    "ocpp" => await MakeGatewayAsync(),
+    "contracts" => MakeContracts(),
     _ => throw new ArgumentException($"Unknown part '{args[2]}'."),
 };
 
@@ -66,5 +69,18 @@ async Task<int> MakeNetworkAsync()
     Texts.WriteRoots(Path.Combine(target, "network.roots.txt"), blocks);
     Texts.WriteOutcomes(Path.Combine(target, "network.outcomes.txt"), blocks);
     Archive.PackFolder(work, Path.Combine(target, "network.tar.br"));
+    return 0;
+}
+
+async Task<int> MakeGatewayAsync()
+{
+    await OcppGateway.RunAsync(work);
+    Archive.PackFolder(work, Path.Combine(target, "ocpp.tar.br"));
+    return 0;
+}
+
+int MakeContracts()
+{
+    Contracts.Store(args[3], work, target);
     return 0;
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using static Tomada.Golden.World;

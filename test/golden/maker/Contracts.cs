@@ -1,0 +1,38 @@
+using System.CommandLine;
+using System.Reflection;
+
+namespace Tomada.Golden;
+
+/// <summary>Stores the command line, the HTTP API and the device contract of a release.</summary>
+internal static class Contracts
+{
+    /// <param name="source">The sources of the release.</param>
+    /// <param name="work">An empty folder.</param>
+    /// <param name="target">The folder for the golden data.</param>
+    public static void Store(string source, string work, string target)
+    {
+        // The class is internal, and the sources of a release cannot be changed.
+        Command program = (Command)Assembly.Load("tomada")
+            .GetType("Tomada.Cli.Commands.CommandTree", throwOnError: true)!
+            .GetMethod("Create")!.Invoke(null, null)!;
+        File.WriteAllLines(Path.Combine(target, "commands.txt"), CommandList.Of(program));
+
+        foreach (string file in (string[])
+        [
+            Path.Combine(source, "src", "Tomada.Node", "PublicApi", "openapi.json"),
+            Path.Combine(source, "docs", "asyncapi.yaml"),
+        ])
+        {
+            File.Copy(file, Path.Combine(work, Path.GetFileName(file)));
+        }
+
+        string schemas = Directory.CreateDirectory(Path.Combine(work, "schemas")).FullName;
+        foreach (string file in
+            Directory.GetFiles(Path.Combine(source, "spec", "devices", "schemas")))
+        {
+            File.Copy(file, Path.Combine(schemas, Path.GetFileName(file)));
+        }
+
+        Archive.PackFolder(work, Path.Combine(target, "contracts.tar.br"));
+    }
+}
