@@ -18,6 +18,8 @@ public class CoverageTests
     [
         nameof(VoteWriteOff), nameof(PaymentWrittenOff), "PaymentState.WrittenOff",
         "DeadlineKind.UndatedCdrs",
+        nameof(DeadlineRan), "DeadlineKind.WaitingOffer",
+        "DeadlineKind.FormerMemberTrips", "DeadlineKind.FormerMemberEvses",
     ];
 
     private static readonly AppliedBlock[] s_blocks =
