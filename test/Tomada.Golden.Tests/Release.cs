@@ -41,10 +41,9 @@ internal sealed class Release
     /// <summary>The network's chain as the rules of today make it.</summary>
     public ImmutableArray<AppliedBlock> Network => Chain(NetworkChain);
 
-    /// <summary>The names of its chains, without those that depend on restarts.</summary>
+    /// <summary>The names of its chains.</summary>
     public IEnumerable<string> ChainNames => Directory.GetFiles(_path, $"*{BlocksSuffix}")
         .Select(each => Path.GetFileName(each)[..^BlocksSuffix.Length])
-        .Where(each => !each.StartsWith("orphan-", StringComparison.Ordinal))
         .Append(NetworkChain)
         .Order(StringComparer.Ordinal);
 
