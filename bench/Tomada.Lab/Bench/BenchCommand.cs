@@ -16,6 +16,7 @@ internal static class BenchCommand
         Sync(),
         Growth(),
         Clearing(),
+        BlockBench.Create(),
         ApiCommand.Create(),
         Audit(),
         Planner(),

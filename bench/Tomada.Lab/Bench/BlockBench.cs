@@ -1,0 +1,150 @@
+using System.CommandLine;
+using Spectre.Console;
+using Tomada.Cli.Demo;
+using Tomada.Ledger;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Lab.Bench;
+
+/// <summary>
+/// <c>tomada bench blocks</c>: the CPU time that a follower needs for the slowest blocks, from
+/// their bytes and with no signature checked before.
+/// </summary>
+internal static class BlockBench
+{
+    private const double BlockMsMax = 100;
+
+    /// <summary>A full block, and the transaction or deadline that went beyond its limit.</summary>
+    private const int StepsMax = 100_000;
+
+    private const int Signatures = 100;
+
+    public static Command Create()
+    {
+        Option<string> only = new("--only")
+        {
+            Description = "Measures only the cases whose name contains this text, such as ocpi.",
+            DefaultValueFactory = _ => "",
+        };
+        Option<int> bookings = BenchCommand.Number(
+            "--bookings", 1_450, 10, 1_450, "Bookings of each of the 96 background EVSEs");
+        Option<int> runs = BenchCommand.Number(
+            "--runs", 7, 1, 100, "Runs of each block, of which the fastest counts");
+        Option<FileInfo?> json =
+            new("--json") { Description = "Also write the results to this file as JSON." };
+        Command command = new(
+            "blocks", "Measures the slowest blocks that valid transactions can make.")
+        {
+            only, bookings, runs, json,
+        };
+        command.Validators.Add(result =>
+        {
+            if (!Named(result.GetValue(only) ?? "").Any())
+            {
+                result.AddError("--only matches no case. The cases are "
+                    + $"{string.Join(", ", BlockCases.All.Select(each => each.Name))}.");
+            }
+        });
+        command.SetAction(parsed => Run(
+            parsed.GetRequiredValue(only), parsed.GetValue(bookings), parsed.GetValue(runs),
+            parsed.GetValue(json)));
+        return command;
+    }
+
+    private static IEnumerable<(string Name, Action<BlockCases, BlockWorld> Make)> Named(
+        string part) =>
+        BlockCases.All.Where(each => each.Name.Contains(part, StringComparison.Ordinal));
+
+    private static int Run(string only, int bookings, int runs, FileInfo? json)
+    {
+        IAnsiConsole console = AnsiConsole.Console;
+        console.WriteLine(BenchReport.Machine());
+        console.WriteLine($"Loading {BlockWorld.Members} members and their bookings…");
+        BlockCases cases = new(bookings);
+        console.WriteLine(Row("case", "ms", "steps", "µs/step", "transactions", "signatures", ""));
+        List<Criterion> criteria = [];
+        foreach ((string name, Action<BlockCases, BlockWorld> make) in Named(only))
+        {
+            criteria.AddRange(Measure(console, name, cases.Prepare(make), runs));
+        }
+
+        console.WriteLine($"The limits are {BlockMsMax} ms of CPU time and {StepsMax} steps.");
+        console.WriteLine("signatures: how many Ed25519 checks take as long as the block.");
+        bool passed = criteria.All(each => each.Passed);
+        if (json is not null)
+        {
+            CriteriaFile.Write(json.FullName, criteria, passed, "bench blocks");
+        }
+
+        return passed ? ExitCodes.Passed : ExitCodes.Failed;
+    }
+
+    private static Criterion[] Measure(
+        IAnsiConsole console,
+        string name,
+        List<(LedgerState Parent, AppliedBlock Block)> blocks,
+        int runs)
+    {
+        GC.Collect();
+        (AppliedBlock block, double ms) = blocks
+            .Select(each => (each.Block, Ms: FastestMs(runs, () => Apply(each.Parent, each.Block))))
+            .MaxBy(each => each.Ms);
+        double signatures = Math.Round(ms / SignatureMs(runs));
+        long steps = blocks.Max(each => each.Block.Steps);
+        int transactions = block.Transactions.Count(each => each is not null);
+        Criterion[] criteria =
+        [
+            Criterion.Within(name, ms, BlockMsMax, $"{transactions} transactions") with
+            {
+                Peer = "one signature check",
+                Ratio = signatures,
+            },
+            new($"{name}-steps", steps, StepsMax, "steps", steps <= StepsMax, "most of one block"),
+        ];
+        console.WriteLine(Row(
+            name, BenchReport.Number(ms), $"{block.Steps}",
+            BenchReport.Number(ms * 1_000 / block.Steps), $"{transactions}", $"{signatures}",
+            criteria.All(each => each.Passed) ? "" : " missed"));
+        return criteria;
+    }
+
+    private static string Row(params string[] cells) =>
+        $"{cells[0],-22}{cells[1],6}{cells[2],8}{cells[3],9}{cells[4],14}{cells[5],12}{cells[6]}";
+
+    private static void Apply(LedgerState parent, AppliedBlock block)
+    {
+        // Like a node, this checks a signature once for all the transactions that it covers.
+        HashSet<Digest> seen = [];
+        bool isValid = BlockExecution.TryApply(
+            parent,
+            block.Block,
+            (key, message, signature) =>
+                !seen.Add(Digest.Of(signature)) || Ed25519.Verify(key, message, signature),
+            out _,
+            out string? why);
+        Invariant.Require(isValid, $"a follower accepts the block: {why}");
+    }
+
+    private static double SignatureMs(int runs)
+    {
+        byte[] message = new byte[128];
+        byte[] signature = BlockWorld.Station.Sign(message);
+        return FastestMs(runs, () =>
+        {
+            for (int i = 0; i < Signatures; i++)
+            {
+                Ed25519.Verify(BlockWorld.Station.Public, message, signature);
+            }
+        }) / Signatures;
+    }
+
+    /// <summary>The first runs also pay for the runtime's compiler, so the fastest counts.
+    /// </summary>
+    private static double FastestMs(int runs, Action work) => Enumerable.Range(0, runs).Min(_ =>
+    {
+        TimeSpan began = Environment.CpuUsage.TotalTime;
+        work();
+        return Math.Max(0.001, (Environment.CpuUsage.TotalTime - began).TotalMilliseconds);
+    });
+}
