@@ -257,14 +257,15 @@ internal sealed class GrowthWorld : IDisposable
 
     private void Append(Timestamp time, IEnumerable<SignedTransaction> transactions)
     {
-        SignedTransaction[] all = [.. transactions];
-        if (all.Length > 0)
+        SignedTransaction[] left = [.. transactions];
+        for (; left.Length > 0; time = new Timestamp(time.UnixMs + 1))
         {
-            Decide(time, all);
+            left = Decide(time, left);
         }
     }
 
-    private void Decide(Timestamp time, SignedTransaction[] all)
+    /// <summary>Makes a block, and returns the transactions that did not fit.</summary>
+    private SignedTransaction[] Decide(Timestamp time, SignedTransaction[] all)
     {
         AppliedBlock block = BlockExecution.Build(
             State,
@@ -276,12 +277,14 @@ internal sealed class GrowthWorld : IDisposable
         State = block.After;
         Outcome? refused = block.Entries.OfType<TransactionEntry>()
             .Select(entry => entry.Outcome).FirstOrDefault(outcome => !outcome.IsApplied);
-        if (refused is not null || block.Transactions.Count(each => each is not null) != all.Length)
+        SignedTransaction[] left = [.. all.Except(block.Transactions.OfType<SignedTransaction>())];
+        if (refused is not null || (left.Length > 0 && !block.IsFull))
         {
             throw CommandException.Failed($"block {State.Height}: {refused?.Detail ?? "left out"}");
         }
 
         _made(block);
+        return left;
     }
 
     private SignedTransaction Sign(Timestamp time, int company, Body body) =>
