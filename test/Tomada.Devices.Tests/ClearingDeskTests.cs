@@ -65,7 +65,7 @@ public sealed class ClearingDeskTests : IDisposable
     private SessionId Charge(Timestamp until)
     {
         LegRequest request = new(
-            s_evse, _window, 20_000, s_byTime.Hash(), new Money(4_000, Currency.Brl),
+            s_evse, _window, 18_500, s_byTime.Hash(), new Money(4_000, Currency.Brl),
             LegRequest.HashSecret(_secret));
         Submission held =
             Apply(new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]));

@@ -23,7 +23,9 @@ public sealed class SettlementTrailTests : IDisposable
         Assert.Empty(found.Report.Findings);
         Assert.NotEmpty(found.Claims);
         Assert.Equal(
-            found.Period!.Positions, Netting.Positions(found.Claims.Select(each => each.Claim)));
+            found.Period!.Positions,
+            Netting.Positions(
+                found.Claims.Select(each => each.Claim).Where(claim => claim.MovesMoney)));
         Assert.All(found.Claims, each => Assert.Equal(each.Index, each.Receipt!.Index));
         Assert.All(found.Claims, each => Assert.Contains(
             EffectsOf(each.Receipt!.Extra!),
@@ -75,6 +77,10 @@ public sealed class SettlementTrailTests : IDisposable
         Assert.Equal(
             "br-aaa paga 15.00 BRL a br-bbb: informado na entrada 95, ainda não confirmado.",
             SettlementStory.Tell(told, Language.Portuguese).Last());
+        told = told with { Payments = [told.Payments[0] with { WrittenOffAt = 99 }] };
+        Assert.Equal(
+            "br-aaa pays br-bbb 15.00 BRL: not paid; written off by a quorum in entry 99.",
+            SettlementStory.Tell(told, Language.English).Last());
     }
 
     private static Money Brl(long amount) => new(amount, Currency.Brl);
