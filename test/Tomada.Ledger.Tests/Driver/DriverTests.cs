@@ -12,7 +12,7 @@ public class DriverTests(ITestOutputHelper output)
         "artifacts/bin/Tomada.Ledger.Tests/release/Tomada.Ledger.Tests.dll "
         + "-method '*One_history_replays*' -showLiveOutput";
 
-    private const int FixedHistories = 40;
+    private const int FixedHistories = 80;
 
     /// <summary>The long run has parts, so that a test ends every few minutes.</summary>
     private const int LongParts = 20;

@@ -90,14 +90,36 @@ internal sealed class EconomicChecks
             return;
         }
 
-        Money price = state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff)
-            ? OcpiPricing.Price(
-                tariff, state.Of(Tables.Readings)[cdr.Session].Priced(request.Window)).AfterTaxes
-            : TariffEngine.Total(cdr.Lines, cdr.Total.Currency);
+        Money price = TariffEngine.Total(cdr.Lines, cdr.Total.Currency);
+        if (state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
+        {
+            SessionPrice priced = OcpiPricing.Price(
+                tariff, state.Of(Tables.Readings)[cdr.Session].Priced(request.Window));
+            if (MayBeCut(tariff, priced, cdr.EnergyWh))
+            {
+                return;
+            }
+
+            price = priced.AfterTaxes;
+        }
+
         Require(
             cdr.Total == price,
             "the cap never cuts a session within the reserved energy and window",
             $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.Total}.");
+    }
+
+    /// <summary>Recognizes the two known cases in which an honest cap cuts a CDR.</summary>
+    private static bool MayBeCut(OcpiTariff tariff, SessionPrice price, long energyWh)
+    {
+        // A tariff's minimum price can contradict its maximum. Only its own CPO loses by that.
+        bool isContradictory = price.Limit == MetLimit.MinPrice && tariff.MaxPrice is not null;
+
+        // The cap of released clients does not cover rounding beyond the largest energy.
+        bool roundsBeyondMax = tariff.Elements.SelectMany(each => each.Components).Any(each =>
+            each.Type == PriceDimension.Energy
+            && energyWh + each.StepSize > LedgerLimits.EnergyWhMax);
+        return isContradictory || roundsBeyondMax;
     }
 
     private static void CheckPenalty(LedgerState state, BrokenLeg broken)

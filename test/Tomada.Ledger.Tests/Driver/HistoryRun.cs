@@ -121,6 +121,8 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
     /// </summary>
     private void Finish()
     {
+        // Matters of an earlier edition get their deadlines in the first block of the new one.
+        Take(new Step(MemberMoves.SetPage, 0, 0, IsCareless: false, JoinsNext: false));
         StaySilent();
         if (_state.Edition.Number < 3)
         {

@@ -48,29 +48,33 @@ internal static class LegRequests
             ? dice.Of(published.Connectors.AsSpan())
             : null;
         Digest tariff = turn.State.TariffHashes[connector?.Tariff ?? published.Tariff];
-        return new LegRequest(
+        LegRequest request = new(
             evse,
             window,
             wh,
             turn.Or(tariff, dice.Digest()),
-            Cap(turn, tariff, window, wh),
+            Money.Zero(Currency.Brl),
             secret,
             turn.Or(connector?.Number, LedgerLimits.ConnectorsMax));
+        return request with { PriceCap = Cap(turn, request) };
     }
 
     /// <summary>Returns the cap of an honest client, or one that a selfish eMSP tries.</summary>
-    public static Money Cap(Turn turn, Digest tariff, TimeWindow window, long energyWh)
+    public static Money Cap(Turn turn, LegRequest leg)
     {
-        if (TariffBook.CurrencyOf(turn.State, tariff) is null)
+        LedgerState state = turn.State;
+        if (TariffBook.CurrencyOf(state, leg.Tariff) is null || !state.Evses.ContainsKey(leg.Evse))
         {
-            return Money.Zero(Currency.Brl);
+            return leg.PriceCap;
         }
 
-        Money most = TariffBook.Most(turn.State, tariff, window, energyWh);
-        long honest = most.Amount;
-        long amount = turn.Dice.OneIn(5)
-            ? turn.Dice.Of(0, honest / 2, honest * 9 / 10, honest - 1, honest * 3, honest + 500_000)
-            : honest;
+        Money most = TariffBook.Most(state, leg.Tariff, leg.Window, leg.EnergyWh);
+
+        // The lowest cap that the rules accept is the one that could cut a CDR.
+        long least = LegPrice.Of(new Working(state, turn.Now), leg).Amount;
+        long amount = turn.Dice.Mostly(
+            turn.Dice.Of(most.Amount, least, least),
+            0, least / 2, least - 1, most.Amount * 3, most.Amount + 500_000);
         return new Money(
             Math.Min(turn.Or(amount, -1, Money.AmountMax), Money.AmountMax),
             turn.Or(most.Currency, Currency.Eur));

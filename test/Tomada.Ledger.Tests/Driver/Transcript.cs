@@ -19,8 +19,9 @@ internal sealed partial class Transcript(Genesis genesis)
     {
         _lines.Add($"Block {state.Height + 1} at {proposal.Time}, {state.Edition}"
             + (restarts ? ", after a restart of the follower" : string.Empty));
-        AddSome([.. proposal.Transactions.Select(each => each.Content).Select(each =>
-            $"  {each.Company} sends {Shorten(Body.Codec.EncodeJson(each.Body))}")]);
+        AddSome([.. proposal.Transactions.Select(each =>
+            $"  {each.Content.Company} sends {each.Id.ToString()[..8]} "
+            + Shorten(Body.Codec.EncodeJson(each.Content.Body)))]);
     }
 
     public void Add(AppliedBlock block) =>

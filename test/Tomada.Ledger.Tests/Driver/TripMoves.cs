@@ -104,7 +104,7 @@ internal static class TripMoves
             TimeWindow window = before.Window with { Until = new Timestamp(until * gridMs) };
             long moreWh = dice.Mostly(dice.Of(0, 1, 10_000), LedgerLimits.EnergyWhMax);
             long wh = Math.Min(before.EnergyWh + moreWh, LedgerLimits.EnergyWhMax);
-            Money cap = LegRequests.Cap(turn, before.Tariff, window, wh);
+            Money cap = LegRequests.Cap(turn, before with { Window = window, EnergyWh = wh });
             turn.Send(leg.Trip.Home, new ExtendLeg(
                 leg.Id,
                 turn.Or(window.Until, window.From, turn.Now),
