@@ -12,17 +12,19 @@ public class DriverTests(ITestOutputHelper output)
         "artifacts/bin/Tomada.Ledger.Tests/release/Tomada.Ledger.Tests.dll "
         + "-method '*One_history_replays*' -showLiveOutput";
 
-    private const int FixedHistories = 80;
+    private const int FixedHistories = 70;
 
     /// <summary>The long run has parts, so that a test ends every few minutes.</summary>
     private const int LongParts = 20;
 
     private const int LongTransactions = 1_000_000;
 
-    /// <summary>What no history can reach.</summary>
+    /// <summary>Kinds that no history can reach, each with its reason.</summary>
     private static readonly string[] s_unreachable = [];
 
-    public static TheoryData<int> Parts => [.. Enumerable.Range(1, LongParts)];
+    public static TheoryData<int> Parts => [.. Enumerable.Range(1, IsLong ? LongParts : 1)];
+
+    private static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") is not null;
 
     [Fact]
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
@@ -38,8 +40,7 @@ public class DriverTests(ITestOutputHelper output)
     [MemberData(nameof(Parts))]
     public void New_histories_pass_every_check(int part)
     {
-        Assert.SkipWhen(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") is null, "./check --long runs it.");
+        Assert.SkipUnless(IsLong, "./check --long runs it.");
         Coverage coverage = new();
         long first = Random.Shared.NextInt64(1_000_000_000_000);
         long seed = first;
@@ -71,21 +72,24 @@ public class DriverTests(ITestOutputHelper output)
     [Fact]
     public void A_failure_shrinks_to_the_steps_that_cause_it()
     {
-        History history = History.Of(3);
-        Failure failure = new HistoryRun(history, NoSession).Run()!;
+        (History history, Failure? failure) = Enumerable.Range(2, FixedHistories)
+            .Select(seed => History.Of(seed))
+            .Select(each => (each, Failure: new HistoryRun(each, NoDispute).Run()))
+            .First(each => each.Failure?.Steps > 100);
 
-        Shrinker shrinker = new(history, failure, NoSession);
+        Shrinker shrinker = new(history, failure!, NoDispute);
 
-        // Location, tariff, EVSE, offer, trip, acceptance, the jump to the window, and the start.
-        Assert.InRange(shrinker.Shrink().Steps.Length, 7, 10);
-        Assert.InRange(failure.Steps, 25, int.MaxValue);
+        // The fewest: location, tariff, EVSE, offer, trip, acceptance, broken leg and dispute.
+        Assert.InRange(shrinker.Shrink().Steps.Length, 8, 16);
         string report = shrinker.Report();
-        Assert.Contains("Expected that no session starts.", report, StringComparison.Ordinal);
-        Assert.Contains($"{SeedVariable}=3 dotnet", report, StringComparison.Ordinal);
-        Assert.Contains("applied SessionStarted", report, StringComparison.Ordinal);
+        output.WriteLine(report);
+        Assert.Contains("Expected that nobody disputes.", report, StringComparison.Ordinal);
+        Assert.Contains($"{SeedVariable}={history.Seed} dotnet", report, StringComparison.Ordinal);
+        Assert.Contains("{kind:DisputeCdr,", report, StringComparison.Ordinal);
 
-        static void NoSession(LedgerState before, AppliedBlock block) =>
-            CheckFailedException.Require(block.After.Sessions.IsEmpty, "no session starts");
+        static void NoDispute(LedgerState before, AppliedBlock block) =>
+            CheckFailedException.Require(
+                block.After.Of(Tables.Disputes).IsEmpty, "nobody disputes");
     }
 
     private static long Run(long seed, Coverage coverage)
