@@ -36,8 +36,7 @@ internal sealed class TransactionBudget(Working state)
     {
         _start = state.Work.Steps;
         state.Work.BeginUnit();
-        state.Work.Add(WorkMeter.TransactionSteps
-            + (transaction.Bytes.Length / WorkMeter.TransactionBytesPerStep));
+        state.Work.Add(WorkMeter.StepsOf(transaction));
         if (!transaction.IsSignedWithOthers || _sharedSignatures.Add(transaction.SignatureHash))
         {
             state.Work.Add(WorkMeter.SignatureSteps);

@@ -162,11 +162,17 @@ internal static class SessionRules
             return;
         }
 
-        // The invariants price it a second time, and a session beyond its window is priced twice.
-        int times = session.LastAt > request.Window.Until ? 4 : 2;
         int readings = state.Of(Tables.Readings).Get(session.Id).Readings.Length;
-        long cuts = OcpiPricing.StepsOf(tariff, request.Window with { Until = session.LastAt });
-        state.Work.Add(times * (10 + cuts + (readings * (1 + (tariff.Elements.Length / 8)))));
+        Count(request.Window with { Until = session.LastAt });
+        if (session.LastAt > request.Window.Until)
+        {
+            Count(request.Window);
+        }
+
+        // The invariants price it a second time.
+        void Count(TimeWindow priced) => state.Work.Add(2 * (10
+            + OcpiPricing.StepsOf(tariff, priced)
+            + (readings * (1 + (tariff.Elements.Length / 8)))));
     }
 
     private static Outcome? RefuseLeg(

@@ -91,7 +91,7 @@ public static class MemberChanges
         ];
         return new Readiness(
             ready,
-            [.. after.Keys.Where(company => !ready.Contains(company))],
+            [.. after.Keys.Except(ready)],
             NeededFor(members.Count, after.Count, proposal.Change));
     }
 

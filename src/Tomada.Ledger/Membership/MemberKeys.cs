@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -46,10 +47,24 @@ internal static class MemberKeys
     private static IEnumerable<MemberRecord> Records(Working state) =>
         state.Members.Rows.Values.Concat(state.Parties.Rows.Values.Select(each => each.Member));
 
-    private static bool WasVotedWith(Working state, PublicKey key) =>
-        state.Genesis.Draft.Founders.Any(each => each.Member.VotingKey == key)
-        || state.MemberHistory.Rows.Values.Any(each =>
-            each.Change.Joining?.Member.VotingKey == key
-            || (each.Change is MemberChange.Rotate { Key: KeyChange.VotingKey rotated }
-                && rotated.Key == key));
+    private static bool WasVotedWith(Working state, PublicKey key)
+    {
+        // A change of the members asks this for every open proposal, so the history is read once.
+        ImmutableSortedDictionary<long, ConcludedChange> history = state.MemberHistory.Rows;
+        if (state.UsedVotingKeys is not { } used || !ReferenceEquals(used.History, history))
+        {
+            used = (history, [
+                .. state.Genesis.Draft.Founders.Select(each => each.Member.VotingKey),
+                .. history.Values.Select(each => VotingKeyOf(each.Change)).OfType<PublicKey>(),
+            ]);
+            state.UsedVotingKeys = used;
+        }
+
+        return used.Keys.Contains(key);
+    }
+
+    private static PublicKey? VotingKeyOf(MemberChange change) =>
+        change is MemberChange.Rotate { Key: KeyChange.VotingKey rotated }
+            ? rotated.Key
+            : change.Joining?.Member.VotingKey;
 }

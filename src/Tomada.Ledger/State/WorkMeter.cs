@@ -8,11 +8,6 @@ namespace Tomada.Ledger;
 /// </summary>
 internal sealed class WorkMeter
 {
-    /// <summary>Reading and logging a transaction, besides its size.</summary>
-    public const int TransactionSteps = 20;
-
-    public const int TransactionBytesPerStep = 16;
-
     /// <summary>Checking an Ed25519 signature.</summary>
     public const int SignatureSteps = 60;
 
@@ -25,12 +20,32 @@ internal sealed class WorkMeter
     /// <summary>A row is hashed once per block; a further write costs this fraction.</summary>
     public const int RewritesPerHashing = 16;
 
+    /// <summary>Reading and logging a transaction, besides its size.</summary>
+    private const int TransactionSteps = 20;
+
+    private const int TransactionBytesPerStep = 16;
+
+    /// <summary>Decoding an element of an OCPI tariff, and encoding it for its hash and its row.
+    /// </summary>
+    private const int OcpiElementSteps = 25;
+
     private long _unitStart;
 
     public long Steps { get; private set; }
 
     /// <summary>The steps of the current transaction, deadline or waiting trip.</summary>
     public long UnitSteps => Steps - _unitStart;
+
+    /// <summary>Returns the steps that a transaction takes even if it is rejected.</summary>
+    public static int StepsOf(SignedTransaction transaction) => TransactionSteps
+        + (transaction.Bytes.Length / TransactionBytesPerStep)
+        + transaction.Content.Body switch
+        {
+            // These bodies are many small records, which cost more than their bytes suggest.
+            PutOcpiTariff put => put.Tariff.Elements.Length * OcpiElementSteps,
+            PutTariff put => put.Tariff.Elements.Sum(each => each.Components.Length) / 2,
+            _ => 0,
+        };
 
     public void Add(long steps) => Steps += steps;
 

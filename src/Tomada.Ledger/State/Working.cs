@@ -115,6 +115,9 @@ public sealed class Working
     /// <summary>The work of this block so far.</summary>
     internal WorkMeter Work { get; } = new();
 
+    /// <summary>The cache of <see cref="MemberKeys"/>, and the rows it was made from.</summary>
+    internal (object History, HashSet<PublicKey> Keys)? UsedVotingKeys { get; set; }
+
     /// <summary>Says in the log what a rule just did.</summary>
     public void Emit(Effect effect) => _effects.Add(effect);
 

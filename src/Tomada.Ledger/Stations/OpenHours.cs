@@ -17,15 +17,6 @@ public sealed record OpenSpan(Weekday Day, int FromMinute, int UntilMinute)
         .Field(1, "day", x => x.Day, Codecs.Enum<Weekday>())
         .Field(2, "fromMinute", x => x.FromMinute, Codecs.Int(0, DayMinutes - 1))
         .Field(3, "untilMinute", x => x.UntilMinute, Codecs.Int(1, DayMinutes));
-
-    internal bool Holds(DateTime local)
-    {
-        int minute = (local.Hour * 60) + local.Minute;
-        Weekday day = local.DayOfWeek == DayOfWeek.Sunday
-            ? Weekday.Sunday
-            : (Weekday)(int)local.DayOfWeek;
-        return Day == day && minute >= FromMinute && minute < UntilMinute;
-    }
 }
 
 /// <summary>
@@ -59,31 +50,71 @@ public sealed record OpenHours(
     public Timestamp? FirstClosed(TimeWindow window, string timeZone, string zones)
     {
         DateTimeZone zone = LocalClock.Zone(zones, timeZone);
-        SortedSet<TimeOnly> times =
-        [
-            TimeOnly.MinValue,
-            .. Week.SelectMany(span => new[] { span.FromMinute, span.UntilMinute })
-                .Select(minute => TimeOnly.MinValue.AddMinutes(minute % OpenSpan.DayMinutes)),
-        ];
-        SortedSet<long> cuts =
-        [
-            .. Opened.Concat(Closed).SelectMany(
-                each => new[] { each.From.UnixMs, each.Until.UnixMs }),
-        ];
-        LocalClock.AddCuts(zone, window, times, cuts);
-        cuts.Add(window.From.UnixMs);
-        foreach (Timestamp at in cuts.Select(ms => new Timestamp(ms)).Where(window.Contains))
+        List<TimeOnly> times = [TimeOnly.MinValue];
+        foreach (OpenSpan span in Week)
         {
-            DateTime local = LocalClock.At(zone, at);
-            bool isOpen = !Closed.Any(each => each.Contains(at))
-                && (Opened.Any(each => each.Contains(at))
-                    || Week.Any(span => span.Holds(local)));
-            if (!isOpen)
+            times.Add(TimeOf(span.FromMinute));
+            times.Add(TimeOf(span.UntilMinute));
+        }
+
+        List<long> cuts = [window.From.UnixMs];
+        foreach (TimeWindow exception in Opened.Concat(Closed))
+        {
+            cuts.Add(exception.From.UnixMs);
+            cuts.Add(exception.Until.UnixMs);
+        }
+
+        LocalClock.AddCuts(zone, window, times, cuts);
+        cuts.Sort();
+        foreach (long ms in cuts)
+        {
+            Timestamp at = new(ms);
+            if (window.Contains(at) && !IsOpen(zone, at))
             {
                 return at;
             }
         }
 
         return null;
+    }
+
+    private static TimeOnly TimeOf(int minute) =>
+        new(minute % OpenSpan.DayMinutes * TimeSpan.TicksPerMinute);
+
+    // Plain loops, because one leg can ask this several hundred times.
+    private bool IsOpen(DateTimeZone zone, Timestamp at)
+    {
+        if (AnyContains(Closed, at))
+        {
+            return false;
+        }
+
+        DateTime local = LocalClock.At(zone, at);
+        int minute = (local.Hour * 60) + local.Minute;
+        Weekday day = local.DayOfWeek == DayOfWeek.Sunday
+            ? Weekday.Sunday
+            : (Weekday)(int)local.DayOfWeek;
+        foreach (OpenSpan span in Week)
+        {
+            if (span.Day == day && minute >= span.FromMinute && minute < span.UntilMinute)
+            {
+                return true;
+            }
+        }
+
+        return AnyContains(Opened, at);
+    }
+
+    private static bool AnyContains(ImmutableArray<TimeWindow> windows, Timestamp at)
+    {
+        foreach (TimeWindow each in windows)
+        {
+            if (each.Contains(at))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

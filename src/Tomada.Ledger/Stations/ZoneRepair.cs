@@ -28,13 +28,13 @@ internal static class ZoneRepair
             return false;
         }
 
-        if (state.Calendar.Rows.Count > BookedEvsesMax
-            || state.Of(Tables.Booked).Get(published.Location) > BookingsMax)
+        int booked = state.Of(Tables.Booked).Get(published.Location);
+        if (state.Calendar.Rows.Count > BookedEvsesMax || booked > BookingsMax)
         {
             return false;
         }
 
-        state.Work.Add(state.Calendar.Rows.Count);
+        state.Work.Add(state.Calendar.Rows.Count + (2 * booked));
         foreach ((EvseId evse, ImmutableArray<Booking> bookings) in state.Calendar.Rows)
         {
             if (evse.Company == published.Location.Company

@@ -77,36 +77,35 @@ internal static class LegPrice
             [new ChargingPeriod(window, Activity.Charging, 0)], false, timeZone);
         ImmutableArray<OcpiElement> elements = [.. tariff.Elements.Where(
             each => CanHold(each.Restrictions, lengthMs, energyWh))];
-        HashSet<(ReservationKind? Kind, OcpiPrice Price)> found = [];
-        HashSet<(ReservationKind? Kind, PriceDimension Type)> taken = [];
+        bool[] hidesLater =
+            [.. elements.Select(each => MustHold(each.Restrictions, lengthMs, energyWh))];
+
+        // Sets of kinds and dimensions, as bits: this runs for every element in every piece.
+        int[] priced = [.. elements.Select(
+            each => each.Components.Sum(price => BitOf(each, price)))];
+        int[] found = new int[elements.Length];
         foreach ((_, Stretch at) in new SessionPieces(tariff, whole).All())
         {
-            taken.Clear();
-            foreach (OcpiElement element in elements)
+            int taken = 0;
+            for (int i = 0; i < elements.Length; i++)
             {
-                if (element.Restrictions?.HoldLocally(at.Local) == false)
+                if (elements[i].Restrictions?.HoldLocally(at.Local) != false)
                 {
-                    continue;
-                }
-
-                ReservationKind? kind = element.Restrictions?.Reservation;
-                bool hidesLater = MustHold(element.Restrictions, lengthMs, energyWh);
-                foreach (OcpiPrice price in element.Components)
-                {
-                    bool isFirst = hidesLater
-                        ? taken.Add((kind, price.Type))
-                        : !taken.Contains((kind, price.Type));
-                    if (isFirst)
-                    {
-                        found.Add((kind, price));
-                    }
+                    found[i] |= priced[i] & ~taken;
+                    taken |= hidesLater[i] ? priced[i] : 0;
                 }
             }
         }
 
-        // Only maxima are taken from these, so their order does not matter.
-        return found.ToLookup(each => each.Kind, each => each.Price);
+        return elements
+            .SelectMany((element, i) => element.Components
+                .Where(price => (found[i] & BitOf(element, price)) != 0)
+                .Select(price => (Kind: element.Restrictions?.Reservation, Price: price)))
+            .ToLookup(each => each.Kind, each => each.Price);
     }
+
+    private static int BitOf(OcpiElement element, OcpiPrice price) =>
+        1 << ((8 * (int)(element.Restrictions?.Reservation ?? 0)) + (int)price.Type);
 
     private static bool CanHold(PriceRestrictions? limits, long lengthMs, long energyWh) =>
         !(limits?.MinWh > energyWh) && !(limits?.MinDurationS * 1_000 >= lengthMs);

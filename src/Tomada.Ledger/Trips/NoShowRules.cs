@@ -43,7 +43,9 @@ public static class NoShowRules
 
         string zone = state.Locations.Get(state.Evses.Get(leg.Request.Evse).Published.Location)
             .TimeZone;
-        state.Work.Add(OcpiPricing.StepsOf(tariff, leg.Request.Window));
+
+        // The invariants price it a second time.
+        state.Work.Add(2 * OcpiPricing.StepsOf(tariff, leg.Request.Window));
         bool byOcpi = state.Edition.PricesNoShowsByOcpi;
         BrokenLeg missed = new(
             id, leg.Owner, trip.Home, BreakReason.NotUsed, IsSigned: false, state.Time, 0,
