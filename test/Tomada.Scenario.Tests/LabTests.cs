@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
@@ -68,6 +69,27 @@ public sealed class LabTests(OutsideNetwork network)
         Assert.InRange(ended.ExitCode, 0, 1);
         Assert.Contains("priced-cdrs-ocpi", ended.Output, StringComparison.Ordinal);
         Assert.Contains("paid by 9 payments", ended.Output, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task The_slowest_known_blocks_stay_within_their_steps()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string file = Path.Combine(network.NewFolder(), "blocks.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            stop, "bench", "blocks", "--bookings", "10", "--runs", "1", "--json", file);
+
+        // The time depends on the machine, and a slow block exits with code 1. The steps do not.
+        Assert.True(ended.ExitCode is 0 or 1, ended.ToString());
+        using JsonDocument json = JsonDocument.Parse(await File.ReadAllTextAsync(file, stop));
+        JsonElement[] steps = [.. json.RootElement.GetProperty("results").EnumerateArray()
+            .Where(each => each.GetProperty("unit").GetString() == "steps")];
+        Assert.Equal("all-at-once-steps", steps[^1].GetProperty("id").GetString());
+        Assert.All(steps, each => Assert.True(each.GetProperty("pass").GetBoolean(), $"{each}"));
+
+        Ended unknown = await OutsideProcess.RunAsync(stop, "bench", "blocks", "--only", "none");
+        Assert.Equal(Usage, unknown.ExitCode);
+        Assert.Contains("ocpi-sessions", unknown.Errors, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Waiting.TestMs)]

@@ -18,7 +18,11 @@ internal static class BlockBench
     /// <summary>A full block, and the transaction or deadline that went beyond its limit.</summary>
     private const int StepsMax = 100_000;
 
-    private const int Signatures = 100;
+    /// <summary>Signature checks that are timed for comparison.</summary>
+    private const int Signatures = 1_000;
+
+    /// <summary>CPU time in which the runtime optimizes the code before it is measured.</summary>
+    private const double WarmUpMs = 3_000;
 
     public static Command Create()
     {
@@ -30,7 +34,7 @@ internal static class BlockBench
         Option<int> bookings = BenchCommand.Number(
             "--bookings", 1_450, 10, 1_450, "Bookings of each of the 96 background EVSEs");
         Option<int> runs = BenchCommand.Number(
-            "--runs", 7, 1, 100, "Runs of each block, of which the fastest counts");
+            "--runs", 5, 1, 100, "Runs of each block, of which the fastest counts");
         Option<FileInfo?> json =
             new("--json") { Description = "Also write the results to this file as JSON." };
         Command command = new(
@@ -62,13 +66,22 @@ internal static class BlockBench
         console.WriteLine(BenchReport.Machine());
         console.WriteLine($"Loading {BlockWorld.Members} members and their bookings…");
         BlockCases cases = new(bookings);
-        console.WriteLine(Row("case", "ms", "steps", "µs/step", "transactions", "signatures", ""));
-        List<Criterion> criteria = [];
+        List<Timed> blocks = [];
         foreach ((string name, Action<BlockCases, BlockWorld> make) in Named(only))
         {
-            criteria.AddRange(Measure(console, name, cases.Prepare(make), runs));
+            console.WriteLine($"Preparing {name}…");
+            blocks.AddRange(
+                cases.Prepare(make).Select(each => new Timed(name, each.Parent, each.Block)));
         }
 
+        console.WriteLine($"Measuring {blocks.Count} blocks…");
+        double signatureMs = Measure(blocks, runs);
+        console.WriteLine(Row("case", "ms", "steps", "µs/step", "transactions", "signatures", ""));
+        Criterion[] criteria =
+        [
+            .. blocks.GroupBy(each => each.Case)
+                .SelectMany(each => Report(console, [.. each], signatureMs)),
+        ];
         console.WriteLine($"The limits are {BlockMsMax} ms of CPU time and {StepsMax} steps.");
         console.WriteLine("signatures: how many Ed25519 checks take as long as the block.");
         bool passed = criteria.All(each => each.Passed);
@@ -80,17 +93,41 @@ internal static class BlockBench
         return passed ? ExitCodes.Passed : ExitCodes.Failed;
     }
 
-    private static Criterion[] Measure(
-        IAnsiConsole console,
-        string name,
-        List<(LedgerState Parent, AppliedBlock Block)> blocks,
-        int runs)
+    /// <summary>
+    /// Runs the blocks in turns, so that none finds its rows in the CPU's cache from its last run.
+    /// Returns the time of one signature check.
+    /// </summary>
+    private static double Measure(List<Timed> blocks, int runs)
     {
-        GC.Collect();
-        (AppliedBlock block, double ms) = blocks
-            .Select(each => (each.Block, Ms: FastestMs(runs, () => Apply(each.Parent, each.Block))))
-            .MaxBy(each => each.Ms);
-        double signatures = Math.Round(ms / SignatureMs(runs));
+        for (double warmedMs = 0; warmedMs < WarmUpMs;)
+        {
+            warmedMs += CpuMs(() => blocks.ForEach(Apply));
+        }
+
+        byte[] message = new byte[128];
+        byte[] signature = BlockWorld.Station.Sign(message);
+        double signaturesMs = double.MaxValue;
+        for (int run = 0; run < runs; run++)
+        {
+            GC.Collect();
+            blocks.ForEach(each => each.Ms = Math.Min(each.Ms, CpuMs(() => Apply(each))));
+            signaturesMs = Math.Min(signaturesMs, CpuMs(() =>
+            {
+                for (int i = 0; i < Signatures; i++)
+                {
+                    Ed25519.Verify(BlockWorld.Station.Public, message, signature);
+                }
+            }));
+        }
+
+        return signaturesMs / Signatures;
+    }
+
+    private static Criterion[] Report(IAnsiConsole console, Timed[] blocks, double signatureMs)
+    {
+        Timed slowest = blocks.MaxBy(each => each.Ms)!;
+        (string name, AppliedBlock block, double ms) = (slowest.Case, slowest.Block, slowest.Ms);
+        double signatures = Math.Round(ms / signatureMs);
         long steps = blocks.Max(each => each.Block.Steps);
         int transactions = block.Transactions.Count(each => each is not null);
         Criterion[] criteria =
@@ -112,13 +149,13 @@ internal static class BlockBench
     private static string Row(params string[] cells) =>
         $"{cells[0],-22}{cells[1],6}{cells[2],8}{cells[3],9}{cells[4],14}{cells[5],12}{cells[6]}";
 
-    private static void Apply(LedgerState parent, AppliedBlock block)
+    private static void Apply(Timed timed)
     {
         // Like a node, this checks a signature once for all the transactions that it covers.
         HashSet<Digest> seen = [];
         bool isValid = BlockExecution.TryApply(
-            parent,
-            block.Block,
+            timed.Parent,
+            timed.Block.Block,
             (key, message, signature) =>
                 !seen.Add(Digest.Of(signature)) || Ed25519.Verify(key, message, signature),
             out _,
@@ -126,25 +163,16 @@ internal static class BlockBench
         Invariant.Require(isValid, $"a follower accepts the block: {why}");
     }
 
-    private static double SignatureMs(int runs)
-    {
-        byte[] message = new byte[128];
-        byte[] signature = BlockWorld.Station.Sign(message);
-        return FastestMs(runs, () =>
-        {
-            for (int i = 0; i < Signatures; i++)
-            {
-                Ed25519.Verify(BlockWorld.Station.Public, message, signature);
-            }
-        }) / Signatures;
-    }
-
-    /// <summary>The first runs also pay for the runtime's compiler, so the fastest counts.
-    /// </summary>
-    private static double FastestMs(int runs, Action work) => Enumerable.Range(0, runs).Min(_ =>
+    private static double CpuMs(Action work)
     {
         TimeSpan began = Environment.CpuUsage.TotalTime;
         work();
-        return Math.Max(0.001, (Environment.CpuUsage.TotalTime - began).TotalMilliseconds);
-    });
+        return (Environment.CpuUsage.TotalTime - began).TotalMilliseconds;
+    }
+
+    private sealed record Timed(string Case, LedgerState Parent, AppliedBlock Block)
+    {
+        /// <summary>The CPU time of its fastest run.</summary>
+        public double Ms { get; set; } = double.MaxValue;
+    }
 }

@@ -35,6 +35,10 @@ internal sealed class BlockCases
         ("smallest", (_, world) => world.Watch(Smallest(500))),
         ("smallest-together", (_, world) => world.Watch(Smallest(1_500), signsTogether: true)),
         ("largest-tariffs", (_, world) => LargestTariffs(world)),
+        ("largest-ocpi-tariffs", (_, world) => world.Watch(Flood(80, i => new PutOcpiTariff(
+            new TariffId(Company(Sender(i, 80)), $"t{i}"), ComplexTariff(i))))),
+        ("largest-locations", (_, world) => world.Watch(Flood(250, i => Location(
+            new LocationId(Company(Sender(i, 250)), $"l{i}"), ComplexHours(0))))),
         ("largest-trips", (_, world) => world.Watch(WaitingTrips(world, 60, 130))),
         ("opening-hours", (_, world) => world.Watch(DayTrips(world, null))),
         ("snooze", (_, world) => Snooze(world)),
@@ -83,8 +87,6 @@ internal sealed class BlockCases
             new TariffId(Company(Sender(i, 100)), $"t{i}"),
             new Tariff(Currency.Brl, [.. Times(most, element => new TariffElement(
                 [.. Times(most, _ => new PriceComponent(TariffDimension.Flat, i, 1))]))]))));
-        world.Watch(Flood(120, i => new PutOcpiTariff(
-            new TariffId(Company(Sender(i, 120)), $"o{i}"), ComplexTariff(i))));
     }
 
     /// <summary>Lets trips of 13 choices wait at 208 EVSEs, and returns further ones.</summary>
@@ -170,7 +172,7 @@ internal sealed class BlockCases
     /// </summary>
     private static void Sessions(BlockWorld world, int days)
     {
-        LegId[] legs = world.Confirm(world.Publish(16, i => Sender(i, 2), ComplexTariff())
+        LegId[] legs = world.Confirm(world.Publish(20, i => Sender(i, 2), ComplexTariff())
             .Select(evse => (BackgroundHome, evse.Leg(DayMs, DayMs))));
         world.Pass((1 + days) * DayMs);
         world.Start(legs);
@@ -181,8 +183,8 @@ internal sealed class BlockCases
                 new MeterReading(new SessionId(id, 1), i, at, i * 5_000), new byte[64]))));
         }
 
-        world.Watch(legs.Select(id => world.End(id, 1)));
-        world.Watch(Smallest(500), 31 * DayMs);
+        world.Watch(legs[..^4].Select(id => world.End(id, 1)));
+        world.Watch([], 31 * DayMs);
     }
 
     /// <summary>Cancels trips of 16 legs and withdraws their EVSEs.</summary>

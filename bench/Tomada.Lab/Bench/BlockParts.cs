@@ -52,8 +52,8 @@ internal static class BlockParts
         BenchEvse[] evses = [.. owners.Select((owner, i) => new BenchEvse(
             owner, new EvseId(Company(owner), $"{name}-{i}"),
             world.State.TariffHashes[TariffOf(owner)], plain.Currency))];
-        world.Send(owners.Select((owner, i) => (owner, (Body)new PutLocation(
-            Site(i), "Posto", "BR-101", "Salvador", 0, 0, "America/Santiago", hoursOf?.Invoke(i)))));
+        world.Send(
+            owners.Select((owner, i) => (owner, (Body)Location(Site(i), hoursOf?.Invoke(i)))));
         world.Send(owners.Select((owner, i) => (owner, (Body)new PutEvse(
             evses[i].Id, Site(i), Station.Public,
             [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 150_000)],
@@ -67,6 +67,10 @@ internal static class BlockParts
 
         LocationId Site(int i) => new(Company(owners[i]), $"{name}-{i}");
     }
+
+    /// <summary>Returns a location in a time zone with daylight saving time.</summary>
+    public static PutLocation Location(LocationId id, OpenHours? hours) =>
+        new(id, "Stop", "Ruta 5", "Talca", 0, 0, "America/Santiago", hours);
 
     public static ProposeTrip Trip(
         IEnumerable<LegRequest> legs, IEnumerable<IEnumerable<LegRequest>>? others = null) => new(
