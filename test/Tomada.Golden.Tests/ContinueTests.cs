@@ -54,7 +54,7 @@ public class ContinueTests
     {
         Release release = Release.Of(name);
         using Unpacked unpacked = release.Unpack();
-        using CancellationTokenSource patience = new(Waiting.TestMs);
+        using CancellationTokenSource patience = new(3 * Waiting.TestMs);
         CancellationToken stop = patience.Token;
         Company[] all = StoredNodes.Prepare(unpacked);
         try

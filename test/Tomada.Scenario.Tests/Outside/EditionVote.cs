@@ -16,12 +16,12 @@ internal static class EditionVote
         {
             foreach (Company voter in voters)
             {
+                // The command votes only when the node knows that every member is ready.
                 await Waiting.UntilAsync(
-                    $"{voter.Id} to see that every member supports edition {next}",
-                    () => voter.RunAsync(stop, "network", "upgrade", "--dry-run"),
+                    $"{voter.Id} to vote for edition {next}",
+                    () => voter.RunAsync(stop, "network", "upgrade"),
                     ended => ended.ExitCode == 0,
                     stop);
-                await voter.OrderAsync(stop, "upgrade");
             }
 
             foreach (Company member in voters.Append(other))
