@@ -18,7 +18,7 @@ public sealed record SettledClaim(
 /// <summary>What became of a payment.</summary>
 /// <param name="Payment">As the period instructed it, or as it was when losses returned.</param>
 /// <param name="ReportedAt">Entry in which its payer reported it; null: not yet.</param>
-/// <param name="ConfirmedAt">Entry in which its payee or a vote confirmed it; null: not yet.</param>
+/// <param name="ConfirmedAt">Entry that confirmed it; null: not yet.</param>
 /// <param name="WrittenOffAt">Entry in which a quorum wrote it off; null if none did.</param>
 public sealed record SettledPayment(
     Payment Payment, long? ReportedAt, long? ConfirmedAt, long? WrittenOffAt = null);

@@ -71,7 +71,8 @@ internal static class ClearingInvariants
         ImmutableArray<Cdr> cdrs = Changed(state.Cdrs);
         foreach (Cdr cdr in cdrs)
         {
-            CheckCdr(rows, cdr, state.Parent.Cdrs.GetValueOrDefault(cdr.Session));
+            state.Parent.Cdrs.TryGetValue(cdr.Session, out Cdr? before);
+            CheckCdr(rows, cdr, before);
         }
 
         foreach (Period period in Changed(state.Periods))
@@ -82,8 +83,8 @@ internal static class ClearingInvariants
         ImmutableArray<BrokenLeg> broken = Changed(state.Of(Tables.BrokenLegs));
         foreach (BrokenLeg each in broken)
         {
-            BrokenLegInvariants.Check(
-                rows, each, state.Parent.Of(Tables.BrokenLegs).GetValueOrDefault(each.Leg));
+            state.Parent.Of(Tables.BrokenLegs).TryGetValue(each.Leg, out BrokenLeg? before);
+            BrokenLegInvariants.Check(rows, each, before);
         }
 
         ImmutableArray<Dispute> disputes = Changed(state.Of(Tables.Disputes));

@@ -22,10 +22,11 @@ public static class ClearingRules
     public static Money Exposure(LedgerState state, CompanyId company, Currency currency)
     {
         HeldBy key = new(company, currency);
-        long held = state.Of(Tables.Held).GetValueOrDefault(key);
-        if (state.Edition.ExemptsOwnHolds)
+        state.Of(Tables.Held).TryGetValue(key, out long held);
+        if (state.Edition.ExemptsOwnHolds
+            && state.Of(Tables.OwnHeld).TryGetValue(key, out long own))
         {
-            held -= state.Of(Tables.OwnHeld).GetValueOrDefault(key);
+            held -= own;
         }
 
         return new Money(held + Owed(state.Accounts, company, currency), currency);
