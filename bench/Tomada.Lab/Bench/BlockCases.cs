@@ -40,6 +40,7 @@ internal sealed class BlockCases
         ("largest-locations", (_, world) => world.Watch(Flood(250, i => Location(
             new LocationId(Company(Sender(i, 250)), $"l{i}"), ComplexHours(0))))),
         ("largest-trips", (_, world) => world.Watch(WaitingTrips(world, 60, 130))),
+        ("leave-waiting-lists", (_, world) => LeaveLists(world)),
         ("opening-hours", (_, world) => world.Watch(DayTrips(world, null))),
         ("snooze", (_, world) => Snooze(world)),
         ("wake-208-evses", (_, world) => Wake(world)),
@@ -96,8 +97,15 @@ internal sealed class BlockCases
         world.Confirm(choices.Select(each => (0, Along(each, 20, 0).Last())));
         Body trip = Trip(
             Along(choices[0], 20, 0), choices.Skip(1).Select(each => Along(each, 20, 0)));
-        world.Send(Times(waiting, _ => (1, trip)));
+        world.Send(Times(waiting, i => (i % Members, trip)));
         return Times(more, i => (Sender(i, 20), trip));
+    }
+
+    private static void LeaveLists(BlockWorld world)
+    {
+        WaitingTrips(world, 80, 0);
+        world.Watch(world.State.Trips.Values.Where(trip => trip.State == TripState.Waiting)
+            .Select(trip => (NumberOf(trip.Home), (Body)new CancelTrip(trip.Id))));
     }
 
     private static void SnoozeAll(BlockWorld world) => world.Send(world.State.Trips.Values

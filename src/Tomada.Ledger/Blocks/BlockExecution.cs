@@ -161,7 +161,7 @@ public static class BlockExecution
         {
             // These rules search all members, proposals, evidence and earlier keys.
             state.Work.Add((4 * state.Members.Rows.Count) + state.Proposals.Rows.Count
-                + (state.MemberHistory.Rows.Count / 4));
+                + (state.MemberHistory.Rows.Count / 2));
         }
 
         int before = state.Writes;

@@ -10,7 +10,7 @@ namespace Tomada.Ledger;
 internal static class WaitingList
 {
     /// <summary>Places of a list that are copied in one step of work.</summary>
-    private const int PlacesPerStep = 32;
+    private const int PlacesPerStep = 8;
 
     /// <summary>An EVSE's row: its trips by their places.</summary>
     public static Codec<ImmutableArray<WaitPlace>> RowCodec { get; } =

@@ -31,6 +31,18 @@ public class WorkLimitTests
     }
 
     [Fact]
+    public void A_large_tariff_counts_for_more_than_its_bytes_even_if_it_is_rejected()
+    {
+        const int most = LedgerLimits.TariffElementsMax;
+        PriceComponent flat = new(TariffDimension.Flat, 1, 1);
+        Tariff tariff = new(Currency.Brl, [.. Enumerable.Repeat(
+            new TariffElement([.. Enumerable.Repeat(flat, most)]), most)]);
+        SignedTransaction put = _world.Transaction(A, new PutTariff(new TariffId(B, "x"), tariff));
+
+        Assert.InRange(_world.Append([put]).Steps, most * most, 2 * most * most);
+    }
+
+    [Fact]
     public void A_block_with_more_work_than_the_limit_is_rejected()
     {
         LedgerState before = _world.State;
