@@ -42,7 +42,9 @@ internal static class Footprints
 {
     /// <summary>Returns what the company had before this block.</summary>
     public static Footprint Of(Working state, CompanyId company) =>
-        state.Parent.Of(Tables.Footprints).GetValueOrDefault(company, Footprint.None);
+        state.Parent.Of(Tables.Footprints).TryGetValue(company, out Footprint? footprint)
+            ? footprint
+            : Footprint.None;
 
     public static void Update(Working state)
     {
