@@ -10,6 +10,9 @@ namespace Tomada.Ledger;
 /// </summary>
 internal static class CdrRules
 {
+    /// <summary>Steps of work for an accepted CDR's postings and sums, besides its rows.</summary>
+    private const int AcceptSteps = 20;
+
     /// <summary>What a completed session costs; pure, so that anybody recomputes it (I7).</summary>
     /// <param name="session">Completed, and longer than an instant.</param>
     /// <param name="request">Its leg, whose price cap binds the owner.</param>
@@ -196,6 +199,7 @@ internal static class CdrRules
         Invariant.Require(
             cdr.State is CdrState.Issued or CdrState.Acknowledged or CdrState.Disputed,
             $"CDR {id} is accepted once");
+        state.Work.Add(AcceptSteps);
         ClearDeadline(state, cdr);
         int? dueIn = state.Edition.NamesPeriodAtAcceptance
             ? DueCdrs.Add(state, PeriodRules.ClaimOf(cdr))
