@@ -26,6 +26,8 @@ internal sealed class ConsensusRunner
     private readonly EquivocationWatch _guilt;
     private readonly AmnesiaCheck _awakening;
     private readonly EarlyAcceptances _early;
+    private readonly FaultLog _faults;
+    private readonly Quarantine _quarantine;
     private Replica? _replica;
     private bool? _saidWork;
 
@@ -37,6 +39,8 @@ internal sealed class ConsensusRunner
     /// <param name="pending">What waits to be decided.</param>
     /// <param name="intake">Lets go of what is.</param>
     /// <param name="catchUp">Learns who is ahead.</param>
+    /// <param name="faults">Takes the failures of the rules.</param>
+    /// <param name="quarantine">Takes the transactions that cause them.</param>
     public ConsensusRunner(
         ReplicatorOptions options,
         Genesis genesis,
@@ -45,8 +49,12 @@ internal sealed class ConsensusRunner
         CheckBudget budget,
         PendingQueue pending,
         Intake intake,
-        CatchUp catchUp)
+        CatchUp catchUp,
+        FaultLog faults,
+        Quarantine quarantine)
     {
+        _faults = faults;
+        _quarantine = quarantine;
         _options = options;
         _clock = clock;
         _signatures = signatures;
@@ -56,7 +64,7 @@ internal sealed class ConsensusRunner
         _early = new EarlyAcceptances(pending, clock);
         _complaints = new Complaints(options.Self);
         _votingKeys = new VotingKeys(options, signatures);
-        _values = new LedgerValues(pending, options.Self, signatures.Verify);
+        _values = new LedgerValues(pending, options.Self, signatures.Verify, faults, quarantine);
         ChainTip tip = ChainTip.AtGenesis(genesis);
         _guilt = new EquivocationWatch(options.Self, options.Verify, tip.State, budget);
         _awakening = new AmnesiaCheck(options.Self, options.Verify, options.AsksAtStart);
@@ -67,10 +75,10 @@ internal sealed class ConsensusRunner
     public ChainTip Tip { get; private set; }
 
     /// <summary>
-    /// Whether the rules are of an edition that this program does not know: then it decides nothing
-    /// any more.
+    /// Whether this program cannot follow the chain any further, because it does not know the
+    /// edition or cannot repeat a decided block.
     /// </summary>
-    public bool StandsStill => !State.Edition.IsKnown;
+    public bool StandsStill => !State.Edition.IsKnown || _faults.Standstill is not null;
 
     /// <summary>Whether this company proposes next.</summary>
     public bool Leads => Started.Leader == _options.Self;
@@ -94,11 +102,17 @@ internal sealed class ConsensusRunner
     private bool MayVote => _votingKeys.IsHeld && _awakening.MayVote(State);
 
     /// <inheritdoc cref="Replicator.Restore"/>
-    public AppliedBlock? Restore(ConsensusMessage.Decided proof)
+    public AppliedBlock? Restore(ConsensusMessage.Decided proof, bool isProven)
     {
         Invariant.Require(_replica is null, "blocks are restored before the start");
-        if (_values.Check(proof.Value, State.Time, fresh: false) is not LedgerValue value)
+        ValueCheck check = _values.Check(proof.Value, State.Time, fresh: false);
+        if (check is not LedgerValue value)
         {
+            if (isProven || _values.Thrown is not null)
+            {
+                Stop(((ValueCheck.Refused)check).Reason);
+            }
+
             return null;
         }
 
@@ -258,6 +272,11 @@ internal sealed class ConsensusRunner
         while (true)
         {
             Collect(output, effects);
+            if (output.Unrepeatable is { } why)
+            {
+                Stop(why);
+            }
+
             if (output.Decided is not { } decision)
             {
                 return;
@@ -268,6 +287,7 @@ internal sealed class ConsensusRunner
             effects.Append.Add(new AppendedBlock(value.Applied, decision.Proof));
             _intake.Forget(value.Applied, effects);
             _early.OnBlock();
+            _faults.OnBlock();
             if (StandsStill)
             {
                 // What waits stays on the disk for a program that knows the rules.
@@ -276,6 +296,7 @@ internal sealed class ConsensusRunner
 
             Timestamp nextBlock = _clock.NextBlock(State);
             _intake.Prune(State, nextBlock, effects);
+            _quarantine.OnBlock(State);
             _complaints.OnBlock(value.Applied, _pending, State, nextBlock, _clock.NowMs);
 
             // Before the height starts: a lone member would otherwise begin one for nothing.
@@ -286,6 +307,12 @@ internal sealed class ConsensusRunner
             output = Started.Step(NextHeight());
         }
     }
+
+    /// <summary>Enters the standstill: the next block is decided, and is not valid here.</summary>
+    private void Stop(string why) => _faults.Stop(
+        State.Height + 1,
+        _values.Thrown is { } error ? Containment.Describe(error) : why,
+        _values.Thrown);
 
     /// <param name="tip">Where the chain ends from now on.</param>
     /// <param name="deciders">Who decided that block; null before block 1.</param>

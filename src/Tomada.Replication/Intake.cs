@@ -11,7 +11,7 @@ namespace Tomada.Replication;
 /// </summary>
 internal sealed class Intake(
     PendingQueue pending, CompanyId self, PublicKey? identity, VerifiedSignatures signatures,
-    CheckBudget budget)
+    CheckBudget budget, FaultLog faults, Quarantine quarantine)
 {
     private const string SkippedText =
         "its number is used by a block that was not executed here; look it up on the ledger";
@@ -50,7 +50,16 @@ internal sealed class Intake(
                 transaction, TransactionEnd.Busy, "too many transactions wait; try again later",
                 output);
         }
-        else if (Admission.Refuse(state, transaction, blockTime, CheckOf(state)) is { } why)
+        else if (Quarantine.Refuse(state, transaction, blockTime, CheckOf(state)) is var why
+            && quarantine.FailsAtOnce(state, transaction, why))
+        {
+            output.Ended.Add(new EndedTransaction(
+                transaction.Id, TransactionEnd.Refused, Quarantine.FailedText)
+            {
+                HasFailed = true,
+            });
+        }
+        else if (why is not null)
         {
             End(transaction, TransactionEnd.Refused, why, output);
         }
@@ -67,7 +76,8 @@ internal sealed class Intake(
 
     /// <summary>A transaction that a peer passed on; kept when it may enter a block.</summary>
     public void Hear(
-        CompanyId from, byte[] bytes, LedgerState state, Timestamp blockTime, OutputBuilder output)
+        CompanyId from, byte[] bytes, LedgerState state, Timestamp blockTime, bool leads,
+        OutputBuilder output)
     {
         if (!budget.Allows(from))
         {
@@ -81,15 +91,15 @@ internal sealed class Intake(
         }
         else if (!pending.Contains(heard!.Id)
             && !pending.IsFullFor(heard.Content.Company)
-            && Admission.Refuse(state, heard, blockTime, VerifiedSignatures.Before) is null)
+            && Quarantine.Refuse(state, heard, blockTime, VerifiedSignatures.Before) is null)
         {
             // All that is cheap was asked first: a signature costs more than everything else.
-            if (Admission.Refuse(state, heard, blockTime, signatures.Verify) is { } forged)
+            if (Quarantine.Refuse(state, heard, blockTime, signatures.Verify) is { } forged)
             {
                 budget.Failed(from);
                 output.Refusals.Add(new RefusedInput(from, "transaction.forged", forged));
             }
-            else
+            else if (!quarantine.Holds(heard, leads))
             {
                 // In memory only: its own company keeps it, and sends it again until its end.
                 pending.Add(heard);
@@ -121,7 +131,7 @@ internal sealed class Intake(
     /// </summary>
     public bool HasWork(LedgerState state, Timestamp blockTime) => pending.Count > 0
         && pending.All.Any(each =>
-            Admission.Refuse(state, each, blockTime, VerifiedSignatures.Before) is null);
+            Quarantine.Refuse(state, each, blockTime, VerifiedSignatures.Before) is null);
 
     /// <summary>Lets go of what a block holds.</summary>
     public void Forget(AppliedBlock block, OutputBuilder output)
@@ -156,7 +166,7 @@ internal sealed class Intake(
         Timestamp earliest = new(state.Time.UnixMs + 1);
         foreach (SignedTransaction each in pending.All.ToList())
         {
-            if (Admission.RefuseForGood(state, each, blockTime, verify) is not { } why)
+            if (RefuseForGood(state, each, blockTime, verify) is not { } why)
             {
                 continue;
             }
@@ -177,6 +187,22 @@ internal sealed class Intake(
                 bool expired = each.Content.ValidUntil < earliest;
                 End(each, expired ? TransactionEnd.Expired : TransactionEnd.Refused, why, output);
             }
+        }
+    }
+
+    /// <summary>Returns why it has no hope. If the check throws, sets it aside instead.</summary>
+    private string? RefuseForGood(
+        LedgerState state, SignedTransaction waiting, Timestamp blockTime, VerifySignature verify)
+    {
+        try
+        {
+            return Admission.RefuseForGood(state, waiting, blockTime, verify);
+        }
+        catch (Exception error) when (Containment.IsRuleBug(error))
+        {
+            faults.Failed(waiting, error);
+            quarantine.SetAside(waiting);
+            return null;
         }
     }
 

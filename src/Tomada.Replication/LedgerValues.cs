@@ -14,13 +14,18 @@ internal sealed record LedgerValue(AppliedBlock Applied, byte[] Encoded) : Value
     Applied.Seal.Time,
     Applied.Seal.Proposer,
     Applied.IsEmpty,
-    Encoded);
+    Encoded)
+{
+    /// <summary>Whether all work that it parks fails here too; null until that is known.</summary>
+    public bool? ParksOnlyFailures { get; set; }
+}
 
 /// <summary>
 /// What a value is for consensus: a block, executed on the ledger's newest state.
 /// </summary>
 internal sealed class LedgerValues(
-    PendingQueue pending, CompanyId self, VerifySignature verify) : IValueRules
+    PendingQueue pending, CompanyId self, VerifySignature verify, FaultLog faults,
+    Quarantine quarantine) : IValueRules
 {
     // Executed on the present tip: a leader checks its own value, and a re-proposed one comes
     // again. So many as consensus keeps; an older one is executed again.
@@ -31,6 +36,7 @@ internal sealed class LedgerValues(
     private (ReadOnlyMemory<byte> Bytes, Block Block, Seal Seal)? _lastRead;
     private MemberSet? _parentMembers;
     private LedgerState? _tip;
+    private Timestamp _blockedUntil;
 
     /// <summary>Moves to another tip.</summary>
     /// <param name="tip">The newest state.</param>
@@ -41,7 +47,11 @@ internal sealed class LedgerValues(
         _parentMembers = parentMembers;
         _votes ??= new VoteVerifier(tip.Network, verify);
         _executed.Clear();
+        _blockedUntil = default;
     }
+
+    /// <summary>What a rule threw in the last <see cref="Check"/>; null if nothing.</summary>
+    public Exception? Thrown { get; private set; }
 
     private LedgerState Tip => _tip!;
 
@@ -64,6 +74,7 @@ internal sealed class LedgerValues(
     /// <inheritdoc/>
     public ValueCheck Check(ReadOnlyMemory<byte> value, Timestamp ledgerNow, bool fresh)
     {
+        Thrown = null;
         if (!TryRead(value, out Block? block, out Seal? seal))
         {
             return new ValueCheck.Refused("block.malformed");
@@ -83,8 +94,7 @@ internal sealed class LedgerValues(
                 return new ValueCheck.Refused("block.parent-certificate");
             }
 
-            if (!BlockExecution.TryApply(
-                Tip, block, verify, out AppliedBlock? applied, out string? why, pending.Find))
+            if (Execute(block, seal, fresh, out AppliedBlock? applied) is { } why)
             {
                 return new ValueCheck.Refused($"block.execution: {why}");
             }
@@ -92,25 +102,49 @@ internal sealed class LedgerValues(
             executed = Remember(applied!, value.ToArray());
         }
 
-        return fresh && executed.IsEmpty ? new ValueCheck.Refused("block.empty") : executed;
+        if (fresh && executed.IsEmpty)
+        {
+            return new ValueCheck.Refused("block.empty");
+        }
+
+        if (fresh && !(executed.ParksOnlyFailures ??= ParksOnlyFailures(executed.Applied)))
+        {
+            return new ValueCheck.Refused("block.parks-healthy-work");
+        }
+
+        return executed;
     }
 
     /// <inheritdoc/>
     public byte[]? Make(MakeRequest request)
     {
         Timestamp time = new(Math.Max(Tip.Time.UnixMs + 1, request.LedgerNow.UnixMs));
-        // Never less than one: a height where much failed must still be able to decide something.
-        int halvings = Math.Min(request.FailedAttempts, 30);
-        int count = Math.Max(1, LedgerLimits.BlockTransactionsMax >> halvings);
-        List<SignedTransaction> batch = pending.Take(
-            count,
-            Math.Max(1, ReplicationLimits.BatchBytesMax >> halvings),
-            each => Admission.Refuse(Tip, each, time, VerifiedSignatures.Before) is null);
+        if (time < _blockedUntil)
+        {
+            return null;
+        }
+
+        List<SignedTransaction> batch = TakeBatch(request.FailedAttempts, time);
+        List<SignedTransaction> culprits = [];
         bool isTrimmed = false;
         while (true)
         {
-            AppliedBlock made =
-                BlockExecution.Build(Tip, batch, time, self, request.ParentCertificate, verify);
+            BlockAttempt attempt =
+                Containment.Build(Tip, batch, time, self, request.ParentCertificate, verify);
+            if (attempt.Failure is { Part.Transaction: { } culprit } failure)
+            {
+                LeaveOut(batch, culprit, failure.Error);
+                culprits.Add(culprit);
+                continue;
+            }
+
+            if (attempt.Block is not { } made)
+            {
+                faults.Blocked(Tip, attempt.Failure!);
+                _blockedUntil = new(time.UnixMs + (ReplicationLimits.SecondMs * Tip.Clock.Factor));
+                return null;
+            }
+
             if (made.IsFull && !isTrimmed)
             {
                 (batch, isTrimmed) = (OldestThatFit(batch, made), true);
@@ -125,7 +159,90 @@ internal sealed class LedgerValues(
                 continue;
             }
 
-            return made.IsEmpty ? null : Remember(made, bytes).Encoded;
+            if (made.IsEmpty)
+            {
+                // Without a block the state stays the same, so they would fail again.
+                culprits.ForEach(quarantine.SetAside);
+                return null;
+            }
+
+            Report(attempt);
+            Remember(made, bytes).ParksOnlyFailures = true;
+            return bytes;
+        }
+    }
+
+    private List<SignedTransaction> TakeBatch(int failedAttempts, Timestamp time)
+    {
+        // Never less than one: a height where much failed must still be able to decide something.
+        int halvings = Math.Min(failedAttempts, 30);
+        return quarantine.Screen(Tip, pending.Take(
+            Math.Max(1, LedgerLimits.BlockTransactionsMax >> halvings),
+            Math.Max(1, ReplicationLimits.BatchBytesMax >> halvings),
+            each => Quarantine.Refuse(Tip, each, time, VerifiedSignatures.Before) is null));
+    }
+
+    /// <summary>
+    /// Takes a failing transaction out of the batch, with those of its company that would run after
+    /// it. They wait for the next block, so a company costs one more run however many of its
+    /// transactions fail. One that fails only together with others waits too.
+    /// </summary>
+    private void LeaveOut(List<SignedTransaction> batch, SignedTransaction culprit, Exception error)
+    {
+        if (!quarantine.Isolate(Tip, culprit, out _))
+        {
+            faults.Failed(culprit, error);
+        }
+
+        batch.RemoveAll(each => each.Content.Company == culprit.Content.Company
+            && !BlockOrder.RunsBefore(each, culprit));
+    }
+
+    /// <summary>Returns why the block is not valid here; null if it is.</summary>
+    private string? Execute(Block block, Seal seal, bool fresh, out AppliedBlock? applied)
+    {
+        try
+        {
+            BlockExecution.TryRepeat(
+                Tip, block, verify, pending.Find, out applied, out string? why);
+            return why;
+        }
+        catch (Exception error) when (Containment.IsRuleBug(error))
+        {
+            (applied, Thrown) = (null, error);
+            if (fresh)
+            {
+                faults.Rejected(seal, error);
+            }
+
+            return Containment.Describe(error);
+        }
+    }
+
+    /// <summary>
+    /// Returns whether this node would have parked the same work. Without this check a leader could
+    /// park a healthy deadline, such as the acceptance of its own debts.
+    /// </summary>
+    private bool ParksOnlyFailures(AppliedBlock block)
+    {
+        if (!block.Entries.SelectMany(BlockExecution.ParkedBy).Any())
+        {
+            return true;
+        }
+
+        Seal seal = block.Seal;
+        BlockAttempt own = Containment.Build(
+            Tip, [.. block.Transactions.OfType<SignedTransaction>()], seal.Time, seal.Proposer,
+            seal.Certificate, verify);
+        Report(own);
+        return own.Block?.Digest == block.Digest;
+    }
+
+    private void Report(BlockAttempt attempt)
+    {
+        foreach (RuleFailure each in attempt.Parked)
+        {
+            faults.Parked(each.Part.Work!.Value, each.Error);
         }
     }
 

@@ -37,6 +37,8 @@ internal sealed class OutputBuilder
 
     public List<LateVote> Recall { get; } = [];
 
+    public List<RuleFault> Faults { get; } = [];
+
     public LostVote? Lost { get; set; }
 
     public SnapshotHead? FarAhead { get; set; }
@@ -82,6 +84,7 @@ internal sealed class OutputBuilder
         Heard = [.. Heard],
         Found = [.. Found],
         Recall = [.. Recall],
+        Faults = [.. Faults],
         Lost = Lost,
         FarAhead = FarAhead,
     };

@@ -18,6 +18,7 @@ public abstract record PeerMessage
         .Case(2, Gossip.Codec)
         .Case(3, BlockRequest.Codec)
         .Case(4, BlockAnswer.Codec)
+        .Case(5, Failing.Codec)
         .Case(20, HeldVotes.Codec)
         .Case(21, GuiltFound.Codec)
         .Case(22, NewestVoteAsked.Codec)
@@ -49,6 +50,20 @@ public abstract record PeerMessage
     {
         public static new Codec<Gossip> Codec { get; } = RecordCodec<Gossip>.Versioned(1)
             .Field(1, "transactions", each => each.Transactions, Codecs.List(
+                Codecs.Bytes(1, LedgerLimits.TransactionBytesMax),
+                1,
+                ReplicationLimits.GossipTransactionsMax));
+    }
+
+    /// <summary>
+    /// Transactions that made a rule throw at the sender, on its state after this block. The
+    /// receiver sets aside those that fail for it too.
+    /// </summary>
+    public sealed record Failing(long Height, ImmutableArray<byte[]> Transactions) : PeerMessage
+    {
+        public static new Codec<Failing> Codec { get; } = RecordCodec<Failing>.Versioned(1)
+            .Field(1, "height", each => each.Height, Codecs.Long(0, VoteContent.HeightMax))
+            .Field(2, "transactions", each => each.Transactions, Codecs.List(
                 Codecs.Bytes(1, LedgerLimits.TransactionBytesMax),
                 1,
                 ReplicationLimits.GossipTransactionsMax));

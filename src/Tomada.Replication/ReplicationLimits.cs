@@ -33,6 +33,33 @@ public static class ReplicationLimits
     /// <summary>Bytes of transactions in one block; the rest waits for the next.</summary>
     public const int BatchBytesMax = 512 * 1024;
 
+    /// <summary>
+    /// Failing transactions that are remembered; at the limit the oldest is forgotten, and is tried
+    /// again if it comes back.
+    /// </summary>
+    public const int SetAsideMax = 2 * PendingMax;
+
+    /// <summary>
+    /// Steps for which a leader tries one company's suspect transactions before a block; the rest
+    /// of them wait for the next block.
+    /// </summary>
+    public const long ScreeningStepsMax = 30_000;
+
+    /// <summary>
+    /// Steps per second for trying the transactions that one peer reports as failing; further
+    /// reports are dropped.
+    /// </summary>
+    public const long ReportStepsPerSecondMax = 250_000;
+
+    /// <summary>Steps that trying a transaction alone takes, besides its rule.</summary>
+    public const int TrialSteps = 50;
+
+    /// <summary>
+    /// How long a failed rule stays in the status, and similar transactions stay suspect, in
+    /// monotonic milliseconds. It is longer than a node waits before it retries a duty.
+    /// </summary>
+    public const long FaultMemoryMs = 2 * 60 * 60 * SecondMs;
+
     /// <summary>Transactions in one gossip message; more go into further ones.</summary>
     public const int GossipTransactionsMax = 64;
 

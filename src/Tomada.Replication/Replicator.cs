@@ -15,6 +15,8 @@ public sealed class Replicator
 {
     private readonly ReplicaClock _clock = new();
     private readonly PendingQueue _pending = new();
+    private readonly FaultLog _faults;
+    private readonly Quarantine _quarantine;
     private readonly Intake _intake;
     private readonly CatchUp _catchUp = new();
     private readonly SnapshotSearch _snapshots;
@@ -32,10 +34,14 @@ public sealed class Replicator
     {
         VerifiedSignatures signatures = new(options.Verify);
         CheckBudget budget = EquivocationWatch.NewBudget();
-        _intake = new Intake(_pending, options.Self, options.Identity, signatures, budget);
+        _faults = new FaultLog(_clock);
+        _quarantine = new Quarantine(_pending, _faults, _clock, options.Self, signatures.Verify);
+        _intake = new Intake(
+            _pending, options.Self, options.Identity, signatures, budget, _faults, _quarantine);
         _snapshots = new SnapshotSearch(options.SnapshotGapMin, options.SnapshotFromMs);
         _consensus = new ConsensusRunner(
-            options, genesis, _clock, signatures, budget, _pending, _intake, _catchUp);
+            options, genesis, _clock, signatures, budget, _pending, _intake, _catchUp, _faults,
+            _quarantine);
     }
 
     /// <summary>The newest state; immutable.</summary>
@@ -45,10 +51,17 @@ public sealed class Replicator
     public ConsensusMessage.Decided? Tip => _consensus.Tip.Proof;
 
     /// <summary>
-    /// A quorum raised the edition above what this program follows: it proposes nothing, votes on
-    /// nothing and executes nothing, and serves the blocks that it has.
+    /// Whether a quorum raised the edition above what this program follows, or decided a block that
+    /// it cannot repeat. It then proposes, votes and executes nothing, and only serves its blocks.
     /// </summary>
     public bool StandsStill => _consensus.StandsStill;
+
+    /// <summary>Why a decided block cannot be repeated here; null otherwise. For any thread.
+    /// </summary>
+    public RuleFault? Halt => _faults.Standstill;
+
+    /// <summary>Other recent failures of the rules, for the operator. For any thread.</summary>
+    public ImmutableArray<string> Problems => _faults.Problems;
 
     /// <summary>
     /// The newest block that one honest member at least has, as of the last tick; the own one when
@@ -89,10 +102,13 @@ public sealed class Replicator
 
     /// <summary>Executes a block of the own store, which was proven when it was appended.</summary>
     /// <param name="proof">The next block, as stored.</param>
+    /// <param name="isProven">Whether the caller has just checked its certificate.</param>
     /// <returns>
-    /// The block as executed; null when it does not follow from its parent: the store is corrupt.
+    /// The block as executed, or null. Then <see cref="Halt"/> is set if a rule threw or the block
+    /// is proven; otherwise the store is corrupt.
     /// </returns>
-    public AppliedBlock? Restore(ConsensusMessage.Decided proof) => _consensus.Restore(proof);
+    public AppliedBlock? Restore(ConsensusMessage.Decided proof, bool isProven = false) =>
+        _consensus.Restore(proof, isProven);
 
     /// <summary>Takes up the votes that the store kept; after the blocks.</summary>
     public void Remember(HeardVotes heard) => _consensus.Remember(heard);
@@ -126,7 +142,7 @@ public sealed class Replicator
         _consensus.SayWork(_output);
         _consensus.Awake(_output);
         _consensus.SayWork(_output);
-        return OutputBuilder.Take(ref _output);
+        return TakeOutput();
     }
 
     /// <summary>Takes one input and returns what must be done before anything else.</summary>
@@ -135,7 +151,7 @@ public sealed class Replicator
         switch (input)
         {
             case var _ when StandsStill:
-                Standstill.Step(input, State, _output);
+                Standstill.Step(input, State, Halt, _output);
                 break;
             case ReplicatorInput.Tick tick:
                 OnTick(tick);
@@ -167,6 +183,13 @@ public sealed class Replicator
         }
 
         _consensus.SayWork(_output);
+        return TakeOutput();
+    }
+
+    private ReplicatorOutput TakeOutput()
+    {
+        _quarantine.MoveTo(_output, State.Height);
+        _faults.MoveTo(_output);
         return OutputBuilder.Take(ref _output);
     }
 
@@ -177,6 +200,7 @@ public sealed class Replicator
             return;
         }
 
+        _faults.OnTick();
         _consensus.OnTick(_output);
         if (_clock.NowMs >= _regossipAtMs)
         {
@@ -223,9 +247,13 @@ public sealed class Replicator
             case PeerMessage.Gossip gossip:
                 foreach (byte[] bytes in gossip.Transactions)
                 {
-                    _intake.Hear(from, bytes, State, _clock.NextBlock(State), _output);
+                    _intake.Hear(
+                        from, bytes, State, _clock.NextBlock(State), _consensus.Leads, _output);
                 }
 
+                break;
+            case PeerMessage.Failing failing:
+                _quarantine.Hear(from, failing, State);
                 break;
             case PeerMessage.BlockRequest request:
                 if (request.FromHeight <= State.Height)
@@ -265,6 +293,11 @@ public sealed class Replicator
                 // It was none; what follows it cannot be better, and each costs checks.
                 break;
             }
+        }
+
+        if (StandsStill)
+        {
+            return;
         }
 
         if (_catchUp.Answered(from, State.Height > before, _clock.NowMs, State.Height) is { } ask)

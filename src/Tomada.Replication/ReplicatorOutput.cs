@@ -54,6 +54,9 @@ public sealed record ReplicatorOutput
     /// <summary>Own transactions that ended without entering a block.</summary>
     public required ImmutableArray<EndedTransaction> Ended { get; init; }
 
+    /// <summary>Ledger rules that failed, for the log and the metrics.</summary>
+    public ImmutableArray<RuleFault> Faults { get; init; } = [];
+
     /// <summary>What was not believed, for metrics.</summary>
     public required ImmutableArray<RefusedInput> Refusals { get; init; }
 
@@ -102,7 +105,11 @@ public sealed record HeadInput(CompanyId From, PeerMessage Message);
 public sealed record OutlookInput(CompanyId From, PeerMessage Message);
 
 /// <summary>An own transaction that will never be in a block, and why.</summary>
-public sealed record EndedTransaction(TransactionId Id, TransactionEnd End, string Why);
+public sealed record EndedTransaction(TransactionId Id, TransactionEnd End, string Why)
+{
+    /// <summary>Whether it made a rule throw, so that an early retry is pointless.</summary>
+    public bool HasFailed { get; init; }
+}
 
 /// <summary>How a transaction's life ends.</summary>
 public enum TransactionEnd
@@ -121,7 +128,8 @@ public enum TransactionEnd
 
     /// <summary>
     /// Nobody can say here: its submitter stopped waiting before a block told its end, or a block
-    /// that this node has not executed used its number. Ask the ledger for its id.
+    /// that this node has not executed used its number, or it was set aside after peers had
+    /// received it. Ask the ledger for its id.
     /// </summary>
     Undecided = 5,
 }

@@ -3,15 +3,18 @@ using Tomada.Ledger;
 namespace Tomada.Replication;
 
 /// <summary>
-/// What is left to do when a quorum raised the edition above what this program follows: it proposes
-/// nothing, votes on nothing and executes nothing, and serves the blocks that it has.
+/// What is left to do when this program cannot follow the chain any further: it proposes nothing,
+/// votes on nothing and executes nothing, and serves the blocks that it has.
 /// </summary>
 internal static class Standstill
 {
     /// <param name="input">What happened.</param>
     /// <param name="state">The last that this program could make.</param>
+    /// <param name="halt">Why it cannot repeat the next block; null if the edition is unknown.
+    /// </param>
     /// <param name="output">Takes the effects.</param>
-    public static void Step(ReplicatorInput input, LedgerState state, OutputBuilder output)
+    public static void Step(
+        ReplicatorInput input, LedgerState state, RuleFault? halt, OutputBuilder output)
     {
         switch (input)
         {
@@ -21,7 +24,9 @@ internal static class Standstill
                     output.Ended.Add(new EndedTransaction(
                         each.Id,
                         TransactionEnd.Busy,
-                        LaterEditionException.Explain(state.Edition)));
+                        halt is null
+                            ? LaterEditionException.Explain(state.Edition)
+                            : RuleFault.HaltedText));
                 }
 
                 break;

@@ -38,7 +38,8 @@ internal sealed partial class Execution(
         {
             SignedTransaction[] transactions =
                 [.. block.Transactions.Where(each => each is not null).Select(each => each!)];
-            AppliedBlock own = BlockExecution.Repeat(State, transactions, seal, verify);
+            TimerWork[] parked = [.. block.Entries.SelectMany(BlockExecution.ParkedBy)];
+            AppliedBlock own = BlockExecution.Repeat(State, transactions, parked, seal, verify);
             if (RuleDifference.Find(own, block, State, verify) is { } finding)
             {
                 findings.Add(finding);
@@ -55,6 +56,10 @@ internal sealed partial class Execution(
         catch (InvariantBrokenException broken)
         {
             Stop(block, broken.Message);
+        }
+        catch (Exception error) when (Containment.IsRuleBug(error))
+        {
+            Stop(block, $"this program cannot run the block: {Containment.Describe(error)}");
         }
     }
 

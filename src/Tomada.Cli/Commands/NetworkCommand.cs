@@ -109,6 +109,11 @@ internal static class NetworkCommand
             Row(table, "does not vote", status.NotVoting);
         }
 
+        foreach (string problem in status.Problems)
+        {
+            Row(table, "problem", problem);
+        }
+
         foreach (PartyAnswer party in network.Parties)
         {
             string open = party.Open ? "; something of it is open" : "";

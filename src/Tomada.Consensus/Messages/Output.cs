@@ -23,7 +23,14 @@ public sealed record Output(
     Decision? Decided,
     ImmutableArray<Refusal> Refusals,
     ImmutableArray<PeerHeight> PeersAhead,
-    ImmutableArray<PeerHeight> PeersBehind);
+    ImmutableArray<PeerHeight> PeersBehind)
+{
+    /// <summary>
+    /// Why a value that a quorum decided is not valid on this tip (C7); null nearly always. The
+    /// replica cannot go on: do not step it again.
+    /// </summary>
+    public string? Unrepeatable { get; init; }
+}
 
 /// <summary>A message to one peer, or to all other members when <c>To</c> is null.</summary>
 public sealed record Outgoing(CompanyId? To, ConsensusMessage Message);

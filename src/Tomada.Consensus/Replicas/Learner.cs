@@ -68,13 +68,20 @@ internal sealed class Learner(ReplicaCore core)
     private void Decide(KnownValue value, ConsensusMessage.Decided proof)
     {
         HeightState now = core.Now;
-        value.Checked ??= core.Rules.Check(value.Bytes, core.LedgerNow, fresh: false)
-            as ValueCheck.CheckedValue;
-        Invariant.Require(
-            value.Checked is { } known && known.Digest == value.Digest && known.Height == now.Height
-                && known.Previous == now.Previous && known.Time > now.PreviousTime,
-            "C7 a decided value is valid on my tip");
+        ValueCheck check =
+            value.Checked ?? core.Rules.Check(value.Bytes, core.LedgerNow, fresh: false);
         now.IsDecided = true;
-        core.Out.Decided = new Decision(value.Checked, proof);
+        if (check is ValueCheck.CheckedValue known && known.Digest == value.Digest
+            && known.Height == now.Height && known.Previous == now.Previous
+            && known.Time > now.PreviousTime)
+        {
+            value.Checked = known;
+            core.Out.Decided = new Decision(known, proof);
+        }
+        else
+        {
+            core.Out.Unrepeatable = (check as ValueCheck.Refused)?.Reason
+                ?? "it does not follow this node's last block";
+        }
     }
 }

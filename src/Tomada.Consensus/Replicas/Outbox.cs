@@ -13,6 +13,8 @@ internal sealed class Outbox
 
     public Decision? Decided { get; set; }
 
+    public string? Unrepeatable { get; set; }
+
     public void Persist(DurableRecord row) => _persist.Add(row);
 
     public void Send(CompanyId? to, ConsensusMessage message) =>
@@ -29,7 +31,10 @@ internal sealed class Outbox
     public Output Take()
     {
         Output output = new(
-            [.. _persist], [.. _send], Decided, [.. _refusals], [.. _ahead], [.. _behind]);
+            [.. _persist], [.. _send], Decided, [.. _refusals], [.. _ahead], [.. _behind])
+        {
+            Unrepeatable = Unrepeatable,
+        };
         _persist.Clear();
         _send.Clear();
         _refusals.Clear();

@@ -23,43 +23,50 @@ public static class BlockExecution
     /// 1.</param>
     /// <param name="verify">Checks signatures; a caller that has checked some may remember
     /// them.</param>
+    /// <param name="parked">Timer work that the block parks instead of running it.</param>
     public static AppliedBlock Build(
         LedgerState parent,
         IReadOnlyList<SignedTransaction> transactions,
         Timestamp time,
         CompanyId proposer,
         byte[]? certificate,
+        VerifySignature verify,
+        IEnumerable<TimerWork>? parked = null) => Run(
+            new Working(parent, time),
+            new BlockParts([.. parked ?? []]),
+            transactions,
+            proposer,
+            certificate,
+            verify);
+
+    internal static AppliedBlock Run(
+        Working state,
+        BlockParts parts,
+        IReadOnlyList<SignedTransaction> transactions,
+        CompanyId proposer,
+        byte[]? certificate,
         VerifySignature verify)
     {
+        (LedgerState parent, Timestamp time) = (state.Parent, state.Time);
         Invariant.Require(time > parent.Time, "block time strictly increases");
-        Working state = new(parent, time);
         RetiredRows retired = state.Edition.LetsGoOfWhatEnded
-            ? RetiringRules.Run(state)
+            ? RetiringRules.Run(state, parts)
             : RetiredRows.None;
-        List<Entry> entries = [];
-        WaitServing waiting = new(state, entries);
-        EditionUpgrade.Run(state);
-        Sweeping.Run(state, entries);
+        List<Entry> entries = parts.Entries;
+        WaitServing waiting = new(state, parts);
+        EditionUpgrade.Run(state, parts);
+        Sweeping.Run(state, parts);
         waiting.Run();
-        List<SignedTransaction?> entered = [];
         TransactionBudget budget = new(state);
-        VerifySignature counting = budget.Counting(verify);
-        foreach (SignedTransaction transaction in BlockOrder.Arrange(transactions, proposer))
+        List<SignedTransaction?> entered = RunTransactions(
+            state, parts, BlockOrder.Arrange(transactions, proposer), budget, waiting, verify);
+        MembershipConclusion.Run(state, parts);
+        if (parts.Begin(state, TimerWork.All(TimerKind.PeriodSchedule)))
         {
-            CompanyId sender = transaction.Content.Company;
-            if (budget.HasRoomFor(sender) && Admission.Refuse(state, transaction, verify) is null)
-            {
-                budget.Begin(transaction);
-                entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
-                entries.Add(Execute(state, transaction, counting));
-                entered.Add(transaction);
-                waiting.Run();
-                budget.End(sender);
-            }
+            PeriodSchedule.Run(state);
+            parts.End();
         }
 
-        MembershipConclusion.Run(state, entries);
-        PeriodSchedule.Run(state);
         entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
         RetiringIndex.Update(state);
         Footprints.Update(state);
@@ -83,11 +90,18 @@ public static class BlockExecution
         };
     }
 
-    /// <summary>Builds a block again from its transactions and header; the caller compares.
+    /// <summary>Lists the timer work that an entry parks.</summary>
+    public static IEnumerable<TimerWork> ParkedBy(Entry entry) =>
+        entry is RuleEntry { Effects: [WorkParked parked] } ? [parked.Work] : [];
+
+    /// <summary>
+    /// Builds a block again from its transactions, the work that it parks, and its header. The
+    /// caller compares.
     /// </summary>
     public static AppliedBlock Repeat(
         LedgerState parent,
         IReadOnlyList<SignedTransaction> transactions,
+        IReadOnlyList<TimerWork> parked,
         Seal seal,
         VerifySignature verify)
     {
@@ -101,7 +115,7 @@ public static class BlockExecution
         return LegacyCleanupSearch.Find(parent, seal.StateRoot, BuildOn) ?? own;
 
         AppliedBlock BuildOn(LedgerState state) =>
-            Build(state, transactions, seal.Time, seal.Proposer, seal.Certificate, verify);
+            Build(state, transactions, seal.Time, seal.Proposer, seal.Certificate, verify, parked);
     }
 
     /// <summary>Repeats a block that somebody else made.</summary>
@@ -110,19 +124,44 @@ public static class BlockExecution
     /// <param name="verify">Checks signatures.</param>
     /// <param name="applied">The executed block, when the answer is true.</param>
     /// <param name="why">Otherwise what is wrong, and in which entry.</param>
-    /// <param name="known">Finds a transaction that was decoded before, by its exact bytes.</param>
     public static bool TryApply(
         LedgerState parent,
         Block block,
         VerifySignature verify,
         out AppliedBlock? applied,
-        out string? why,
-        Func<ReadOnlyMemory<byte>, SignedTransaction?>? known = null)
+        out string? why)
+    {
+        try
+        {
+            return TryRepeat(parent, block, verify, null, out applied, out why);
+        }
+        catch (Exception error) when (Containment.IsRuleBug(error))
+        {
+            (applied, why) = (null, Containment.Describe(error));
+            return false;
+        }
+    }
+
+    /// <summary>Like <see cref="TryApply"/>, but lets the exception of a rule through.</summary>
+    /// <param name="parent">The state after the block before.</param>
+    /// <param name="block">As received.</param>
+    /// <param name="verify">Checks signatures.</param>
+    /// <param name="known">Finds a transaction that was decoded before, by its exact bytes.</param>
+    /// <param name="applied">The executed block, when the answer is true.</param>
+    /// <param name="why">Otherwise what is wrong, and in which entry.</param>
+    public static bool TryRepeat(
+        LedgerState parent,
+        Block block,
+        VerifySignature verify,
+        Func<ReadOnlyMemory<byte>, SignedTransaction?>? known,
+        out AppliedBlock? applied,
+        out string? why)
     {
         applied = null;
+        List<TimerWork> parked = [];
         if (!BlockReading.TryRead(
-            block, known, out ImmutableArray<SignedTransaction> transactions, out Seal? seal,
-            out why))
+            block, known, parked, out ImmutableArray<SignedTransaction> transactions,
+            out Seal? seal, out why))
         {
             return false;
         }
@@ -141,12 +180,47 @@ public static class BlockExecution
         }
         else
         {
-            AppliedBlock own = Repeat(parent, transactions, seal, verify);
+            AppliedBlock own = Repeat(parent, transactions, parked, seal, verify);
             why = BlockReading.FirstDifference(own.Block, block);
             applied = why is null ? own : null;
         }
 
         return applied is not null;
+    }
+
+    /// <summary>Returns the transaction of each entry so far; null for a rule's entry.</summary>
+    private static List<SignedTransaction?> RunTransactions(
+        Working state,
+        BlockParts parts,
+        ImmutableArray<SignedTransaction> transactions,
+        TransactionBudget budget,
+        WaitServing waiting,
+        VerifySignature verify)
+    {
+        List<SignedTransaction?> entered = [];
+        VerifySignature counting = budget.Counting(verify);
+        foreach (SignedTransaction transaction in transactions)
+        {
+            CompanyId sender = transaction.Content.Company;
+            if (!budget.HasRoomFor(sender) || !parts.Begin(transaction))
+            {
+                continue;
+            }
+
+            if (Admission.Refuse(state, transaction, verify) is null)
+            {
+                budget.Begin(transaction);
+                entered.AddRange(new SignedTransaction?[parts.Entries.Count - entered.Count]);
+                parts.Entries.Add(Execute(state, transaction, counting));
+                entered.Add(transaction);
+                waiting.Run();
+                budget.End(sender);
+            }
+
+            parts.End();
+        }
+
+        return entered;
     }
 
     private static TransactionEntry Execute(

@@ -5,10 +5,11 @@ namespace Tomada.Ledger;
 /// <summary>Reads a block that somebody else made.</summary>
 internal static class BlockReading
 {
-    /// <summary>The transactions of a block in its order, and its seal.</summary>
+    /// <summary>The transactions of a block in its order, the work it parks, and its seal.</summary>
     public static bool TryRead(
         Block block,
         Func<ReadOnlyMemory<byte>, SignedTransaction?>? known,
+        List<TimerWork> parked,
         out ImmutableArray<SignedTransaction> transactions,
         out Seal? seal,
         out string? why)
@@ -46,6 +47,16 @@ internal static class BlockReading
 
                 found.Add(transaction!);
             }
+            else
+            {
+                parked.AddRange(BlockExecution.ParkedBy(entry));
+            }
+        }
+
+        if (parked.Count > BlockParts.ParkedMax)
+        {
+            why = $"{parked.Count} parked steps are more than {BlockParts.ParkedMax}";
+            return false;
         }
 
         transactions = found.ToImmutable();

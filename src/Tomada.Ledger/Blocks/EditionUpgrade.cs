@@ -9,10 +9,15 @@ namespace Tomada.Ledger;
 /// </summary>
 internal static class EditionUpgrade
 {
-    public static void Run(Working state)
+    public static void Run(Working state, BlockParts parts)
     {
         WorkingTable<int, int> upgraded = state.Of(Tables.UpgradedTo);
         if (!state.Edition.FreesBlockedEvses || upgraded.Contains(Tables.OnlyRow))
+        {
+            return;
+        }
+
+        if (!parts.Begin(state, TimerWork.All(TimerKind.EditionUpgrade)))
         {
             return;
         }
@@ -22,5 +27,7 @@ internal static class EditionUpgrade
         {
             FormerMembers.Schedule(state, company);
         }
+
+        parts.End();
     }
 }

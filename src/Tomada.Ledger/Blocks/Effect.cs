@@ -19,6 +19,8 @@ public abstract record Effect
         .Case(6, MemberProposalEnded.Codec)
         .Case(7, EquivocationProven.Codec)
         .Case(20, DeadlineRan.Codec)
+        .Case(21, WorkParked.Codec)
+        .Case(22, WorkReleased.Codec)
         .Case(40, TripHeld.Codec)
         .Case(41, TripConfirmed.Codec)
         .Case(42, TripRefused.Codec)

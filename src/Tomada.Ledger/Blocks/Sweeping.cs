@@ -11,8 +11,9 @@ namespace Tomada.Ledger;
 /// </summary>
 internal static class Sweeping
 {
-    public static void Run(Working state, List<Entry> entries)
+    public static void Run(Working state, BlockParts parts)
     {
+        List<Entry> entries = parts.Entries;
         Deadline[] due = [.. Deadlines.Due(state).Take(LedgerLimits.SweepMax)];
         long end = state.Edition.BoundsWork
             ? state.Work.Steps + LedgerLimits.SweepStepsMax
@@ -25,8 +26,18 @@ internal static class Sweeping
                 return;
             }
 
+            if (parts.IsFull(TimerKind.Deadline))
+            {
+                return;
+            }
+
             // An earlier deadline of this sweep may have ended the matter.
             if (Deadlines.Find(state, deadline.Subject.Kind, deadline.Subject.Id) is null)
+            {
+                continue;
+            }
+
+            if (!parts.Begin(state, TimerWork.Of(deadline.Subject)))
             {
                 continue;
             }
@@ -34,7 +45,7 @@ internal static class Sweeping
             int before = entries.Count;
             state.Work.BeginUnit();
             Deadlines.Clear(state, deadline.Subject.Kind, deadline.Subject.Id);
-            Act(state, entries, deadline.Subject);
+            Act(state, parts, deadline.Subject);
             if (state.Edition.BoundsWork && state.EffectCount == 0 && entries.Count == before)
             {
                 state.Emit(new DeadlineRan(deadline.Subject));
@@ -46,10 +57,12 @@ internal static class Sweeping
                 bytes += Entry.Codec.Encode(entry).Length;
                 entries.Add(entry);
             }
+
+            parts.End();
         }
     }
 
-    private static void Act(Working state, List<Entry> entries, DeadlineSubject subject)
+    private static void Act(Working state, BlockParts parts, DeadlineSubject subject)
     {
         switch (subject.Kind)
         {
@@ -75,13 +88,16 @@ internal static class Sweeping
                 WaitRules.Wake(state, new TripId(Digest.Parse(subject.Id)));
                 break;
             case DeadlineKind.WaitingOffer:
-                WaitOffers.Resume(state, entries, EvseId.Parse(subject.Id));
+                WaitOffers.Resume(state, parts, EvseId.Parse(subject.Id));
                 break;
             case DeadlineKind.FormerMemberTrips:
-                FormerMembers.EndTrips(state, entries, subject.Id);
+                FormerMembers.EndTrips(state, parts.Entries, subject.Id);
                 break;
             case DeadlineKind.FormerMemberEvses:
                 FormerMembers.WithdrawEvses(state, CompanyId.Parse(subject.Id));
+                break;
+            case DeadlineKind.ParkedWork:
+                ParkedWork.ReleaseSome(state);
                 break;
             case DeadlineKind.Dispute:
                 DisputeRules.Decide(state, ChargeId.Parse(subject.Id));

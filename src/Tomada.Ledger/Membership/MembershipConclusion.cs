@@ -11,33 +11,18 @@ namespace Tomada.Ledger;
 internal static class MembershipConclusion
 {
     /// <summary>Concludes the oldest change that is ready, if there is one.</summary>
-    public static void Run(Working state, List<Entry> entries)
+    public static void Run(Working state, BlockParts parts)
     {
-        if (FirstRipe(state) is not { } id)
+        if (state.Proposals.Rows.IsEmpty)
         {
             return;
         }
 
-        TakeEffect(state, id);
-        foreach ((Digest other, MemberProposal proposal) in state.Proposals.Rows)
+        if (parts.Begin(state, TimerWork.All(TimerKind.MemberChange)))
         {
-            if (MembershipRules.WhyImpossible(state, proposal.Change) is not null)
-            {
-                End(state, other, ProposalEnd.Void);
-            }
+            ConcludeFirst(state, parts);
+            parts.End();
         }
-
-        if (FirstRipe(state) is { } next)
-        {
-            // On an idle network nobody else would make the block in which its turn comes.
-            Deadlines.Set(
-                state,
-                DeadlineKind.MemberChange,
-                next.ToString(),
-                new Timestamp(state.Time.UnixMs + 1));
-        }
-
-        entries.Add(new RuleEntry(state.TakeEffects()));
     }
 
     /// <summary>The turn of a change has come; at the end of this block it takes effect.</summary>
@@ -57,6 +42,41 @@ internal static class MembershipConclusion
         state.Emit(new MemberProposalEnded(id, end));
     }
 
+    private static void ConcludeFirst(Working state, BlockParts parts)
+    {
+        if (FirstRipe(state) is not { } id)
+        {
+            return;
+        }
+
+        if (parts.Begin(state, WorkOf(id)))
+        {
+            TakeEffect(state, id);
+            foreach ((Digest other, MemberProposal proposal) in state.Proposals.Rows)
+            {
+                if (MembershipRules.WhyImpossible(state, proposal.Change) is not null)
+                {
+                    End(state, other, ProposalEnd.Void);
+                }
+            }
+
+            parts.Entries.Add(new RuleEntry(state.TakeEffects()));
+            parts.End();
+        }
+
+        if (FirstRipe(state) is { } next)
+        {
+            // On an idle network nobody else would make the block in which its turn comes.
+            Deadlines.Set(
+                state,
+                DeadlineKind.MemberChange,
+                next.ToString(),
+                new Timestamp(state.Time.UnixMs + 1));
+        }
+    }
+
+    private static TimerWork WorkOf(Digest id) => new(TimerKind.MemberChange, id.ToString());
+
     private static void Close(Working state, Digest id)
     {
         Deadlines.Clear(state, DeadlineKind.MemberProposal, id.ToString());
@@ -73,7 +93,8 @@ internal static class MembershipConclusion
         {
             if ((first is null || proposal.ProposedAt < at)
                 && MemberChanges.IsApproved(state.Members.Rows, proposal)
-                && MemberChanges.ReadinessOf(state.Members.Rows, proposal, since).IsEnough)
+                && MemberChanges.ReadinessOf(state.Members.Rows, proposal, since).IsEnough
+                && !ParkedWork.Has(state, WorkOf(id)))
             {
                 (first, at) = (id, proposal.ProposedAt);
             }

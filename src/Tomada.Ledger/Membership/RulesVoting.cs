@@ -48,6 +48,7 @@ internal static class RulesVoting
         }
 
         PeriodSchedule.Forget(state);
+        ParkedWork.ScheduleRelease(state);
         state.Emit(new RulesChanged(rules, state.Clock));
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -11,7 +12,7 @@ namespace Tomada.Ledger;
 internal static class RetiringRules
 {
     /// <summary>Lets go of what is due; the rest waits for the next blocks.</summary>
-    public static RetiredRows Run(Working state)
+    public static RetiredRows Run(Working state, BlockParts parts)
     {
         ImmutableArray<RetiredTrip>.Builder trips = ImmutableArray.CreateBuilder<RetiredTrip>();
         ImmutableArray<Period>.Builder periods = ImmutableArray.CreateBuilder<Period>();
@@ -21,6 +22,13 @@ internal static class RetiringRules
             if (state.Edition.BoundsWork && state.Work.Steps >= LedgerLimits.RetiringStepsMax)
             {
                 break;
+            }
+
+            // Parked rows stay in the queue, so they count against its limit and bound this loop.
+            TimerWork work = WorkOf(each);
+            if (parts.IsFull(work.Kind) || !parts.Begin(state, work))
+            {
+                continue;
             }
 
             RetiringQueues.Remove(state, queue, each);
@@ -33,17 +41,25 @@ internal static class RetiringRules
                 periods.Add(state.Periods.Get(each.Period));
                 state.Periods.Remove(each.Period);
             }
+
+            parts.End();
         }
 
+        RetireEvses(state, parts);
         Digest[] loose = LegacyCleanup.NextOf(state.Parent);
-        RetireEvses(state);
+        ImmutableArray<Tariff> tariffs = [];
+        ImmutableArray<OcpiTariff> ocpiTariffs = [];
+        if (loose.Length > 0 && parts.Begin(state, TimerWork.All(TimerKind.TariffCleanup)))
+        {
+            tariffs = Take(state, state.Tariffs, loose);
+            ocpiTariffs = Take(state, state.OcpiTariffs, loose);
+            parts.End();
+        }
+
         return trips.Count + periods.Count + loose.Length == 0
             ? RetiredRows.None
             : new RetiredRows(
-                trips.DrainToImmutable(),
-                periods.DrainToImmutable(),
-                Take(state, state.Tariffs, loose),
-                Take(state, state.OcpiTariffs, loose));
+                trips.DrainToImmutable(), periods.DrainToImmutable(), tariffs, ocpiTariffs);
     }
 
     /// <summary>
@@ -100,9 +116,22 @@ internal static class RetiringRules
         ? new Timestamp(period.Until!.Value.UnixMs + LedgerLimits.EndedStaysMs)
         : null;
 
-    private static void RetireEvses(Working state)
+    private static TimerWork WorkOf(Retirement each) => each.Period == 0
+        ? new(TimerKind.TripRetirement, each.Trip.ToString())
+        : new(TimerKind.PeriodRetirement, each.Period.ToString(CultureInfo.InvariantCulture));
+
+    private static void RetireEvses(Working state, BlockParts parts)
     {
         EvseId[] loose = [.. state.Of(Tables.LooseEvses).Rows.Keys.Take(LedgerLimits.RetiringMax)];
+        if (loose.Length > 0 && parts.Begin(state, TimerWork.All(TimerKind.EvseCleanup)))
+        {
+            RemoveEvses(state, loose);
+            parts.End();
+        }
+    }
+
+    private static void RemoveEvses(Working state, EvseId[] loose)
+    {
         state.Work.BeginUnit();
         foreach (EvseId id in loose)
         {

@@ -36,6 +36,10 @@ public enum DeadlineKind
     /// <summary>A former member's EVSEs are withdrawn; the subject is the company.</summary>
     FormerMemberEvses = 10,
 
+    /// <summary>Work that was parked under earlier rules is released; the subject is "all".
+    /// </summary>
+    ParkedWork = 11,
+
     /// <summary>Silence decides a dispute; the subject is the session.</summary>
     Dispute = 20,
 
@@ -137,6 +141,7 @@ public static class Deadlines
         {
             state.Of(Tables.Deadlines).Remove(new Deadline(at, subject));
             state.Of(Tables.DeadlineTimes).Remove(subject);
+            ParkedWork.Forget(state, subject);
         }
     }
 

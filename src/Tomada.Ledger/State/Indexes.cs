@@ -10,8 +10,9 @@ namespace Tomada.Ledger;
 internal static class Indexes
 {
     public static IEnumerable<KeyValuePair<Deadline, bool>> DeadlineOrder(StateRows rows) =>
-        rows.Of(Tables.DeadlineTimes).Select(
-            row => KeyValuePair.Create(new Deadline(row.Value, row.Key), true));
+        rows.Of(Tables.DeadlineTimes)
+            .Where(row => !rows.Of(Tables.Parked).ContainsKey(TimerWork.Of(row.Key)))
+            .Select(row => KeyValuePair.Create(new Deadline(row.Value, row.Key), true));
 
     public static IEnumerable<KeyValuePair<EvseId, ImmutableArray<WaitPlace>>> WaitingAt(
         StateRows rows) => rows.Of(Tables.Trips).Values

@@ -232,6 +232,13 @@ public static class Tables
     public static Table<int, int> UpgradedTo { get; } =
         Proven("upgraded-to", s_onlyRow, Codecs.Int(3, Edition.Most));
 
+    /// <summary>
+    /// Timer work that failed and waits for a rules change; at most one row for each deadline,
+    /// trip, period and member proposal, and one for each other kind of work.
+    /// </summary>
+    public static Table<TimerWork, Parking> Parked { get; } =
+        Proven("parked", TimerWork.Codec, Parking.Codec);
+
     // Indexes, each with how it follows from the rows above.
 
     /// <summary>The trips that wait for an EVSE, who is next first; no row is empty.</summary>

@@ -21,7 +21,7 @@ public sealed record PendingOffer(TimeWindow Window, WaitPlace Next)
 internal static class WaitOffers
 {
     /// <summary>Offers the time that became free since the last call.</summary>
-    public static void Run(Working state, List<Entry> entries)
+    public static void Run(Working state, BlockParts parts)
     {
         WorkingTable<EvseId, TimeWindow> offers = state.Of(Tables.FreeForWaiting);
         ImmutableSortedDictionary<EvseId, TimeWindow> free = offers.Rows;
@@ -40,17 +40,17 @@ internal static class WaitOffers
             }
         }
 
-        Serve(state, entries, free, turns);
+        Serve(state, parts, free, turns);
     }
 
     /// <summary>Continues an offer that an earlier block did not finish.</summary>
-    public static void Resume(Working state, List<Entry> entries, EvseId evse)
+    public static void Resume(Working state, BlockParts parts, EvseId evse)
     {
         PendingOffer offer = state.Of(Tables.PendingOffers).Get(evse);
         state.Of(Tables.PendingOffers).Remove(evse);
         Serve(
             state,
-            entries,
+            parts,
             ImmutableSortedDictionary<EvseId, TimeWindow>.Empty.Add(evse, offer.Window),
             [(offer.Next, evse)]);
     }
@@ -59,14 +59,14 @@ internal static class WaitOffers
     /// </summary>
     private static void Serve(
         Working state,
-        List<Entry> entries,
+        BlockParts parts,
         ImmutableSortedDictionary<EvseId, TimeWindow> free,
         SortedSet<(WaitPlace Place, EvseId Evse)> turns)
     {
         long end = Math.Min(
             state.Work.Steps + LedgerLimits.TimerStepMax, LedgerLimits.BlockStepsMax);
         WaitPlace? tried = null;
-        while (turns.Count > 0 && state.Work.Steps < end)
+        while (turns.Count > 0 && state.Work.Steps < end && !parts.IsFull(TimerKind.WaitingTrip))
         {
             (WaitPlace place, EvseId evse) = turns.Min;
             turns.Remove((place, evse));
@@ -77,9 +77,9 @@ internal static class WaitOffers
             }
 
             if (place != tried && state.Trips.TryGet(place.Trip, out Trip? trip)
-                && trip.State == TripState.Waiting && WaitServing.TryServe(state, trip, free))
+                && trip.State == TripState.Waiting)
             {
-                entries.Add(new RuleEntry(state.TakeEffects()));
+                Offer(state, parts, trip, free);
             }
 
             tried = place;
@@ -93,6 +93,23 @@ internal static class WaitOffers
         {
             Postpone(state, evse, new PendingOffer(free[evse], place));
         }
+    }
+
+    private static void Offer(
+        Working state, BlockParts parts, Trip trip,
+        ImmutableSortedDictionary<EvseId, TimeWindow> free)
+    {
+        if (!parts.Begin(state, new TimerWork(TimerKind.WaitingTrip, trip.Id.ToString())))
+        {
+            return;
+        }
+
+        if (WaitServing.TryServe(state, trip, free))
+        {
+            parts.Entries.Add(new RuleEntry(state.TakeEffects()));
+        }
+
+        parts.End();
     }
 
     private static WaitPlace? After(ImmutableArray<WaitPlace> places, WaitPlace place)

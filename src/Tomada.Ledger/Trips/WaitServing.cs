@@ -7,7 +7,7 @@ namespace Tomada.Ledger;
 /// Offers what became free to the waiting list, before the next transaction of the block can ask
 /// for it.
 /// </summary>
-internal sealed class WaitServing(Working state, List<Entry> entries)
+internal sealed class WaitServing(Working state, BlockParts parts)
 {
     private int _served;
 
@@ -19,7 +19,7 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
     {
         if (state.Edition.BoundsWork)
         {
-            WaitOffers.Run(state, entries);
+            WaitOffers.Run(state, parts);
             return;
         }
 
@@ -43,7 +43,7 @@ internal sealed class WaitServing(Working state, List<Entry> entries)
 
                 if (TryServe(state, state.Trips.Get(place.Trip), free))
                 {
-                    entries.Add(new RuleEntry(state.TakeEffects()));
+                    parts.Entries.Add(new RuleEntry(state.TakeEffects()));
                     _served++;
                 }
             }

@@ -17,6 +17,8 @@ namespace Tomada.Node.Chain;
 internal sealed partial class ChainStart(
     Replicator replicator, NodeStore store, IPeerChannel peers, ILogger logger)
 {
+    private const string MendingText = "this node fetches missing blocks and takes no part yet";
+
     private readonly List<ReplicatorInput> _kept = [];
     private SortedSet<CompanyId> _reachable = [];
     private CompanyId? _asked;
@@ -33,6 +35,12 @@ internal sealed partial class ChainStart(
     /// start.
     /// </summary>
     public IReadOnlyList<ReplicatorInput> Kept => _kept;
+
+    /// <summary>Returns the response to a transaction that is submitted before the start.</summary>
+    public EndedTransaction Busy(SignedTransaction transaction) => new(
+        transaction.Id,
+        TransactionEnd.Busy,
+        replicator.Halt is null ? MendingText : RuleFault.HaltedText);
 
     /// <summary>
     /// Keeps who decides from now on, to check the certificates of old blocks by, and the state, to
@@ -60,7 +68,10 @@ internal sealed partial class ChainStart(
         }
     }
 
-    /// <summary>Executes what the store has above the snapshot, up to the first hole.</summary>
+    /// <summary>
+    /// Executes what the store has above the snapshot, up to the first hole. If a rule throws, the
+    /// node stays at the block before: the program is at fault, not the store.
+    /// </summary>
     /// <exception cref="StoreCorruptException">A stored block does not follow from its
     /// parent.</exception>
     /// <exception cref="LaterEditionException">The chain follows rules that this program does not
@@ -72,8 +83,18 @@ internal sealed partial class ChainStart(
         LaterEditionException.ThrowIfLater(replicator.State);
         while (!IsWhole && ChainRows.Read(store, replicator.State.Height + 1) is { } block)
         {
-            AppliedBlock applied = replicator.Restore(block) ?? throw new StoreCorruptException(
-                $"Block {block.Height} in the store does not follow from the block before.");
+            AppliedBlock? applied = replicator.Restore(block);
+            if (replicator.Halt is not null)
+            {
+                break;
+            }
+
+            if (applied is null)
+            {
+                throw new StoreCorruptException(
+                    $"Block {block.Height} in the store does not follow from the block before.");
+            }
+
             Remember(applied, isPatient: true);
             yield return applied;
             LaterEditionException.ThrowIfLater(replicator.State);
@@ -91,7 +112,7 @@ internal sealed partial class ChainStart(
             LogDamaged(logger, damaged);
         }
 
-        if (!IsWhole)
+        if (!IsWhole && replicator.Halt is null)
         {
             LogMending(logger, replicator.State.Height + 1, store.Chain.TipHeight);
             if (replicator.State.Height + 1 < store.Chain.KeptHeight)
@@ -110,7 +131,7 @@ internal sealed partial class ChainStart(
     {
         switch (input)
         {
-            case ReplicatorInput.Tick tick:
+            case ReplicatorInput.Tick tick when replicator.Halt is null:
                 AskIfDue(tick.MonotonicMs);
                 break;
             case ReplicatorInput.PeersReachable reachable:
@@ -161,7 +182,7 @@ internal sealed partial class ChainStart(
         foreach (ConsensusMessage.Decided proof in answer.Blocks)
         {
             long height = replicator.State.Height + 1;
-            if (IsWhole || proof.Height != height)
+            if (IsWhole || replicator.Halt is not null || proof.Height != height)
             {
                 continue;
             }
@@ -169,10 +190,14 @@ internal sealed partial class ChainStart(
             MemberSet members = MemberSets.Of(Governance.Of(replicator.State.Members));
             VoteVerifier verifier = new(replicator.State.Network, Keys.Ed25519.Verify);
             if (!SealedBlock.TryRead(proof.Value, out SealedBlock? block)
-                || !BlockProof.Of(proof).Proves(block.Digest, height, members, verifier)
-                || replicator.Restore(proof) is not { } applied)
+                || !BlockProof.Of(proof).Proves(block.Digest, height, members, verifier))
             {
                 LogRefused(logger, from, height);
+                yield break;
+            }
+
+            if (replicator.Restore(proof, isProven: true) is not { } applied)
+            {
                 yield break;
             }
 

@@ -85,6 +85,9 @@ public sealed class LedgerClient
     public long? EditionFrom => Interlocked.Read(ref _editionFrom) is var from and > 0
         ? from : null;
 
+    /// <summary>Whether the node has stopped at a decided block that it cannot repeat.</summary>
+    internal Func<bool> IsHalted { get; set; } = () => false;
+
     /// <summary>How long own transactions took lately.</summary>
     internal DecisionTimes Times { get; }
 
@@ -224,7 +227,10 @@ public sealed class LedgerClient
     {
         if (_waiting.TryRemove(ended.Id, out TaskCompletionSource<TransactionResult>? end))
         {
-            end.SetResult(new TransactionResult(ended.Id, ended.End, null, [], 0, -1, ended.Why));
+            end.SetResult(new TransactionResult(ended.Id, ended.End, null, [], 0, -1, ended.Why)
+            {
+                HasFailed = ended.HasFailed,
+            });
         }
     }
 

@@ -1,3 +1,4 @@
+using Tomada.Ledger;
 using Tomada.Node.Ground;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -7,6 +8,18 @@ namespace Tomada.Node.Chain;
 /// <summary>Counts and logs what the company's people should see of the replicator.</summary>
 internal sealed partial class OutputReport(NodeMetrics metrics, ILogger logger)
 {
+    private bool _isHaltTold;
+
+    /// <summary>Reports, once, a standstill that began before the replicator started.</summary>
+    public void TellHalt(RuleFault? halt)
+    {
+        if (halt is not null && !_isHaltTold)
+        {
+            _isHaltTold = true;
+            Tell(halt);
+        }
+    }
+
     public void Tell(List<ReplicatorOutput> outputs)
     {
         foreach (ReplicatorOutput output in outputs)
@@ -14,6 +27,16 @@ internal sealed partial class OutputReport(NodeMetrics metrics, ILogger logger)
             foreach (AppendedBlock block in output.Append)
             {
                 metrics.Decided(block.Applied);
+                foreach (TimerWork work in
+                    block.Applied.Entries.SelectMany(BlockExecution.ParkedBy))
+                {
+                    LogParked(logger, block.Applied.Seal.Height, work);
+                }
+            }
+
+            foreach (RuleFault fault in output.Faults)
+            {
+                Tell(fault);
             }
 
             foreach (Evidence found in output.Found)
@@ -29,6 +52,24 @@ internal sealed partial class OutputReport(NodeMetrics metrics, ILogger logger)
             }
         }
     }
+
+    private void Tell(RuleFault fault)
+    {
+        metrics.Failed(fault.Kind);
+
+        // A member can send failing transactions at any rate, and must not fill the log.
+        if (!fault.IsRepeated)
+        {
+            LogFault(logger, fault.Error, fault.Text);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Text}")]
+    private static partial void LogFault(ILogger logger, Exception? error, string text);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "Block {Height} parked timer work that fails: {Work}")]
+    private static partial void LogParked(ILogger logger, long height, TimerWork work);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Refused from {From}: {Reason}: {Detail}")]
     private static partial void LogRefused(

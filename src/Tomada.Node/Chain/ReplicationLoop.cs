@@ -31,8 +31,6 @@ public sealed partial class ReplicationLoop
     /// <summary>How often consensus is told how slow the network is.</summary>
     private static readonly TimeSpan RoundTripsPeriod = TimeSpan.FromSeconds(2);
 
-    private const string MendingText = "this node fetches missing blocks and takes no part yet";
-
     private readonly Replicator _replicator;
     private readonly NodeStore _store;
     private readonly SnapshotKeeper _snapshots;
@@ -75,6 +73,7 @@ public sealed partial class ReplicationLoop
         _logger = logger;
         _inputs = inputs;
         Desk = desk;
+        desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
         (LostKey, Log, Outlooks) = (lostKey, log, outlooks);
         _writer = new OutputWriter(store, desk, lostKey, Evidence, logger);
@@ -101,6 +100,11 @@ public sealed partial class ReplicationLoop
 
     /// <summary>Transactions that wait; from any thread, a moment old.</summary>
     public int PendingCount => _replicator.PendingCount;
+
+    /// <summary>Recent failures of the ledger rules; from any thread.</summary>
+    internal IEnumerable<string> Problems => _replicator.Halt is { } halt
+        ? _replicator.Problems.Prepend(halt.Text)
+        : _replicator.Problems;
 
     /// <summary>
     /// The newest block that an honest member has; from any thread, a moment old.
@@ -229,6 +233,7 @@ public sealed partial class ReplicationLoop
             while (!_start.IsWhole && inputs.TryTake(out ReplicatorInput? input))
             {
                 Note(input);
+                _report.TellHalt(_replicator.Halt);
                 foreach (AppliedBlock block in _start.Step(input, _server))
                 {
                     Desk.Publish(block);
@@ -238,8 +243,7 @@ public sealed partial class ReplicationLoop
                 {
                     foreach (SignedTransaction each in submitted.Transactions)
                     {
-                        Desk.Publish(
-                            new EndedTransaction(each.Id, TransactionEnd.Busy, MendingText));
+                        Desk.Publish(_start.Busy(each));
                     }
                 }
             }

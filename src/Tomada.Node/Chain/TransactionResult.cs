@@ -25,6 +25,9 @@ public sealed record TransactionResult(
     /// <summary>Whether the rules accepted it.</summary>
     public bool IsApplied => Outcome is { IsApplied: true };
 
+    /// <summary>Whether it made a rule throw, so that an early retry is pointless.</summary>
+    public bool HasFailed { get; init; }
+
     /// <summary>One line for people: what went wrong, or "applied in block N".</summary>
     public string Explain() => this switch
     {

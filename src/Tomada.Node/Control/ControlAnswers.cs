@@ -47,6 +47,9 @@ public sealed record StatusAnswer(
     /// catches up.
     /// </summary>
     public long NetworkHeight { get; init; }
+
+    /// <summary>Ledger rules that failed recently, and parked work; empty if all is well.</summary>
+    public string[] Problems { get; set; } = [];
 }
 
 /// <summary>A station of this company as the node sees it.</summary>

@@ -13,6 +13,10 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, CounterTotals totals)
 {
+    /// <summary>Pieces of parked work that the status names; it only counts the others.</summary>
+    private const int ParkedNamedMax = 20;
+
+    private volatile Func<IEnumerable<string>> _problems = () => [];
     private volatile LedgerClient? _desk;
     private volatile Func<int> _pending = () => 0;
     private volatile CompanyDevices? _devices;
@@ -69,9 +73,14 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
         Proofs = new MoneyProofs(loop.Log, store.Chain);
         CheckChain = stop => new ChainCheck(loop.Desk, store, loop.Log).Run(
             height => Volatile.Write(ref _chainChecked, height), stop);
-        WhyNotVoting = () => loop.Desk.State.Edition is { IsKnown: false } later
-            ? Ledger.LaterEditionException.Explain(later)
-            : loop.LostKey.WhyNotVoting(loop.Desk);
+        WhyNotVoting = () => loop.Desk switch
+        {
+            { State.Edition: { IsKnown: false } later } =>
+                Ledger.LaterEditionException.Explain(later),
+            var desk when desk.IsHalted() => Replication.RuleFault.HaltedText,
+            var desk => loop.LostKey.WhyNotVoting(desk),
+        };
+        _problems = () => loop.Problems;
         Founded(loop.Desk, () => loop.PendingCount);
     }
 
@@ -140,7 +149,24 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
             ],
             NotVoting = WhyNotVoting(),
             NetworkHeight = Math.Max(state.Height, NetworkHeight()),
+            Problems = [.. _problems(), .. Parked(state)],
         };
+    }
+
+    private static IEnumerable<string> Parked(Ledger.LedgerState state)
+    {
+        ImmutableSortedDictionary<Ledger.TimerWork, Ledger.Parking> parked =
+            state.Of(Ledger.Tables.Parked);
+        foreach ((Ledger.TimerWork work, Ledger.Parking since) in parked.Take(ParkedNamedMax))
+        {
+            yield return $"Parked since block {since.Height}: {work}. Install a corrected version, "
+                + "then vote for the next rules version.";
+        }
+
+        if (parked.Count > ParkedNamedMax)
+        {
+            yield return $"Parked: {parked.Count - ParkedNamedMax} more.";
+        }
     }
 
     /// <summary>Answers and counts a bad input.</summary>

@@ -55,7 +55,7 @@ internal sealed class Submitter(
     /// Submits unless the same is on its way, or a rule has refused it lately. Every refusal is
     /// public, so what was refused rests, twice as long each time; but the state that refused it
     /// may be another one by then, so it is not given up while a desk still owes it. Another body
-    /// under the key was never refused.
+    /// under the key was never refused. A body that made a rule throw rests in the same way.
     /// </summary>
     public void Submit(string key, Body body, CancellationToken ct)
     {
@@ -103,7 +103,7 @@ internal sealed class Submitter(
             _resting[ended.Key] = DeskLimits.RestTicks;
         }
 
-        if (ended.End.Outcome is { IsApplied: false })
+        if (ended.End.Outcome is { IsApplied: false } || ended.End.HasFailed)
         {
             if (_refused.Count >= DeskLimits.RefusedKept)
             {

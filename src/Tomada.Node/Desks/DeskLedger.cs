@@ -9,7 +9,11 @@ namespace Tomada.Node.Desks;
 /// <param name="Id">Its id.</param>
 /// <param name="Outcome">When it is in a block; null when it is in none so far.</param>
 /// <param name="Why">For people, when it was not applied.</param>
-public sealed record Submission(TransactionId Id, Outcome? Outcome, string? Why);
+public sealed record Submission(TransactionId Id, Outcome? Outcome, string? Why)
+{
+    /// <summary>Whether it made a rule throw, so that an early retry is pointless.</summary>
+    public bool HasFailed { get; init; }
+}
 
 /// <summary>What the desks need of the ledger: a view, a clock, a way in.</summary>
 /// <param name="Self">Whose desks they are.</param>
@@ -36,7 +40,10 @@ public sealed record DeskLedger(
             TransactionResult end = await (body is ProposeTrip or ExtendLeg
                 ? desk.SubmitUntilCertainAsync(body, ct)
                 : desk.SubmitAsync(body, ct)).ConfigureAwait(false);
-            return new Submission(end.Id, end.Outcome, end.IsApplied ? null : end.Explain());
+            return new Submission(end.Id, end.Outcome, end.IsApplied ? null : end.Explain())
+            {
+                HasFailed = end.HasFailed,
+            };
         },
         desk.FollowAsync);
 

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Replication;
 
 namespace Tomada.Node.Ground;
 
@@ -15,6 +16,7 @@ public sealed class NodeMetrics : IDisposable
     private readonly Counter<long> _transactions;
     private readonly Counter<long> _refusedInputs;
     private readonly Counter<long> _contradictions;
+    private readonly Counter<long> _ruleFaults;
 
     public NodeMetrics()
     {
@@ -29,6 +31,8 @@ public sealed class NodeMetrics : IDisposable
             "tomada.contradictions",
             "{evidence}",
             "Contradictory votes of members that were found, by member and kind.");
+        _ruleFaults = _meter.CreateCounter<long>(
+            "tomada.rule_faults", "{fault}", "Ledger rules that failed, by what the node did.");
     }
 
     /// <summary>Bad input was refused at a border of the node.</summary>
@@ -43,6 +47,9 @@ public sealed class NodeMetrics : IDisposable
         1,
         new KeyValuePair<string, object?>("member", evidence.Guilty.Value),
         new KeyValuePair<string, object?>("kind", evidence.Kind.ToString()));
+
+    internal void Failed(RuleFaultKind kind) =>
+        _ruleFaults.Add(1, new KeyValuePair<string, object?>("kind", kind.ToString()));
 
     internal void Decided(AppliedBlock block)
     {

@@ -200,7 +200,8 @@ public static class Rebuild
                 ?? throw new StoreCorruptException(
                     "blocks", height.ToString(CultureInfo.InvariantCulture));
             yield return replicator.Restore(block) ?? throw new StoreCorruptException(
-                $"Block {height} in the store does not follow from the block before.");
+                replicator.Halt?.Text
+                ?? $"Block {height} in the store does not follow from the block before.");
         }
     }
 

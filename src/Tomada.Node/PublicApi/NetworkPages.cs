@@ -66,6 +66,15 @@ internal sealed class NetworkPages(
     /// </summary>
     public async Task<Answer<StatusAnswer>> ReadinessAsync(HttpContext context)
     {
+        if (desk.IsHalted())
+        {
+            throw new ApiProblemException(new ApiProblem(
+                StatusCodes.Status503ServiceUnavailable,
+                "standstill",
+                "The node has stopped following the ledger because it cannot repeat a decided "
+                + "block. Use another member's node."));
+        }
+
         await chronicle.CurrentAsync(context.RequestAborted);
         return new(new StatusAnswer("READY"), ApiJson.NoStore);
     }

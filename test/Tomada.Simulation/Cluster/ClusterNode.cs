@@ -225,6 +225,8 @@ internal sealed class ClusterNode
     /// <summary>Write and sync, send, serve, publish; and die in between when it is time.</summary>
     private void CarryOut(List<ReplicatorOutput> outputs, bool isAnswer)
     {
+        Invariant.Require(
+            _replicator!.Halt is null, $"C7 a decided value is valid on the tip of {Company}");
         CrashPoint? crash = _world.Crash.PointIn(this, outputs);
         if (crash == CrashPoint.BeforeSync)
         {

@@ -156,6 +156,7 @@ internal sealed class SimulatedNode
     /// </summary>
     private Input.StartHeight? Carry(Output output)
     {
+        Invariant.Require(output.Unrepeatable is null, "C7 a decided value is valid on my tip");
         bool idle = output.Persist.IsEmpty && output.Send.IsEmpty && output.Decided is null;
         int death = !idle && _world.Random.Chance(_world.Plan.CrashPerMillion)
             ? _world.Random.Below(4) : -1;
