@@ -51,6 +51,22 @@ public class SubmitterTests
     }
 
     [Fact]
+    public void What_made_a_rule_throw_rests_like_what_a_rule_refused()
+    {
+        Submitter submitter = Submitter(
+            () => new Submission(default, null, "a rule failed") { HasFailed = true });
+        for (int tick = 0; tick < 10 * DeskLimits.RefusedTicksMin; tick++)
+        {
+            submitter.Submit("duty", new ClosePeriod(1), s_never);
+            _told.ForEach(ended => submitter.Ended((DeskInput.Submitted)ended));
+            _told.Clear();
+            submitter.Tick();
+        }
+
+        Assert.Equal(4, _submitted);
+    }
+
+    [Fact]
     public void Another_body_under_the_key_of_a_refused_one_is_submitted_at_once()
     {
         Submitter submitter = Submitter(() => new Submission(

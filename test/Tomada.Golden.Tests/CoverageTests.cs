@@ -20,6 +20,7 @@ public class CoverageTests
         "DeadlineKind.UndatedCdrs",
         nameof(DeadlineRan), "DeadlineKind.WaitingOffer",
         "DeadlineKind.FormerMemberTrips", "DeadlineKind.FormerMemberEvses",
+        nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
     ];
 
     private static readonly AppliedBlock[] s_blocks =

@@ -77,7 +77,7 @@ public class LedgerValuesTests
         pending.Add(Companies.Transaction(Companies.One, Companies.A, 1));
         byte[] made = Values(pending).Make(new MakeRequest(1, 0, null, 0, _now))!;
         int checks = 0;
-        LedgerValues other = new(new PendingQueue(), Companies.A, (key, message, signature) =>
+        LedgerValues other = New(new PendingQueue(), (key, message, signature) =>
         {
             checks++;
             return StandInSignatures.Verify(key, message, signature);
@@ -138,8 +138,7 @@ public class LedgerValuesTests
 
         ValueCheck Check(byte[]? certificate)
         {
-            LedgerValues values = new(
-                new PendingQueue(), Companies.A, StandInSignatures.Verify);
+            LedgerValues values = New(new PendingQueue(), StandInSignatures.Verify);
             values.MoveTo(tip, MembersOf(tip));
             AppliedBlock next = BlockExecution.Build(
                 tip, [Companies.Transaction(Companies.One, Companies.A, 2)],
@@ -187,9 +186,18 @@ public class LedgerValuesTests
         _genesis, [Companies.Transaction(Companies.One, Companies.A, 1)], time, Companies.A, null,
         StandInSignatures.Verify).Block);
 
+    internal static LedgerValues New(PendingQueue pending, VerifySignature verify)
+    {
+        ReplicaClock clock = new();
+        FaultLog faults = new(clock);
+        return new LedgerValues(
+            pending, Companies.A, verify, faults,
+            new Quarantine(pending, faults, clock, Companies.A, verify));
+    }
+
     private LedgerValues Values(PendingQueue pending)
     {
-        LedgerValues values = new(pending, Companies.A, StandInSignatures.Verify);
+        LedgerValues values = New(pending, StandInSignatures.Verify);
         values.MoveTo(_genesis, null);
         return values;
     }

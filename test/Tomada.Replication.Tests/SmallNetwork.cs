@@ -106,6 +106,9 @@ internal sealed class SmallNetwork
         Deliver();
     }
 
+    /// <summary>Moves the clock; the nodes see it at their next tick.</summary>
+    public void Jump(long ms) => NowMs += ms;
+
     /// <summary>Lets time pass in steps of 50 ms.</summary>
     public void Pass(long ms)
     {

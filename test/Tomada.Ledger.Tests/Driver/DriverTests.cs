@@ -20,7 +20,11 @@ public class DriverTests(ITestOutputHelper output)
     private const int LongTransactions = 1_000_000;
 
     /// <summary>Kinds that no history can reach, each with its reason.</summary>
-    private static readonly string[] s_unreachable = [];
+    private static readonly string[] s_unreachable =
+    [
+        // Parking needs a rule that throws.
+        "effect WorkParked", "effect WorkReleased", "deadline ParkedWork",
+    ];
 
     public static TheoryData<int> Parts => [.. Enumerable.Range(1, IsLong ? LongParts : 1)];
 

@@ -35,6 +35,7 @@ internal static class StateHashing
         Add(leaves, state, Tables.Conducts);
         Add(leaves, state, Tables.PendingOffers);
         Add(leaves, state, Tables.UpgradedTo);
+        Add(leaves, state, Tables.Parked);
         return StateTree.Empty.Apply(leaves).Root;
     }
 

@@ -66,6 +66,11 @@ internal sealed class ClusterDesk(ClusterWorld world, ClusterNode node)
             Submit(new Duty($"load {world.NowMs}", new PutTariff(
                 ClusterCompanies.TariffOf(node.Company), ClusterCompanies.Price(node.Company))));
         }
+
+        if (world.Plan.PublishesPages && node.IsUp)
+        {
+            Submit(new Duty($"page {world.NowMs}", new PublishPage(null)));
+        }
     }
 
     /// <summary>Learns what a block holds of the company's own.</summary>
@@ -86,8 +91,16 @@ internal sealed class ClusterDesk(ClusterWorld world, ClusterNode node)
         }
     }
 
-    /// <summary>A transaction ended in no block.</summary>
-    public void End(TransactionId id) => _waiting.Remove(id);
+    /// <summary>
+    /// A transaction ended in no block. If it made a rule throw, its duty rests until it expires.
+    /// </summary>
+    public void End(EndedTransaction ended)
+    {
+        if (!ended.HasFailed)
+        {
+            _waiting.Remove(ended.Id);
+        }
+    }
 
     /// <summary>
     /// Only a block can say that a transaction expired, and an idle network makes none. Who still

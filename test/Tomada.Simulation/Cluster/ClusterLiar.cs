@@ -36,8 +36,14 @@ public enum ClusterLies
     /// <summary>Snapshots with another row, or of a height that it has not reached.</summary>
     WrongSnapshot = 64,
 
-    /// <summary>All of them.</summary>
+    /// <summary>All of the above.</summary>
     All = 127,
+
+    /// <summary>A block with a transaction that makes a planted rule throw; sent to all.</summary>
+    FailingTransaction = 128,
+
+    /// <summary>A block that parks healthy work; sent to all.</summary>
+    ParkedWork = 256,
 }
 
 /// <summary>
@@ -89,7 +95,8 @@ internal sealed class ClusterLiar(ClusterWorld world, ClusterNode node)
         {
             yield return new PeerMessage.Syncing(OtherSnapshot(sync.Message));
         }
-        else if (message is PeerMessage.Voting voting && (to.Index & 1) == 0)
+        else if (message is PeerMessage.Voting voting
+            && ((to.Index & 1) == 0 || Does(~ClusterLies.All)))
         {
             yield return new PeerMessage.Voting(OtherStory(voting.Message));
         }
@@ -169,6 +176,8 @@ internal sealed class ClusterLiar(ClusterWorld world, ClusterNode node)
         Seal seal = (Seal)Entry.Codec.Decode(block.Entries[^1]);
         Block? other = Random.Below(3) switch
         {
+            _ when Does(ClusterLies.FailingTransaction) => Failing(block, seal),
+            _ when Does(ClusterLies.ParkedWork) => Parking(seal),
             0 when Does(ClusterLies.WrongRoot) => WrongRoot(block, seal),
             1 when Does(ClusterLies.InvalidBlock) => Invalid(block, seal),
             _ when Does(ClusterLies.Equivocation) => Second(block, seal),
@@ -205,6 +214,24 @@ internal sealed class ClusterLiar(ClusterWorld world, ClusterNode node)
             _ => Sealed([.. entries.Take(entries.Length - 1)], seal),
         };
     }
+
+    private Block Failing(Block block, Seal seal)
+    {
+        SignedTransaction failing = SignedTransaction.Sign(
+            new Transaction(world.Network, node.Company, 1, 1, seal.Time, new PublishPage(null)),
+            ClusterKeys.IdentitySigner(node.State, node.Company));
+        byte[] entry =
+            Entry.Codec.Encode(new TransactionEntry(failing.Encoded, Outcome.Applied, []));
+        return Sealed([.. block.Entries[..^1], entry], seal);
+    }
+
+    /// <summary>A block that replays correctly, and parks all timer work that is due.</summary>
+    private Block? Parking(Seal seal) => node.State.Height != seal.Height - 1
+        ? null
+        : BlockExecution.Build(
+            node.State, [], seal.Time, seal.Proposer, seal.Certificate, StandInSignatures.Verify,
+            node.State.Of(Tables.Deadlines).Keys.Select(each => TimerWork.Of(each.Subject))
+                .Append(TimerWork.All(TimerKind.PeriodSchedule))).Block;
 
     /// <summary>As sound as the first, and a millisecond later.</summary>
     private Block? Second(Block block, Seal seal)

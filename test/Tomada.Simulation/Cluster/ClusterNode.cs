@@ -290,7 +290,7 @@ internal sealed class ClusterNode
 
             foreach (EndedTransaction ended in output.Ended)
             {
-                _desk.End(ended.Id);
+                _desk.End(ended);
                 _world.Ended(this, ended);
             }
         }

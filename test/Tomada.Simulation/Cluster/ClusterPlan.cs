@@ -187,6 +187,9 @@ public sealed record ClusterPlan
     /// </summary>
     public bool DiesAtSnapshot { get; init; }
 
+    /// <summary>Whether busy companies also publish their pages.</summary>
+    public bool PublishesPages { get; init; }
+
     /// <summary>When the copy was made that is put back.</summary>
     public int CopyAtMs { get; init; }
 

@@ -179,6 +179,7 @@ internal sealed class ClusterWorld
     {
         int changes = Oracles.Changes.Count;
         Oracles.Synced(node.Company, outputs);
+        outputs.ForEach(output => FailingRules.Count(Oracles.Faults, output));
         foreach (ConcludedChange change in Oracles.Changes.Skip(changes))
         {
             Changed(change);

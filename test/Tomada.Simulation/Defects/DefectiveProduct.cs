@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.Loader;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -10,10 +9,9 @@ namespace Tomada.Simulation.Defects;
 /// The product with a planted defect: one of its projects is compiled from its changed source, and
 /// everything that rests on that project is loaded once more, beside the sound one.
 /// </summary>
-internal sealed class DefectiveProduct : AssemblyLoadContext
+internal sealed class DefectiveProduct(PlantedDefect planted)
+    : ChangedProduct(planted.Project, Compile(planted))
 {
-    private const string OurNames = "Tomada.";
-
     /// <summary>What the build imports everywhere (ImplicitUsings).</summary>
     private const string Usings = """
         global using System;
@@ -39,48 +37,6 @@ internal sealed class DefectiveProduct : AssemblyLoadContext
             .Split(Path.PathSeparator)
             .Select(each => MetadataReference.CreateFromFile(each)),
     ];
-
-    private readonly string _project;
-    private readonly Assembly _compiled;
-
-    public DefectiveProduct(PlantedDefect defect)
-    {
-        _project = defect.Project;
-        using MemoryStream compiled = new(Compile(defect));
-        _compiled = LoadFromStream(compiled);
-    }
-
-    /// <summary>The same static method, running over the defective product.</summary>
-    public T Of<T>(T sound)
-        where T : Delegate
-    {
-        MethodInfo method = sound.Method;
-        Assembly assembly = LoadFromAssemblyName(method.Module.Assembly.GetName());
-        return assembly
-            .GetType(method.DeclaringType!.FullName!, throwOnError: true)!
-            .GetMethod(
-                method.Name,
-                BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic,
-                [.. method.GetParameters().Select(each => each.ParameterType)])!
-            .CreateDelegate<T>();
-    }
-
-    protected override Assembly? Load(AssemblyName assemblyName)
-    {
-        if (assemblyName.Name == _project)
-        {
-            return _compiled;
-        }
-
-        return RestsOnIt(assemblyName)
-            ? LoadFromAssemblyPath(Default.LoadFromAssemblyName(assemblyName).Location)
-            : null;
-    }
-
-    private bool RestsOnIt(AssemblyName name) =>
-        name.Name!.StartsWith(OurNames, StringComparison.Ordinal)
-        && Default.LoadFromAssemblyName(name).GetReferencedAssemblies()
-            .Any(each => each.Name == _project || RestsOnIt(each));
 
     private static byte[] Compile(PlantedDefect defect)
     {

@@ -212,6 +212,9 @@ internal static class Records
         new LossesReturned(1, [Lost]),
         new PaymentDenied(1, 1, Dispute.At.Plus(TimeSpan.FromDays(3))),
         new PaymentWrittenOff(1, 1),
+        new WorkParked(
+            TimerWork.Of(new DeadlineSubject(DeadlineKind.TripDecision, Sample.Trip.ToString()))),
+        new WorkReleased(TimerWork.All(TimerKind.PeriodSchedule)),
     ];
 
     public static IEnumerable<Entry> Entries()
