@@ -5,7 +5,7 @@ namespace Tomada.Ledger;
 /// <summary>Reads a block that somebody else made.</summary>
 internal static class BlockReading
 {
-    /// <summary>The transactions of a block in its order, the work it parks, and its seal.</summary>
+    /// <summary>Reads a block's transactions, the work that it parks, and its seal.</summary>
     public static bool TryRead(
         Block block,
         Func<ReadOnlyMemory<byte>, SignedTransaction?>? known,

@@ -1,4 +1,3 @@
-using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
-using Tomada.Primitives;
 
 namespace Tomada.Replication;
 

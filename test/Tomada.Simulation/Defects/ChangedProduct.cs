@@ -6,7 +6,7 @@ namespace Tomada.Simulation.Defects;
 /// <summary>
 /// Loads a changed assembly of the product beside the sound one, with all that depends on it.
 /// </summary>
-internal class ChangedProduct : AssemblyLoadContext
+internal sealed class ChangedProduct : AssemblyLoadContext
 {
     private const string OurNames = "Tomada.";
 

@@ -10,7 +10,6 @@ namespace Tomada.Simulation.Defects;
 /// everything that rests on that project is loaded once more, beside the sound one.
 /// </summary>
 internal sealed class DefectiveProduct(PlantedDefect planted)
-    : ChangedProduct(planted.Project, Compile(planted))
 {
     /// <summary>What the build imports everywhere (ImplicitUsings).</summary>
     private const string Usings = """
@@ -37,6 +36,12 @@ internal sealed class DefectiveProduct(PlantedDefect planted)
             .Split(Path.PathSeparator)
             .Select(each => MetadataReference.CreateFromFile(each)),
     ];
+
+    private readonly ChangedProduct _product = new(planted.Project, Compile(planted));
+
+    /// <inheritdoc cref="ChangedProduct.Of"/>
+    public T Of<T>(T sound)
+        where T : Delegate => _product.Of(sound);
 
     private static byte[] Compile(PlantedDefect defect)
     {
