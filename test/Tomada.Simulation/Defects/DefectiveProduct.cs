@@ -45,7 +45,7 @@ internal sealed class DefectiveProduct(PlantedDefect planted)
 
     private static byte[] Compile(PlantedDefect defect)
     {
-        Assembly sound = Default.LoadFromAssemblyName(new AssemblyName(defect.Project));
+        Assembly sound = Assembly.Load(defect.Project);
         string friends = string.Concat(
             sound.GetCustomAttributes<InternalsVisibleToAttribute>().Select(each =>
                 $"[assembly: {typeof(InternalsVisibleToAttribute)}(\"{each.AssemblyName}\")]\n"));
