@@ -62,6 +62,9 @@ internal static class Sweeping
         }
     }
 
+    private static int NumberOf(DeadlineSubject subject) =>
+        int.Parse(subject.Id, CultureInfo.InvariantCulture);
+
     private static void Act(Working state, BlockParts parts, DeadlineSubject subject)
     {
         switch (subject.Kind)
@@ -106,12 +109,10 @@ internal static class Sweeping
                 PeriodSchedule.End(state);
                 break;
             case DeadlineKind.PeriodNetting:
-                PeriodClosing.GoOn(
-                    state, int.Parse(subject.Id, CultureInfo.InvariantCulture));
+                PeriodClosing.GoOn(state, NumberOf(subject));
                 break;
             case DeadlineKind.PeriodPayments:
-                PaymentWindow.End(
-                    state, int.Parse(subject.Id, CultureInfo.InvariantCulture));
+                PaymentWindow.End(state, NumberOf(subject));
                 break;
             case DeadlineKind.UndatedCdrs:
                 UndatedCdrs.AcceptSome(state);
