@@ -192,9 +192,9 @@ internal sealed class StateVectors
             Tables.DeadlineTimes,
             new DeadlineSubject(DeadlineKind.TripDecision, Sample.Trip.ToString()),
             Sample.Start.Plus(TimeSpan.FromSeconds(30)));
-        rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         rows.Add(Tables.FreeForWaiting, Sample.Evse, Sample.Window);
         rows.Add(Tables.Conducts, ConductId.Of(Sample.B, Sample.Start), new Conduct(1, 2, 3));
+        rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         return rows;
     }
 
