@@ -309,7 +309,7 @@ internal static class Format
         typeof(CdrState), typeof(PeriodState), typeof(PaymentState), typeof(PaymentKind),
         typeof(AccountKind),
         typeof(VoteType), typeof(EvidenceKind), typeof(PeerRefusal), typeof(DeadlineKind),
-        typeof(VoteType), typeof(EvidenceKind), typeof(PeerRefusal), typeof(TimerKind),
+        typeof(TimerKind),
         typeof(PriceDimension), typeof(TaxIncluded), typeof(ReservationKind), typeof(Weekday),
         typeof(MetLimit), typeof(EvseCondition),
         typeof(DisputeReason), typeof(DisputeState), typeof(PenaltyState),
