@@ -74,6 +74,12 @@ public static class LedgerLimits
     /// </summary>
     public const long WindowMaxMs = 24L * 60 * 60 * 1_000;
 
+    /// <summary>
+    /// The least power, in W, that an EVSE counts as having when a penalty is computed. A CPO could
+    /// otherwise publish 1 W for a moment to avoid the penalty.
+    /// </summary>
+    public const int PenaltyPowerWMin = 22_000;
+
     /// <summary>How long a CPO must wait for a driver before it can free the EVSE: 15 minutes.
     /// </summary>
     public const long NoShowMs = 15L * 60 * 1_000;
@@ -126,10 +132,15 @@ public static class LedgerLimits
     public const int BookingsMax = 10_000;
 
     /// <summary>
-    /// The same from edition 3 on, because a change hashes the whole calendar. It is more than one
-    /// booking for every half hour of 30 days.
+    /// The same from edition 3 on, because a change hashes the whole calendar.
     /// </summary>
     public const int BoundedBookingsMax = 1_500;
+
+    /// <summary>
+    /// Of <see cref="BoundedBookingsMax"/>, so many are kept for windows that begin within
+    /// <see cref="WindowMaxMs"/>. Else bookings far ahead could block an EVSE that is free today.
+    /// </summary>
+    public const int NearBookingsReserved = 300;
 
     /// <summary>Most other choices of a trip that may wait.</summary>
     public const int ChoicesMax = 12;

@@ -85,7 +85,8 @@ public static class CreditRules
                     isByRules = true;
                     byRules += asked;
                 }
-                else if (Debts.SumOf(state, debt) is var owed && owed + asked > limit.Amount)
+                else if (Debts.SumOf(state, debt) is var owed
+                    && (owed + asked > limit.Amount || IsBarred(state, limit)))
                 {
                     return Outcome.Refused(
                         ReasonCode.CreditorLimitExceeded,
@@ -133,6 +134,10 @@ public static class CreditRules
             state.Of(Tables.CreditLimits).Remove(id);
         }
     }
+
+    // A leg of one Wh costs nothing, so a limit on amounts alone would not keep it out.
+    private static bool IsBarred(Working state, Money limit) =>
+        state.Edition.FreesBlockedEvses && limit.Amount == 0;
 
     private static Outcome? RefuseByRules(Working state, CompanyId home, Money asked)
     {

@@ -34,7 +34,9 @@ internal static class LegPrice
     /// </summary>
     public static Money ForPenalty(Working state, LegRequest leg)
     {
-        long powerW = state.Evses.Get(leg.Evse).Published.Connectors.Max(each => each.MaxPowerW);
+        long powerW = Math.Max(
+            LedgerLimits.PenaltyPowerWMin,
+            state.Evses.Get(leg.Evse).Published.Connectors.Max(each => each.MaxPowerW));
         long deliverableWh = powerW * LengthMs(leg.Window) / 3_600_000;
         Money price = Of(state, leg with { EnergyWh = Math.Min(leg.EnergyWh, deliverableWh) });
         return price.Amount < leg.PriceCap.Amount ? price : leg.PriceCap;
@@ -61,10 +63,19 @@ internal static class LegPrice
             FlatLine(tariff, expired),
         ];
 
-        // Released clients send TariffBook.Most as their cap, so it must always be enough.
+        int vatMicros = tariff.TaxIncluded == TaxIncluded.NotApplicable
+            ? 0
+            : prices.SelectMany(each => each).Max(each => each.VatMicros) ?? 0;
+        OcpiTariff limited = tariff with
+        {
+            MinPrice = WithTax(tariff.MinPrice, vatMicros),
+            MaxPrice = WithTax(tariff.MaxPrice, vatMicros),
+        };
+
+        // Released clients send this as their cap, so it must always be enough.
         long amount = Math.Min(
-            Math.Max(Sum(tariff, charged), Sum(tariff, unused)),
-            TariffBook.Most(tariff, window, energyWh).Amount);
+            Math.Max(Sum(limited, charged), Sum(limited, unused)),
+            TariffBook.ReleasedMost(tariff, window, energyWh).Amount);
         return new Money(amount, tariff.Currency);
     }
 
@@ -130,7 +141,7 @@ internal static class LegPrice
                 .Where(kind => kind.Length > 0),
         ];
         long lengthMs = LengthMs(window);
-        long stepsMs = kinds.Sum(kind => (kind.Max(each => each.StepSize) - 1) * 1_000L);
+        long stepsMs = kinds.Sum(kind => (kind.Max(each => each.StepSize) * 1_000L) - 1);
         return Line(
             tariff,
             [.. kinds.SelectMany(kind => kind)],
@@ -157,6 +168,19 @@ internal static class LegPrice
             dearest.Type, null, 1, default, volume, volume, dearest.PriceMicros,
             dearest.VatMicros, 0);
     }
+
+    /// <summary>
+    /// A limit without an amount after taxes is taxed like the session's lines, so at most at the
+    /// highest rate.
+    /// </summary>
+    private static PriceLimit? WithTax(PriceLimit? limit, int vatMicros) =>
+        limit is { AfterTaxesMicros: null }
+            ? limit with
+            {
+                AfterTaxesMicros =
+                    RoundUp(limit.BeforeTaxesMicros * (Million + vatMicros), Million) / Million,
+            }
+            : limit;
 
     private static long Sum(OcpiTariff tariff, PriceLine?[] lines) =>
         PriceSum.Of(tariff, [.. lines.OfType<PriceLine>()]).AfterTaxes.Amount;

@@ -47,6 +47,18 @@ public static class TariffBook
     /// <summary>The same by the content of a tariff that the state may not have any more.</summary>
     public static Money Most(OcpiTariff tariff, TimeWindow window, long energyWh)
     {
+        // The sum may stay below the maximum, and then the reservation's flat fee counts too.
+        bool hasFee = tariff.Elements.Any(each => each.Restrictions?.Reservation is not null
+            && each.Components.Any(price => price.Type == PriceDimension.Flat));
+        return ReleasedMost(hasFee ? tariff with { MaxPrice = null } : tariff, window, energyWh);
+    }
+
+    /// <summary>
+    /// The cap that nodes of edition 2 send. It lacks the reservation's flat fee if the tariff has
+    /// a maximum price. Part of the rules: a cap of this amount is always accepted.
+    /// </summary>
+    internal static Money ReleasedMost(OcpiTariff tariff, TimeWindow window, long energyWh)
+    {
         // Steps round each volume up by less than one of them; a reservation and a session, two.
         ImmutableArray<OcpiPrice> prices = [.. tariff.Elements.SelectMany(x => x.Components)];
         int step = prices.Max(each => each.StepSize);

@@ -43,9 +43,10 @@ internal static class BreakRules
             return Outcome.Applied;
         }
 
+        bool isOwnFault = said.Reason == BreakReason.Occupied && IsBlockedByEmsp(state, trip, leg);
         Break(
             state, said.Leg, said.Reason, body.StationSignature is not null,
-            state.Rules.BreakPenaltyPermille ?? 0);
+            isOwnFault ? 0 : state.Rules.BreakPenaltyPermille ?? 0);
         return Outcome.Applied;
     }
 
@@ -112,6 +113,23 @@ internal static class BreakRules
                 Outcome.Refused(ReasonCode.BrokenAfterEnd, leg.Number, leg.State.ToString()),
             _ => throw new UnreachableException(leg.State.ToString()),
         };
+    }
+
+    /// <summary>
+    /// Returns whether another car of the same eMSP stayed into the leg's window. The eMSP could
+    /// arrange that in order to earn the penalty.
+    /// </summary>
+    private static bool IsBlockedByEmsp(Working state, Trip trip, Leg leg)
+    {
+        if (!state.Edition.ChecksPriceCaps
+            || !state.Of(Tables.NewestSessions).TryGet(leg.Request.Evse, out SessionId newest))
+        {
+            return false;
+        }
+
+        Session session = state.Sessions.Get(newest);
+        Timestamp until = session.State == SessionState.Active ? state.Time : session.LastAt;
+        return session.Home == trip.Home && until > leg.Request.Window.From;
     }
 
     private static Outcome? RefuseEarly(Working state, Trip trip, Leg leg)

@@ -198,6 +198,14 @@ internal static class TripProposals
             return Outcome.Refused(ReasonCode.EvseUnknown, number, leg.Evse);
         }
 
+        // No wait outlasts the horizon, so this could never be booked, and may have no local time.
+        long horizonMs = state.Rules.HorizonMs;
+        if (leg.Window.Until.UnixMs > state.Time.UnixMs + (2 * horizonMs))
+        {
+            return Outcome.Refused(
+                ReasonCode.WindowTooFar, number, leg.Window, horizonMs / 86_400_000);
+        }
+
         return RefuseWork(state)
             ?? RefuseLength(state, leg.Window, number)
             ?? RefusePrice(state, evse, leg, number);

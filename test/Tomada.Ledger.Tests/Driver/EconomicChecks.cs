@@ -109,7 +109,7 @@ internal sealed class EconomicChecks
             $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.Total}.");
     }
 
-    /// <summary>Recognizes the two known cases in which an honest cap cuts a CDR.</summary>
+    /// <summary>Recognizes the known cases in which an accepted cap cuts a CDR.</summary>
     private static bool MayBeCut(OcpiTariff tariff, SessionPrice price, long energyWh)
     {
         // A tariff's minimum price can contradict its maximum. Only its own CPO loses by that.
@@ -119,7 +119,12 @@ internal sealed class EconomicChecks
         bool roundsBeyondMax = tariff.Elements.SelectMany(each => each.Components).Any(each =>
             each.Type == PriceDimension.Energy
             && energyWh + each.StepSize > LedgerLimits.EnergyWhMax);
-        return isContradictory || roundsBeyondMax;
+
+        // Nor the reservation's flat fee of a tariff with a maximum price.
+        bool lacksFee = tariff.MaxPrice is not null && tariff.Elements.Any(each =>
+            each.Restrictions?.Reservation is not null
+            && each.Components.Any(part => part.Type == PriceDimension.Flat));
+        return isContradictory || roundsBeyondMax || lacksFee;
     }
 
     private static void CheckPenalty(LedgerState state, BrokenLeg broken)

@@ -37,7 +37,18 @@ public class LegPriceTests
         Gen.Select(s_price.Array[1, 4], s_restrictions, (prices, restrictions) =>
             new OcpiElement([.. prices.DistinctBy(each => each.Type)], restrictions)).Array[1, 5],
         Gen.Enum<TaxIncluded>(),
-        (elements, tax) => Tariff(elements) with { TaxIncluded = tax });
+        OneOf<(PriceLimit? Min, PriceLimit? Max)>(
+            (null, null),
+            (null, null),
+            (new PriceLimit(30_000_000, null), null),
+            (null, new PriceLimit(30_000_000, null)),
+            (null, new PriceLimit(900_000_000, null))),
+        (elements, tax, limits) => Tariff(elements) with
+        {
+            TaxIncluded = tax,
+            MinPrice = limits.Min,
+            MaxPrice = limits.Max,
+        });
 
     [Fact]
     public void It_covers_every_session_within_the_leg_and_is_never_above_what_clients_send() =>
@@ -47,7 +58,7 @@ public class LegPriceTests
                 (OcpiTariff tariff, int start, int[] minutes, long energyWh) = each;
                 TimeWindow window = Window(start, minutes.Sum() + 1);
                 long price = LegPrice.Of(tariff, window, energyWh, "UTC").Amount;
-                long most = TariffBook.Most(tariff, window, energyWh).Amount;
+                long most = TariffBook.ReleasedMost(tariff, window, energyWh).Amount;
                 PricedSession used =
                     Session(start, minutes[0], minutes[1] + 1, minutes[2], energyWh);
                 PricedSession unused = new(
@@ -58,6 +69,18 @@ public class LegPriceTests
                 Assert.InRange(price, 0, most);
             },
             iter: 5_000);
+
+    [Fact]
+    public void The_suggested_cap_covers_the_reservation_fee_of_a_tariff_with_a_maximum_price()
+    {
+        OcpiPrice fee = new(PriceDimension.Flat, 5_000_000, null, 1);
+        OcpiTariff tariff = Tariff(
+            new OcpiElement([fee], new PriceRestrictions(Reservation: ReservationKind.Reservation)),
+            new OcpiElement([fee, Energy(1)])) with { MaxPrice = new PriceLimit(90_000_000, null) };
+
+        Assert.Equal(2_000, Cost(tariff, Session(0, 10, 20, 0, 10_000)));
+        Assert.InRange(TariffBook.Most(tariff, Window(0, 30), 10_000).Amount, 2_000, 2_001);
+    }
 
     [Theory]
     [InlineData(60, 1_000)]

@@ -92,6 +92,18 @@ public class BlockedEvseTests
         Assert.Equal(400, _world.State.Of(Tables.BrokenLegs)[leg].Penalty.Amount);
     }
 
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(3, ReasonCode.CreditorLimitExceeded)]
+    public void A_credit_limit_of_zero_also_rejects_reservations_that_cost_nothing(
+        int edition, ReasonCode? reason)
+    {
+        _world = WithStations(Rules.Default with { Edition = edition });
+        Assert.Null(Ask(B, new SetCreditLimit(A, Currency.Brl, 0)));
+
+        Assert.Equal(reason, Ask(A, Trip(Leg(s_evse, 0, capAmount: 0) with { EnergyWh = 1 })));
+    }
+
     [Fact]
     public void A_removed_eMSP_loses_its_future_reservations_and_nobody_pays()
     {

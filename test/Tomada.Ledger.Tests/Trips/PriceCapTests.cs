@@ -65,6 +65,54 @@ public class PriceCapTests
         Assert.Equal(3_000, Break(leg));
     }
 
+    [Fact]
+    public void A_CPO_that_publishes_a_weak_EVSE_for_a_moment_still_owes_a_penalty()
+    {
+        Connector weak = new(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 1);
+        _world.Submit(B, Plug(s_evse) with { Connectors = [weak] });
+        LegId leg = new(_world.Confirm(A, Leg(s_evse, 0, 4_000)), 1);
+        _world.Submit(B, Plug(s_evse));
+
+        // Half an hour at 22 kW is 11 kWh, which cost 22.00.
+        Assert.Equal(440, Break(leg));
+    }
+
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 800)]
+    public void An_eMSP_earns_no_penalty_by_blocking_the_EVSE_with_its_own_car(
+        bool isOwnCar, long penalty)
+    {
+        LegId leg = new(_world.Confirm(A, Leg(s_evse, 1, 4_000)), 1);
+        Charging.Plug staying = Charging.Plug.Confirmed(_world, isOwnCar ? A : C, s_evse, 0);
+        staying.Begin();
+        _world.AppendAt(staying.At(minutes: 40));
+
+        Assert.Equal(penalty, Break(leg, BreakReason.Occupied));
+    }
+
+    [Theory]
+    [InlineData("Asia/Tokyo")]
+    [InlineData("America/New_York")]
+    public void A_waiting_leg_at_the_end_of_time_is_rejected_before_it_is_priced(string zone)
+    {
+        OcpiPrice price = new(PriceDimension.Energy, 1_000_000, null, 1);
+        OcpiTariff byNight = new(
+            Currency.Brl, TaxIncluded.NotApplicable,
+            [new OcpiElement([price], new PriceRestrictions(EndTime: new TimeOnly(6, 0)))],
+            null, null, LocalClock.Version);
+        _world.Submit(B, Site(B) with { TimeZone = zone });
+        _world.Submit(B, new PutOcpiTariff(TariffOf(B), byNight));
+        _world.Hold(C, Leg(Evse(C), 0));
+        TimeWindow last = new(
+            Timestamp.Parse("9999-12-31T22:00:00Z"), Timestamp.Parse("9999-12-31T23:55:00Z"));
+        LegRequest far = Leg(s_evse, 1) with { Tariff = byNight.Hash(), Window = last };
+
+        Assert.Equal(
+            ReasonCode.WindowTooFar,
+            Ask(Trip(Leg(Evse(C), 0), far) with { Wait = new WaitRequest(Slot(0).From, []) }));
+    }
+
     [Theory]
     [InlineData(false, 20_000_000)]
     [InlineData(true, 800)]
@@ -119,9 +167,9 @@ public class PriceCapTests
 
     private ReasonCode? Ask(Body body) => _world.Submit(A, body).Outcome.Reason?.Code;
 
-    private long Break(LegId leg)
+    private long Break(LegId leg, BreakReason reason = BreakReason.Faulted)
     {
-        LegBreak said = new(leg, s_evse, BreakReason.Faulted, _world.State.Time);
+        LegBreak said = new(leg, s_evse, reason, _world.State.Time);
         Assert.Equal(Outcome.Applied, _world.Submit(B, new BreakLeg(said, null)).Outcome);
         return _world.State.Of(Tables.BrokenLegs)[leg].Penalty.Amount;
     }
