@@ -32,7 +32,7 @@ internal static class BlockBench
             DefaultValueFactory = _ => "",
         };
         Option<int> bookings = BenchCommand.Number(
-            "--bookings", 1_450, 10, 1_450, "Bookings of each of the 96 background EVSEs");
+            "--bookings", 1_150, 10, 1_150, "Bookings of each of the 96 background EVSEs");
         Option<int> runs = BenchCommand.Number(
             "--runs", 5, 1, 100, "Runs of each block, of which the fastest counts");
         Option<FileInfo?> json =

@@ -52,7 +52,13 @@ internal static class PeriodSchedule
         Period open = state.Periods.Get(DueCdrs.OpenNumber(state));
         if (PeriodClosing.RefuseWhileNetted(state, open.Number - 1) is not null)
         {
-            Set(state, state.Time);
+            // A parked step does not finish soon, and asking in every block would make blocks.
+            bool isParked = ParkedWork.Has(state, TimerWork.Of(new DeadlineSubject(
+                DeadlineKind.PeriodNetting, PeriodClosing.IdOf(open.Number - 1))));
+            if (!isParked)
+            {
+                Set(state, state.Time);
+            }
         }
         else if (PeriodRules.ClosableFrom(state, open.Number) is var from && state.Time < from)
         {

@@ -46,7 +46,10 @@ internal static class UndatedCdrs
             CdrRules.Accept(state, id);
         }
 
-        Deadlines.Set(state, DeadlineKind.UndatedCdrs, Subject, state.Time);
+        if (!state.Of(Tables.UndatedCdrs).Rows.IsEmpty)
+        {
+            Deadlines.Set(state, DeadlineKind.UndatedCdrs, Subject, state.Time);
+        }
     }
 
     public static IEnumerable<KeyValuePair<SessionId, bool>> Derive(StateRows rows) =>

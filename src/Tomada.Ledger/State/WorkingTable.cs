@@ -153,10 +153,15 @@ public sealed class WorkingTable<TKey, TValue> : WorkingTable
             _changes = null;
         }
 
+        // Also if the value is equal: arrays compare by reference, which differs between members.
+        if (isNow || row.Change.IsNow)
+        {
+            Count(row, isNow, now);
+        }
+
         if (row.Change.IsNow != isNow
             || !EqualityComparer<TValue>.Default.Equals(row.Change.Now, now))
         {
-            Count(row, isNow, now);
             _newest = new Overwritten(row, row.Change.IsNow, row.Change.Now, _newest);
             _written.Push(this);
             Set(row, isNow, now);

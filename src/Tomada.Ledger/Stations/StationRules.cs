@@ -38,11 +38,7 @@ internal static class StationRules
             return Outcome.Refused(ReasonCode.ZoneOfBookedSite, published.TimeZone);
         }
 
-        if (!isKnown || published != body)
-        {
-            state.Locations.Put(body.Location, body);
-        }
-
+        state.Locations.Put(body.Location, body);
         return Outcome.Applied;
     }
 

@@ -32,10 +32,7 @@ internal static class CalendarRules
             at = FirstEndingAfter(row, booking.Window.From);
         }
 
-        int most = state.Edition.BoundsWork
-            ? LedgerLimits.BoundedBookingsMax
-            : LedgerLimits.BookingsMax;
-        if (row.Length >= most)
+        if (row.Length >= BookingsMax(state, booking.Window))
         {
             return false;
         }
@@ -118,6 +115,17 @@ internal static class CalendarRules
         !state.Edition.BoundsWork
         && state.EffectCount < LedgerLimits.ExpiriesPerProposalMax
         && TripRules.ExpireIfDue(state, booking.Leg.Trip);
+
+    private static int BookingsMax(Working state, TimeWindow window)
+    {
+        if (!state.Edition.BoundsWork)
+        {
+            return LedgerLimits.BookingsMax;
+        }
+
+        bool isNear = window.From.UnixMs < state.Time.UnixMs + LedgerLimits.WindowMaxMs;
+        return LedgerLimits.BoundedBookingsMax - (isNear ? 0 : LedgerLimits.NearBookingsReserved);
+    }
 
     private static int IndexOf(ImmutableArray<Booking> row, LegId leg)
     {

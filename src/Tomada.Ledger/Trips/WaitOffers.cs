@@ -7,11 +7,15 @@ namespace Tomada.Ledger;
 /// <summary>Free time of an EVSE that some waiting trips have not been offered yet.</summary>
 /// <param name="Window">The time that became free.</param>
 /// <param name="Next">The first place that has not had its turn.</param>
-public sealed record PendingOffer(TimeWindow Window, WaitPlace Next)
+/// <param name="Later">Time that became free meanwhile. It is offered to the whole list
+/// afterwards; starting again each time would let a member keep the last places from their turn.
+/// </param>
+public sealed record PendingOffer(TimeWindow Window, WaitPlace Next, TimeWindow? Later = null)
 {
     public static Codec<PendingOffer> Codec { get; } = RecordCodec<PendingOffer>.Versioned(1)
         .Field(1, "window", x => x.Window, TimeWindow.Codec)
-        .Field(2, "next", x => x.Next, WaitPlace.Codec);
+        .Field(2, "next", x => x.Next, WaitPlace.Codec)
+        .OptionalValue(3, "later", x => x.Later, TimeWindow.Codec);
 }
 
 /// <summary>
@@ -53,6 +57,10 @@ internal static class WaitOffers
             parts,
             ImmutableSortedDictionary<EvseId, TimeWindow>.Empty.Add(evse, offer.Window),
             [(offer.Next, evse)]);
+        if (offer.Later is { } later && WaitingList.At(state, evse) is [var first, ..])
+        {
+            Postpone(state, evse, new PendingOffer(later, first));
+        }
     }
 
     /// <summary>Goes through the lists of all offered EVSEs together, in the order of places.
@@ -63,8 +71,9 @@ internal static class WaitOffers
         ImmutableSortedDictionary<EvseId, TimeWindow> free,
         SortedSet<(WaitPlace Place, EvseId Evse)> turns)
     {
+        // It stays out of the steps that are reserved for each member's transactions.
         long end = Math.Min(
-            state.Work.Steps + LedgerLimits.TimerStepMax, LedgerLimits.BlockStepsMax);
+            state.Work.Steps + LedgerLimits.TimerStepMax, LedgerLimits.SharedStepsMax);
         WaitPlace? tried = null;
         while (turns.Count > 0 && state.Work.Steps < end && !parts.IsFull(TimerKind.WaitingTrip))
         {
@@ -124,9 +133,8 @@ internal static class WaitOffers
         WorkingTable<EvseId, PendingOffer> pending = state.Of(Tables.PendingOffers);
         if (pending.TryGet(evse, out PendingOffer? older))
         {
-            pending.Put(evse, new PendingOffer(
-                WaitingList.Spanning(older.Window, offer.Window),
-                older.Next < offer.Next ? older.Next : offer.Next));
+            TimeWindow later = WaitingList.Spanning(older.Later ?? offer.Window, offer.Window);
+            pending.Put(evse, older with { Later = later });
             return;
         }
 

@@ -50,6 +50,32 @@ public class ParkedWorkTests
     }
 
     [Fact]
+    public void A_period_whose_netting_is_parked_does_not_make_the_next_one_ask_in_every_block()
+    {
+        LedgerWorld world = WithStations(Rules.Default with { PeriodMs = 86_400_000 });
+        for (int first = 0; first < 17 * 16; first += 16)
+        {
+            // More penalties than one step of the netting takes.
+            TripId trip = world.Hold(
+                A, [.. Enumerable.Range(first, 16).Select(slot => Leg(Evse(B), slot))]);
+            LegId[] legs = [.. Enumerable.Range(1, 16).Select(number => new LegId(trip, number))];
+            world.Submit(B, new AcceptLegs([.. legs]));
+            world.SubmitAll(B, legs.Select(leg => new BreakLeg(
+                new LegBreak(leg, Evse(B), BreakReason.Faulted, world.State.Time), null)));
+        }
+
+        world.AppendAt(world.State.NextDeadline!.Value);
+        LedgerState state = BlockExecution.Build(
+            world.State, [], new Timestamp(world.State.Time.UnixMs + 1), A, [1], Verify,
+            [new TimerWork(TimerKind.Deadline, "1", DeadlineKind.PeriodNetting)]).After;
+        Assert.Single(state.Of(Tables.Parked));
+
+        state = BlockExecution.Build(state, [], state.NextDeadline!.Value, A, [1], Verify).After;
+
+        Assert.False(state.NextDeadline <= state.Time);
+    }
+
+    [Fact]
     public void Edition_2_does_not_obey_a_request_to_park()
     {
         DueWork due = DueWork.Expiry(WithStations(Rules.Default with { Edition = 2 }));

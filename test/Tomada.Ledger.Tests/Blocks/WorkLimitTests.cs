@@ -133,17 +133,58 @@ public class WorkLimitTests
     }
 
     [Fact]
-    public void A_calendar_has_a_limited_number_of_bookings()
+    public void A_calendar_that_is_full_far_ahead_still_takes_bookings_for_today()
     {
+        const int far = LedgerLimits.BoundedBookingsMax - LedgerLimits.NearBookingsReserved;
         LegRequest[] legs =
         [
-            .. Enumerable.Range(0, LedgerLimits.BoundedBookingsMax + 1)
+            .. Enumerable.Range(200, far + 1)
                 .Select(i => Leg(Evse(A), 0) with { Window = Quarter(i) }),
         ];
         _world.SubmitAll(A, legs[1..].Chunk(16).Select(
             some => Trip(some) with { DecideWithinMs = Rules.DecisionMostMs }));
 
         Assert.Equal(ReasonCode.WindowTaken, _world.Submit(A, Trip(legs[0])).Outcome.Reason?.Code);
+        _world.Hold(C, Leg(Evse(A), 0));
+    }
+
+    [Fact]
+    public void A_member_that_keeps_freeing_time_cannot_keep_the_last_waiting_trip_from_its_turn()
+    {
+        TripId holder = _world.Confirm(B, Leg(s_evse, 10));
+        _world.Confirm(B, Leg(s_evse, 40));
+        ImmutableArray<LegRequest> neverHeld =
+            [.. Enumerable.Range(10, 16).Select(i => Leg(s_evse, i, i == 25 ? 0 : 5_000))];
+        ProposeTrip costly = Trip([.. Enumerable.Range(40, 16).Select(i => Leg(s_evse, i))]) with
+        {
+            Wait = new WaitRequest(Slot(10).From, [.. Enumerable.Repeat(neverHeld, 12)]),
+        };
+        TripId[] blockers = [.. Enumerable.Range(0, 30).Select(_ => Wait(A, costly))];
+        TripId honest = Wait(C, Waiting([Leg(s_evse, 10)], 0));
+
+        _world.Submit(B, new CancelTrip(holder));
+        for (int i = 0; i < 50 && _world.State.Trips[honest].State == TripState.Waiting; i++)
+        {
+            _world.Submit(A, new SnoozeTrip(blockers[0], _world.State.Time));
+        }
+
+        Assert.Equal(TripState.Held, _world.State.Trips[honest].State);
+    }
+
+    [Fact]
+    public void The_work_of_a_block_is_the_same_for_its_leader_and_for_those_who_decode_it()
+    {
+        // The leader's two transactions share one array; decoded copies do not.
+        PutLocation body = Site(A) with { Hours = ManySpans() };
+        LedgerState follower = _world.State;
+        for (int i = 0; i < 2; i++)
+        {
+            AppliedBlock built = _world.Append([_world.Transaction(A, body)]);
+            Assert.True(BlockExecution.TryApply(
+                follower, built.Block, Verify, out AppliedBlock? repeated, out _));
+            Assert.Equal(built.Steps, repeated!.Steps);
+            follower = repeated.After;
+        }
     }
 
     private static TimeWindow Quarter(int number) => new(
@@ -164,6 +205,9 @@ public class WorkLimitTests
         ],
         [],
         []);
+
+    private TripId Wait(CompanyId company, ProposeTrip trip) =>
+        Assert.IsType<TripWaits>(_world.Submit(company, trip).Effects[0]).Trip;
 
     private SignedTransaction[] Flood(CompanyId company, int count) =>
         [.. Enumerable.Range(0, count).Select(_ => _world.Transaction(company, Site(company)))];
