@@ -42,8 +42,9 @@ internal sealed class Complaints(CompanyId self)
         }
 
         SortedSet<CompanyId> served = Served(block);
-        // A former member may still have matters to finish; admission knows whether it does.
-        foreach (CompanyId company in state.Members.Keys.Concat(state.Parties.Keys))
+        // Not for former members: one could force leader changes by hiding a transaction from the
+        // leader, and no vote could stop it.
+        foreach (CompanyId company in state.Members.Keys)
         {
             bool waits = !served.Contains(company) && pending.Of(company).Any(each =>
                 Admission.Refuse(state, each, blockTime, VerifiedSignatures.Before) is null);
