@@ -79,10 +79,13 @@ internal sealed partial class ClearingDesk(DeskLedger ledger, Submitter submitte
         int powerW = _powerW.TryGetValue(cdr.Session, out int atStart)
             ? atStart
             : EnergyCheck.PowerOf(state.Evses[cdr.Evse].Published);
-        if (EnergyCheck.DisputeOf(state, cdr, powerW) is { } dispute)
+
+        // Edition 1 has no disputes, and a CDR without an acknowledgement would never be paid.
+        if (EnergyCheck.DisputeOf(state, cdr, powerW) is { } dispute
+            && state.Edition.Reads(dispute))
         {
-            bool isPossible = state.Edition.Reads(dispute)
-                && DisputeOffer.Stands(state, ledger.Self, cdr.Session, cdr.Total.Currency);
+            bool isPossible =
+                DisputeOffer.Stands(state, ledger.Self, cdr.Session, cdr.Total.Currency);
             return isPossible ? dispute : null;
         }
 
