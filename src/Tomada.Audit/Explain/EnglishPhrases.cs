@@ -152,6 +152,8 @@ internal sealed class EnglishPhrases : IPhrases
         MemberApproved => "a quorum stands behind the change",
         MembersChanged each => $"the members changed, {ChangeOf(each.Concluded.Change)}",
         DeadlineRan => "scheduled work of the rules ran",
+        WorkParked each => $"scheduled work failed and is parked: {each.Work}",
+        WorkReleased each => $"parked work is due again: {each.Work}",
         MemberChangeWaits => "the change waits until enough are ready",
         MemberProposalEnded each => $"the proposal ended as {each.End}",
         EquivocationProven each => $"{each.Guilt.Guilty} is proven guilty",

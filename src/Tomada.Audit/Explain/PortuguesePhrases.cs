@@ -153,6 +153,8 @@ internal sealed class PortuguesePhrases : IPhrases
         MemberApproved => "um quórum apoia a mudança",
         MembersChanged each => $"os membros mudaram: {ChangeOf(each.Concluded.Change)}",
         DeadlineRan => "uma tarefa agendada das regras foi executada",
+        WorkParked each => $"uma tarefa agendada falhou e foi suspensa: {each.Work}",
+        WorkReleased each => $"uma tarefa suspensa volta a ser executada: {each.Work}",
         MemberChangeWaits => "a mudança espera até que bastantes estejam prontos",
         MemberProposalEnded each => each.End switch
         {

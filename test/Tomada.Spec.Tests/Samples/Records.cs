@@ -116,7 +116,7 @@ internal static class Records
     public static BrokenLeg Broken { get; } = new(
         Sample.Leg, Sample.B, Sample.A, BreakReason.Faulted, true,
         Sample.Start.Plus(TimeSpan.FromMinutes(20)), 200,
-        BrokenLeg.PenaltyOf(Sample.Request, Sample.A, 200), null);
+        BrokenLeg.PenaltyOf(new Leg(1, Sample.Request, LegState.Broken, 0), Sample.A, 200), null);
 
     public static Party Party { get; } =
         new(Sample.Founders[2].Member, PartyStatus.Removed, Sample.Start);
@@ -212,6 +212,7 @@ internal static class Records
         new LossesReturned(1, [Lost]),
         new PaymentDenied(1, 1, Dispute.At.Plus(TimeSpan.FromDays(3))),
         new PaymentWrittenOff(1, 1),
+        new DeadlineRan(new DeadlineSubject(DeadlineKind.WaitingOffer, Sample.Evse.ToString())),
         new WorkParked(
             TimerWork.Of(new DeadlineSubject(DeadlineKind.TripDecision, Sample.Trip.ToString()))),
         new WorkReleased(TimerWork.All(TimerKind.PeriodSchedule)),

@@ -169,6 +169,7 @@ internal static class Format
         Of("LossesReturned", LossesReturned.Codec),
         Of("PaymentDenied", PaymentDenied.Codec),
         Of("PaymentWrittenOff", PaymentWrittenOff.Codec),
+        Of("DeadlineRan", DeadlineRan.Codec),
     ];
 
     public static IReadOnlyList<KnownType> State { get; } =
@@ -186,6 +187,7 @@ internal static class Format
         Of("Leg", Leg.Codec),
         Of("WaitingTrip", WaitingTrip.Codec),
         Of("WaitPlace", WaitPlace.Codec),
+        Of("PendingOffer", PendingOffer.Codec),
         Of("Booking", Booking.Codec),
         Of("BrokenLeg", BrokenLeg.Codec),
         Of("ConductId", ConductId.Codec),

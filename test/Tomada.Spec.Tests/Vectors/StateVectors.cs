@@ -194,6 +194,14 @@ internal sealed class StateVectors
             Sample.Start.Plus(TimeSpan.FromSeconds(30)));
         rows.Add(Tables.FreeForWaiting, Sample.Evse, Sample.Window);
         rows.Add(Tables.Conducts, ConductId.Of(Sample.B, Sample.Start), new Conduct(1, 2, 3));
+        rows.Add(
+            Tables.PendingOffers,
+            Sample.Evse,
+            new PendingOffer(
+                Sample.Window,
+                new WaitPlace(PriorityClass.Normal, Sample.Start, 1, Sample.Trip),
+                Sample.Window));
+        rows.Add(Tables.UpgradedTo, Tables.OnlyRow, 3);
         rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         return rows;
     }

@@ -1369,12 +1369,12 @@ export interface components {
         LedgerAccountId: {
             /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
             company: string;
-            /** @description One of CLEARING, SUSPENSE, SETTLEMENT, PAID. */
+            /** @description One of CLEARING, SUSPENSE, SETTLEMENT, PAID, WRITTEN_OFF. */
             kind: string;
             /** @description An ISO 4217 code as BRL. */
             currency: string;
         };
-        /** @description The home company has seen the CDR; its window to dispute begins. */
+        /** @description The eMSP has seen the CDR. Before edition 3, this starts its deadline. */
         LedgerAcknowledgeCdr: {
             /** @description Trip/number/attempt. */
             session: string;
@@ -1419,7 +1419,7 @@ export interface components {
             at: components["schemas"]["Time"];
             /** @description Of the rules at that time; 0 when they name no penalty. An integer from 0 to 1000. */
             permille: number;
-            /** @description Of the owner: so much of the leg's price cap, rounded half-even to minor units. Of the home: what the price list asks for a reservation that expires. Zero when a company breaks a leg of its own trip. */
+            /** @description Of the owner: so much of the leg's price, rounded half-even to minor units. Of the home: what the price list asks for a reservation that expires. Zero when a company breaks a leg of its own trip. */
             penalty: components["schemas"]["Money"];
             /** @description The period that netted it; absent when it has not been netted, or when nothing is owed. An integer from 1 to 1000000. */
             settledIn?: number;
@@ -1429,6 +1429,8 @@ export interface components {
             state?: string;
             /** @description When a dispute about it had come to nothing. */
             stoodAt?: components["schemas"]["Time"];
+            /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee of edition 2 and for a penalty of the CPO. True or false. */
+            isPricedByOcpi?: boolean;
         };
         /** @description The home company takes back a trip, or one leg of it, before the car's time has come. Nobody owes anything. */
         LedgerCancelTrip: {
@@ -1584,6 +1586,17 @@ export interface components {
             /** @description From which on new holds are refused. */
             limit: components["schemas"]["Money"];
         };
+        /** @description A deadline did work that has no other effect. A block without entries is never decided, so the work would otherwise stay due. */
+        LedgerDeadlineRan: {
+            subject: components["schemas"]["LedgerDeadlineSubject"];
+        };
+        /** @description Whose deadline: the kind, and the text of the trip, leg or session. */
+        LedgerDeadlineSubject: {
+            /** @description One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
+            kind: string;
+            /** @description Text of 1 to 200 UTF-8 bytes without control characters. */
+            id: string;
+        };
         /** @description The creditor says that a reported payment has not come: members that are no party decide. */
         LedgerDenyPayment: {
             /** @description A closed period. An integer from 1 to 1000000. */
@@ -1629,9 +1642,9 @@ export interface components {
         };
         /** @description What an entry changed beyond what its transaction says by itself. Owners, desks and auditors follow the log through these. Numbers are never reused. */
         LedgerEffect: {
-            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, SessionStarted, CdrIssued, CdrPriced, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, or what later releases add. */
+            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, SessionStarted, CdrIssued, CdrPriced, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
         };
         /** @description The owner brings a session's end; the rules compute the CDR in the same block. */
         LedgerEndSession: {
@@ -1909,7 +1922,7 @@ export interface components {
             /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
             to: string;
             amount: components["schemas"]["Money"];
-            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED. */
+            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
             state: string;
             referenceHash?: components["schemas"]["Digest"];
             /** @description One of LOSS, COVER, KEPT. */
@@ -1936,8 +1949,15 @@ export interface components {
             period: number;
             /** @description The payment. An integer from 1 to 1000. */
             number: number;
-            /** @description Overdue, and then its debtor gets no new holds; contested when its debtor had reported it. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED. */
+            /** @description Overdue, and then its debtor gets no new holds; contested when its debtor had reported it. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
             state: string;
+        };
+        /** @description A quorum wrote off a payment. It was not paid, and it is no longer open. */
+        LedgerPaymentWrittenOff: {
+            /** @description An integer from 1 to 1000000. */
+            period: number;
+            /** @description An integer from 1 to 1000. */
+            number: number;
         };
         /** @description A settlement period on the ledger. */
         LedgerPeriod: {
@@ -2220,7 +2240,7 @@ export interface components {
             creditLimit: number;
             /** @description Speed of the ledger clock; 1 unless genesis says simulated; 1 to 7,200. An integer from 1 to 7200. */
             clockFactor: number;
-            /** @description What an owner owes the home company for a confirmed leg that it breaks, in thousandths of the leg's price cap; 1 to 1,000, default 200; absent: nothing. An integer from 1 to 1000. */
+            /** @description What an owner owes the home company for a confirmed leg that it breaks, in thousandths of the leg's price; 1 to 1,000, default 200; absent: nothing. An integer from 1 to 1000. */
             breakPenaltyPermille?: number;
             /** @description What the time of a car that stays after its window may cost beside the leg's price cap, in thousandths of that cap; 1 to 10,000, default 1,000; absent: nothing. An integer from 1 to 10000. */
             idleCapPermille?: number;
@@ -2387,6 +2407,15 @@ export interface components {
             /** @description A list of 1 to 32 items. */
             components: components["schemas"]["LedgerPriceComponent"][];
         };
+        /** @description One piece of timer work, which can be parked on its own. */
+        LedgerTimerWork: {
+            /** @description What the work does. One of DEADLINE, WAITING_TRIP, TRIP_RETIREMENT, PERIOD_RETIREMENT, TARIFF_CLEANUP, EVSE_CLEANUP, MEMBER_CHANGE, PERIOD_SCHEDULE, EDITION_UPGRADE. */
+            kind: string;
+            /** @description What it works on. Text of 1 to 200 UTF-8 bytes without control characters. */
+            id: string;
+            /** @description The kind of deadline; absent for all other work. One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
+            deadline?: string;
+        };
         /** @description A new P-256 key for TLS; the next handshake proves that it is held. */
         LedgerTlsKey: {
             /** @description SHA-256 of its SubjectPublicKeyInfo. */
@@ -2482,6 +2511,15 @@ export interface components {
             /** @description 64 bytes. 64 bytes. */
             signature: string;
         };
+        /** @description A member other than the debtor votes to write off an open payment, or withdraws that vote. */
+        LedgerVoteWriteOff: {
+            /** @description A closed period. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The payment. An integer from 1 to 1000. */
+            number: number;
+            /** @description True to write it off; false withdraws the member's vote. True or false. */
+            approves: boolean;
+        };
         /** @description A new Ed25519 key that signs votes; never one that anybody voted with. */
         LedgerVotingKey: {
             key: components["schemas"]["Digest"];
@@ -2514,6 +2552,14 @@ export interface components {
         LedgerWithdrawTariff: {
             /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
+        };
+        /** @description Timer work failed for a quorum, so the block skips it. Whoever repeats the block skips it too. The reason is not recorded, because it depends on the program. */
+        LedgerWorkParked: {
+            work: components["schemas"]["LedgerTimerWork"];
+        };
+        /** @description The rules changed, so parked work is due again. */
+        LedgerWorkReleased: {
+            work: components["schemas"]["LedgerTimerWork"];
         };
         /** @description One stop of a trip. */
         Leg: {
@@ -2705,7 +2751,7 @@ export interface components {
             code: string;
             /** @description Of a refusal: what and where, in English, as "leg 3: …". */
             reason?: string;
-            /** @description The rule that refused it. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, or what later rules add. */
+            /** @description The rule that refused it. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
             reasonCode?: string;
             /** @description The reason as a sentence in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -2723,7 +2769,7 @@ export interface components {
             to: string;
             /** @description How much. */
             amount: components["schemas"]["Money"];
-            /** @description Where it stands. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, or what later rules add. */
+            /** @description Where it stands. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, or what later rules add. */
             state: string;
             /** @description Digest of the payment's own reference. */
             reference?: components["schemas"]["Digest"];
@@ -3124,7 +3170,7 @@ export interface components {
             /** @description Of its block. */
             time: components["schemas"]["Time"];
             /** @description The record of its kind. */
-            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | Record<string, unknown>;
             /** @description What it changed; empty when refused. */
             effects: components["schemas"]["LedgerEffect"][];
         };

@@ -30,6 +30,8 @@ export const effects: Record<string, Consequence> = {
   MemberApproved: always('memberApproved'),
   MembersChanged: always('membersChanged'),
   DeadlineRan: always('deadlineRan'),
+  WorkParked: always('workParked'),
+  WorkReleased: always('workReleased'),
   MemberChangeWaits: always('memberWaits'),
   MemberProposalEnded: always('proposalEnded'),
   EquivocationProven: effect(

@@ -72,6 +72,8 @@ export const en = {
   memberApproved: 'enough companies stand behind the change',
   membersChanged: 'the members changed',
   deadlineRan: 'scheduled work of the rules ran',
+  workParked: 'scheduled work failed and is parked until the rules change',
+  workReleased: 'parked work is due again',
   memberWaits: 'the change waits until enough companies are ready',
   proposalEnded: 'the proposed change came to nothing',
   guilty: '{company} is proven guilty',

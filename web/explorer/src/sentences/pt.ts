@@ -75,6 +75,8 @@ export const pt: Record<Phrase, string> = {
   memberApproved: 'empresas suficientes apoiam a mudança',
   membersChanged: 'os membros mudaram',
   deadlineRan: 'uma tarefa agendada das regras foi executada',
+  workParked: 'uma tarefa agendada falhou e fica suspensa até que as regras mudem',
+  workReleased: 'uma tarefa suspensa volta a ser executada',
   memberWaits: 'a mudança espera até que empresas suficientes estejam prontas',
   proposalEnded: 'a mudança proposta não deu em nada',
   guilty: 'a culpa de {company} está provada',
