@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
@@ -267,7 +268,9 @@ internal sealed class ControlClient : IDisposable
     private static async Task<CommandException> RefusedAsync(
         HttpResponseMessage response, CancellationToken stop) => CommandException.Failed(
         ProblemDetail(await response.Content.ReadAsStringAsync(stop))
-        ?? $"HTTP {(int)response.StatusCode}");
+        ?? (response.StatusCode == HttpStatusCode.NotFound
+            ? "HTTP 404; the node may run an older version that lacks this command"
+            : $"HTTP {(int)response.StatusCode}"));
 
     private static string? ProblemDetail(string json)
     {

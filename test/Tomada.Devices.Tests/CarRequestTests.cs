@@ -72,14 +72,14 @@ public class CarRequestTests
     public async Task A_driver_ends_his_session_from_afar_and_hears_what_it_cost()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromDays(2));
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromHours(23));
         LegId leg = reserved.Legs!.Value[0].Leg;
         Assert.Equal(ReplyCode.Conflict, (await world.Car.StopAsync(leg, Stop)).Code);
         world.Hear = heard =>
         {
             if (heard is StationEvent.SessionStarted)
             {
-                // Without power it would stand there for two days.
+                // Without power it would stand there for a day.
                 world.Station.HoldBack(TripWorld.Evse, true);
             }
         };
@@ -139,7 +139,7 @@ public class CarRequestTests
     public async Task A_car_switched_off_while_it_charges_keeps_what_flowed_and_is_told_so()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromDays(2));
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromHours(23));
         using CancellationTokenSource off = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         world.Hear = heard =>
         {

@@ -68,7 +68,7 @@ public class ExtendTests
     public async Task Who_does_not_come_says_so_and_the_plug_is_free_at_once()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply made = await world.ConfirmedAsync(slot: 40, longer: TimeSpan.FromDays(3));
+        ReserveReply made = await world.ConfirmedAsync(slot: 40, longer: TimeSpan.FromHours(23));
         ReservedLegBody leg = made.Legs!.Value[0];
         world.Ledger.Pass(leg.Window.From.Since(world.Ledger.Now()));
         Assert.Null((await CostsAsync(world, made.Trip!.Value)).FreeUntil);

@@ -178,7 +178,7 @@ public sealed class LegAnswersTests : IDisposable
             new TimeWindow(from, from.Plus(TimeSpan.FromHours(1))),
             5_000,
             _ledger.State.TariffHashes.Values.Single(),
-            new Money(100, Currency.Brl),
+            new Money(1_000, Currency.Brl),
             Digest.Of([8]));
         Submission held = _ledger.Submit(
             new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request], replaces));

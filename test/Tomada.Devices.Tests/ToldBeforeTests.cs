@@ -77,7 +77,7 @@ public sealed class ToldBeforeTests
         TimeWindow window = world.Slot(80);
         Task<Reply> asked = world.Car.ReserveAsync(
             new ReserveRequest(
-                [new LegBody(s_evse, window with { Until = world.Slot(200).Until }, 1_000)],
+                [new LegBody(s_evse, window with { Until = world.Slot(126).Until }, 1_000)],
                 DecideWithinMs: 3_600_000),
             Stop);
         Trip held = await ledger.WaitForAsync(state => state.Trips.Values.FirstOrDefault());

@@ -69,7 +69,8 @@ public class ToldMoneyTests
         _world.Confirm(LedgerWorld.C, LedgerWorld.Leg(s_evse, 3));
         Assert.Equal("br-aaa owes br-bbb 7999 of 10000, near: False", Limit());
 
-        TripId more = _world.Submit(LedgerWorld.A, LedgerWorld.Trip(LedgerWorld.Leg(s_evse, 4, 1)))
+        LegRequest oneCent = LedgerWorld.Leg(s_evse, 4, 1) with { EnergyWh = 5 };
+        TripId more = _world.Submit(LedgerWorld.A, LedgerWorld.Trip(oneCent))
             .Effects.OfType<TripHeld>().Single().Trip;
         Assert.Equal("br-aaa owes br-bbb 8000 of 10000, near: True", Limit());
 

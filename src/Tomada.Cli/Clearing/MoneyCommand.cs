@@ -98,6 +98,7 @@ internal static class MoneyCommand
                     CultureInfo.InvariantCulture,
                     $"period {each.Number}, payment {open.Number}: {open.From} pays {open.To} "
                     + $"{open.Amount}; {Stands(open)}{Late(money, each.Number, open.Number)}")
+                    + Contest(Find(money, "open", each.Number, open.Number))
                     + WriteOffVotes(money, each.Number, open.Number);
             }
         }
@@ -138,6 +139,19 @@ internal static class MoneyCommand
             : "";
     }
 
+    private static string Contest(JsonElement open)
+    {
+        if (open.ValueKind != JsonValueKind.Object || !open.TryGetProperty("contest", out var json))
+        {
+            return "";
+        }
+
+        PaymentContest contest = ReadOne(json, PaymentContest.Codec);
+        string denied = contest.Denial is null ? "" : "; the creditor denies that it was paid";
+        return denied + string.Concat(contest.Votes.Select(
+            each => $"; {each.Company} voted {(each.IsPaid ? "paid" : "not paid")}"));
+    }
+
     private static string WriteOffVotes(JsonElement money, int period, int payment)
     {
         JsonElement open = Find(money, "open", period, payment);
@@ -151,9 +165,13 @@ internal static class MoneyCommand
             each.GetProperty("period").GetInt32() == period
             && each.GetProperty("payment").GetProperty("number").GetInt32() == payment);
 
-    internal static string Stands(Payment payment) => payment.ReferenceHash is not null
-        ? $"{payment.From} says that it is paid, {payment.To} has not confirmed it"
-        : "not paid yet";
+    internal static string Stands(Payment payment) => payment switch
+    {
+        { ReferenceHash: null } => "not paid yet",
+        { State: PaymentState.Overdue } =>
+            $"{payment.From} reported it, but it was found unpaid and counts as overdue",
+        _ => $"{payment.From} says that it is paid, {payment.To} has not confirmed it",
+    };
 
     private static IEnumerable<string> Positions(JsonElement positions)
     {

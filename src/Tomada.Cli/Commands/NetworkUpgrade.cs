@@ -92,7 +92,11 @@ internal static class NetworkUpgrade
 
         if (isLook)
         {
+            string voters =
+                before.Votes.Length == 0 ? "" : $" ({string.Join(", ", before.Votes)})";
             Console.WriteLine($"Everybody could follow edition {next}. Nothing was voted.");
+            Console.WriteLine(
+                $"{before.Votes.Length} of {before.VotesNeeded} votes so far{voters}.");
             return ExitCodes.Passed;
         }
 

@@ -48,8 +48,8 @@ internal static class ClearingReasons
                 "payment: {company} owes it, so only the other members can vote to write it off"),
             [ReasonCode.WriteOffTooEarly] = new(
                 OutcomeCode.WrongState,
-                "payment: its loss can still be shared among the debtor's creditors; vote again "
-                    + "after {until}"),
+                "payment: its loss can still be shared among the debtor's creditors; wait until it "
+                    + "has been overdue for the payment time, which is not before {until}"),
             [ReasonCode.PeriodTooShort] = new(
                 OutcomeCode.LimitExceeded,
                 "period: the rules set a period length, so {period} cannot be closed by hand "

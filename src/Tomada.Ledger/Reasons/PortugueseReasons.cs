@@ -203,8 +203,8 @@ internal static class PortugueseReasons
         (ReasonCode.WriteOffByDebtor,
             "payment: {company} é a devedora; só os outros membros podem votar pela baixa"),
         (ReasonCode.WriteOffTooEarly,
-            "payment: a perda ainda pode ser dividida entre os credores; vote de novo depois de "
-                + "{until}"),
+            "payment: a perda ainda pode ser dividida entre os credores; espere até que o atraso "
+                + "dure um prazo de pagamento, o que não ocorre antes de {until}"),
         (ReasonCode.PeriodTooShort,
             "period: as regras fixam a duração dos períodos; {period} não pode ser fechado "
                 + "manualmente antes de {from}"),

@@ -53,14 +53,21 @@ internal static class NoShowControl
             return false;
         }
 
-        // An offline station may have started a session, which could then not be billed.
-        StationEvseShown? evse = stations.Where(each => each.IsOnline)
-            .SelectMany(each => each.Evses)
-            .FirstOrDefault(each => each.Evse.Name == name || each.Evse.ToString() == name);
+        (bool isOnline, StationEvseShown? evse) = stations
+            .SelectMany(station => station.Evses.Select(each => (station.IsOnline, Shown: each)))
+            .FirstOrDefault(
+                each => each.Shown.Evse.Name == name || each.Shown.Evse.ToString() == name);
         if (evse is null)
         {
-            why = $"evse: no connected charging station of this company has an EVSE '{name}'; "
-                + "check the ID with 'tomada company list', and that the station is online";
+            why = $"evse: no charging station of this company has an EVSE '{name}'; "
+                + "check the ID with 'tomada company list'";
+            return false;
+        }
+
+        if (!isOnline)
+        {
+            why = $"evse: {evse.Evse} is offline and may have started a session; "
+                + "try again when its station is online";
             return false;
         }
 

@@ -86,6 +86,25 @@ public class MoneyTests
         Lines(Released)[^1],
         StringComparison.Ordinal);
 
+    [Fact]
+    public void A_payment_that_was_found_unpaid_shows_the_denial_and_the_votes()
+    {
+        string hash = new('c', 64);
+        string found = Released.Replace(
+            "\"INSTRUCTED\"", $"\"OVERDUE\", \"referenceHash\": \"{hash}\"",
+            StringComparison.Ordinal);
+        string open = $$"""
+            , "open": [{"period": 3, "payment": {"number": 1}, "contest": {"denial": "{{hash}}",
+              "votes": [{"company": "br-ccc", "isPaid": false}]} }]
+            """;
+
+        Assert.EndsWith(
+            "br-aaa reported it, but it was found unpaid and counts as overdue; the creditor "
+                + "denies that it was paid; br-ccc voted not paid",
+            Lines(found + open)[^1],
+            StringComparison.Ordinal);
+    }
+
     private static string[] Lines(string fields)
     {
         using JsonDocument money = JsonDocument.Parse($"{{{fields}}}");

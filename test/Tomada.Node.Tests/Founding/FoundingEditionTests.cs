@@ -26,9 +26,10 @@ public sealed class FoundingEditionTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(3)]
     public void Founders_begin_with_the_newest_edition_that_all_of_them_follow(int edition)
     {
-        Rules rules = edition == 1 ? s_first : Rules.Default;
+        Rules rules = edition == 1 ? s_first : Rules.Default with { Edition = edition };
         FoundingMachine machine = Machine(s_low);
         machine.Step(new FoundingInput.CandidateUp(s_high) { Edition = new Edition(edition) });
         Assert.Equal(
