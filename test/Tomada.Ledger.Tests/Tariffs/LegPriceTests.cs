@@ -74,9 +74,10 @@ public class LegPriceTests
     public void The_suggested_cap_covers_the_reservation_fee_of_a_tariff_with_a_maximum_price()
     {
         OcpiPrice fee = new(PriceDimension.Flat, 5_000_000, null, 1);
-        OcpiTariff tariff = Tariff(
+        OcpiTariff unlimited = Tariff(
             new OcpiElement([fee], new PriceRestrictions(Reservation: ReservationKind.Reservation)),
-            new OcpiElement([fee, Energy(1)])) with { MaxPrice = new PriceLimit(90_000_000, null) };
+            new OcpiElement([fee, Energy(1)]));
+        OcpiTariff tariff = unlimited with { MaxPrice = new PriceLimit(90_000_000, null) };
 
         Assert.Equal(2_000, Cost(tariff, Session(0, 10, 20, 0, 10_000)));
         Assert.InRange(TariffBook.Most(tariff, Window(0, 30), 10_000).Amount, 2_000, 2_001);

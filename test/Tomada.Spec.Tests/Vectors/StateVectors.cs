@@ -167,10 +167,7 @@ internal sealed class StateVectors
         rows.Add(Tables.Readings, Sample.Session, Records.Readings);
         rows.Add(Tables.CdrPrices, Sample.Session, Records.Price);
         rows.Add(Tables.ChargedUntil, Sample.Evse, Sample.Start);
-        rows.Add(
-            Tables.Holds,
-            Sample.Leg,
-            new Hold(Sample.Leg, Sample.A, Sample.Request.PriceCap));
+        rows.Add(Tables.Holds, Sample.Leg, new Hold(Sample.Leg, Sample.A, Sample.Request.PriceCap));
         rows.Add(Tables.Accounts, Records.Owed, new Account(4_730, 0));
         rows.Add(Tables.Periods, 1, Records.Period);
         rows.Add(
@@ -194,17 +191,16 @@ internal sealed class StateVectors
             Sample.Start.Plus(TimeSpan.FromSeconds(30)));
         rows.Add(Tables.FreeForWaiting, Sample.Evse, Sample.Window);
         rows.Add(Tables.Conducts, ConductId.Of(Sample.B, Sample.Start), new Conduct(1, 2, 3));
-        rows.Add(
-            Tables.PendingOffers,
-            Sample.Evse,
-            new PendingOffer(
-                Sample.Window,
-                new WaitPlace(PriorityClass.Normal, Sample.Start, 1, Sample.Trip),
-                Sample.Window));
+        rows.Add(Tables.PendingOffers, Sample.Evse, Offer);
         rows.Add(Tables.UpgradedTo, Tables.OnlyRow, 3);
         rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         return rows;
     }
+
+    private static PendingOffer Offer => new(
+        Sample.Window,
+        new WaitPlace(PriorityClass.Normal, Sample.Start, 1, Sample.Trip),
+        Sample.Window);
 
     /// <summary>A part of a snapshot with one row in each of two tables.</summary>
     public static StatePart SnapshotPart { get; } = new(
