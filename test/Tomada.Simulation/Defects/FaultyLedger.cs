@@ -1,6 +1,5 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using Tomada.Ledger;
 
 namespace Tomada.Simulation.Defects;
 
@@ -28,7 +27,11 @@ internal static class FaultyLedger
 
     private static byte[] Overwrite(string[] methods, byte[] body)
     {
-        byte[] assembly = File.ReadAllBytes(typeof(LedgerState).Assembly.Location);
+        // From its own output folder: the copy beside a test may have native code, which would run
+        // instead of the changed body.
+        DirectoryInfo tests = new(AppContext.BaseDirectory);
+        byte[] assembly = File.ReadAllBytes(
+            Path.Combine(tests.Parent!.Parent!.FullName, Project, tests.Name, $"{Project}.dll"));
         using PEReader file = new([.. assembly]);
         MetadataReader names = file.GetMetadataReader();
         ILookup<string, int> addresses = names.MethodDefinitions.Select(names.GetMethodDefinition)
