@@ -64,7 +64,7 @@ public partial class SourceTests
     public void One_word_is_used_for_nothing() => Faults.AssertNone(
         from each in AllLines(Repository.Sources())
         where WordForNothing().IsMatch(SourceCode.WithoutWords(each.Text))
-        select $"{each.Place} uses the word that docs/words.md keeps free: {each.Text.Trim()}");
+        select $"{each.Place} uses the word that the glossary avoids: {each.Text.Trim()}");
 
     [Fact]
     public void No_file_knows_the_machine_it_was_written_on()
