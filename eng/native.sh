@@ -33,8 +33,9 @@ if [ ! -x "$compiler" ]; then
 fi
 
 # What a process needs to start and to serve. All else is compiled where it is called, as ever.
-names=(tomada Tomada.{Audit,Consensus,DeviceApi,Devices,Ledger,Node,Ocpp,Primitives,Replication}
-  Tomada.{Routing,Transparency} MQTTnet MQTTnet.{AspNetCore,Server} Microsoft.Data.Sqlite
+names=(tomada Tomada.{Api,Audit,Common,Consensus,Demo,DeviceApi,Devices,Import,Ledger,Node,Ocpp}
+  Tomada.{Primitives,Replication,Routing,Settlement,Transparency}
+  MQTTnet MQTTnet.{AspNetCore,Server} Microsoft.Data.Sqlite
   NSec.Cryptography SQLitePCLRaw.{core,provider.e_sqlite3} Spectre.Console{,.Ansi}
   System.CommandLine Google.Protobuf Grpc.{AspNetCore.Server,Core.Api,Net.Client} NodaTime)
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
 namespace Tomada.Cli;
@@ -17,34 +18,14 @@ internal static class Options
     {
         Description = $"The company's id: {CompanyId.Allowed}.",
         Required = true,
-        CustomParser = result => Parse(result, CompanyId.Parse),
+        CustomParser = result => OptionValue.Parse(result, CompanyId.Parse),
     };
 
     /// <summary>A node's public address.</summary>
-    public static Uri? Address(ArgumentResult result) => Parse(
+    public static Uri? Address(ArgumentResult result) => OptionValue.Parse(
         result,
         text => Uri.TryCreate(text, UriKind.Absolute, out Uri? parsed)
             && parsed.Scheme is "http" or "https"
                 ? parsed
                 : throw new FormatException($"'{text}' is not an http or https address."));
-
-    /// <summary>Turns a format error into a usage error that names the option.</summary>
-    public static T? Parse<T>(ArgumentResult result, Func<string, T> parse) =>
-        Parse(result, parse, result.Tokens[0].Value);
-
-    /// <summary>The same for one of several values.</summary>
-    public static T? Parse<T>(ArgumentResult result, Func<string, T> parse, string value)
-    {
-        try
-        {
-            return parse(value);
-        }
-        catch (FormatException refused)
-        {
-            result.AddError(
-                $"{(result.Parent as OptionResult)?.IdentifierToken?.Value ?? result.Argument.Name}"
-                + $": {refused.Message}");
-            return default;
-        }
-    }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.Reflection;
+using Tomada.Common;
 using Tomada.Ledger;
 
 namespace Tomada.Cli;

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Node.Chain;
-using Tomada.Node.PublicApi;
-using Tomada.Node.PublicApi.Answers;
+using Tomada.Node.PublicApi.Network;
 
 namespace Tomada.Api.Tests;
 
@@ -33,14 +33,14 @@ public sealed class ConsensusTests(OneCompany company)
     public void A_share_is_told_by_the_length_that_it_kept_within()
     {
         int[] counts = new int[DecisionTimes.LongestMs.Length];
-        DecisionsAnswer none = ConsensusPages.DecisionsOf(counts);
+        DecisionsAnswer none = ConsensusEndpoints.DecisionsOf(counts);
         Assert.Equal((0, null, null), (none.Count, none.P50Ms, none.P99Ms));
         Assert.Empty(none.Took);
 
         counts[At(20)] = 96;
         counts[At(250)] = 3;
         counts[At(3_000)] = 1;
-        DecisionsAnswer some = ConsensusPages.DecisionsOf(counts);
+        DecisionsAnswer some = ConsensusEndpoints.DecisionsOf(counts);
         Assert.Equal((100, 20, 20, 250), (some.Count, some.P50Ms, some.P95Ms, some.P99Ms));
         Assert.Equal(
             [new(15, 20, 96), new(200, 250, 3), new(2_500, 3_000, 1)], some.Took);

@@ -1,7 +1,8 @@
 using System.IO.Pipelines;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Export;
+using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage.History;
 
 namespace Tomada.Api.Tests;

@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 

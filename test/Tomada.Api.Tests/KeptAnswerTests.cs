@@ -1,5 +1,5 @@
 using System.Text;
-using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
 
 namespace Tomada.Api.Tests;
 
@@ -25,7 +25,7 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task An_answer_is_made_once_for_a_block()
     {
-        KeptAnswers kept = new(() => _height);
+        ResponseCache kept = new(() => _height);
         Assert.Equal(["a1", "a1", "b2"], await AskAsync(kept, "a", "a", "b"));
         _height++;
         Assert.Equal(["a3", "a3"], await AskAsync(kept, "a", "a"));
@@ -34,7 +34,7 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task Only_a_whole_answer_of_the_newest_block_is_there_at_once()
     {
-        KeptAnswers kept = new(() => _height);
+        ResponseCache kept = new(() => _height);
         TaskCompletionSource<byte[]> making = new();
         Task<byte[]> first = kept.GetAsync("a", () => making.Task, Stop);
         Assert.Null(kept.Find("a"));
@@ -59,7 +59,7 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task Who_asks_while_it_is_made_gets_the_same()
     {
-        KeptAnswers kept = new(() => _height);
+        ResponseCache kept = new(() => _height);
         TaskCompletionSource<byte[]> making = new();
         Task<byte[]> first = kept.GetAsync("a", () => making.Task, Stop);
         Task<string[]> second = AskAsync(kept, "a");
@@ -72,7 +72,7 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task What_a_reader_left_unfinished_is_made_once_for_all_others()
     {
-        KeptAnswers kept = new(() => _height);
+        ResponseCache kept = new(() => _height);
         using CancellationTokenSource leaving = new();
         TaskCompletionSource<byte[]> making = new();
         Task<byte[]> gone = kept.GetAsync("a", () => making.Task, leaving.Token);
@@ -86,7 +86,7 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task Who_waited_for_a_refusal_asks_for_himself()
     {
-        KeptAnswers kept = new(() => _height);
+        ResponseCache kept = new(() => _height);
         TaskCompletionSource<byte[]> making = new();
         Task<byte[]> refused = kept.GetAsync("a", () => making.Task, Stop);
         Task<string[]> waiting = AskAsync(kept, "a");
@@ -98,11 +98,11 @@ public sealed class KeptAnswerTests(OneCompany company)
     [Fact]
     public async Task What_has_no_room_is_made_each_time()
     {
-        KeptAnswers kept = new(() => _height, bytesMax: 5);
+        ResponseCache kept = new(() => _height, bytesMax: 5);
         Assert.Equal(["a1", "b2", "b3", "a1"], await AskAsync(kept, "a", "b", "b", "a"));
     }
 
-    private async Task<string[]> AskAsync(KeptAnswers kept, params string[] requests)
+    private async Task<string[]> AskAsync(ResponseCache kept, params string[] requests)
     {
         List<string> answers = [];
         foreach (string each in requests)

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Primitives;
 using Tomada.Replication;
 

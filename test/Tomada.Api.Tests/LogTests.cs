@@ -3,7 +3,7 @@ using System.Text.Json;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
-using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Proofs;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -201,7 +201,7 @@ public sealed class LogTests(OneCompany company)
         Assert.Equal(
             HttpStatusCode.RequestEntityTooLarge,
             await StatusAsync(new byte[TreeLimits.WitnessRequestBytesMax + 1]));
-        using HttpResponseMessage read = await SendAsync(HttpMethod.Get, WitnessPage.Path);
+        using HttpResponseMessage read = await SendAsync(HttpMethod.Get, WitnessEndpoint.Path);
         Assert.Equal(HttpStatusCode.MethodNotAllowed, read.StatusCode);
     }
 
@@ -262,7 +262,7 @@ public sealed class LogTests(OneCompany company)
     private async Task<HttpResponseMessage> AskAsync(byte[] body)
     {
         using HttpRequestMessage request = new(
-            HttpMethod.Post, new Uri(WitnessPage.Path, UriKind.Relative))
+            HttpMethod.Post, new Uri(WitnessEndpoint.Path, UriKind.Relative))
         {
             Content = new ByteArrayContent(body),
         };

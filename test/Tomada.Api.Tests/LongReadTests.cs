@@ -1,5 +1,5 @@
 using System.Net;
-using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
 
 namespace Tomada.Api.Tests;
 

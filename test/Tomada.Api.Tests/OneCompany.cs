@@ -7,10 +7,11 @@ using Tomada.Api.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests;
@@ -34,16 +35,16 @@ public sealed class OtherPagesTests(OneCompany company)
     public void A_page_may_read_those_of_others_next_after_its_own_in_a_ring()
     {
         CompanyId self = CompanyId.Parse("br-101");
-        string[] others = [.. OtherPages.Of(s_pages, self).Select(each => each.ToString())];
+        string[] others = [.. MemberOrigins.Of(s_pages, self).Select(each => each.ToString())];
         Assert.Equal(PublicApiLimits.OtherPagesMax, others.Length);
         Assert.Equal("https://page-102.example", others[0]);
         Assert.Equal("https://page-133.example", others[^1]);
         Assert.Equal(
             "https://page-100.example",
-            $"{OtherPages.Of(s_pages, CompanyId.Parse("br-133")).First()}");
+            $"{MemberOrigins.Of(s_pages, CompanyId.Parse("br-133")).First()}");
         Assert.Contains(
             $"; connect-src 'self' {string.Join(' ', others)}; ",
-            PagePolicy.Reading(OtherPages.Of(s_pages, self)),
+            PagePolicy.Reading(MemberOrigins.Of(s_pages, self)),
             StringComparison.Ordinal);
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Tomada.Ledger;
-using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Settlements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Ledger;
-using Tomada.Node.PublicApi;
-using Tomada.Node.PublicApi.Answers;
+using Tomada.Node.PublicApi.Network;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

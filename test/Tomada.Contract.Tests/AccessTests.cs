@@ -54,16 +54,16 @@ public class AccessTests
                 await device.PublishAsync(Topic(other, message), "theirs");
             }
 
-            company.Desks.Broker.TrySend(
-                other, new DownTopic.Reply(RequestOp.Boot), company.Desks.Broker.NewId(),
-                Reply.Done(company.Desks.Broker.NewId()));
+            company.Handlers.Broker.TrySend(
+                other, new DownTopic.Reply(RequestOp.Boot), company.Handlers.Broker.NewId(),
+                Reply.Done(company.Handlers.Broker.NewId()));
             await device.HeardAsync(other.DownPrefix + "reply/boot");
         }
 
         // Behind everything before it on the same connection.
-        company.Desks.Broker.TrySend(
-            own, new DownTopic.Reply(RequestOp.Boot), company.Desks.Broker.NewId(),
-            Reply.Done(company.Desks.Broker.NewId()));
+        company.Handlers.Broker.TrySend(
+            own, new DownTopic.Reply(RequestOp.Boot), company.Handlers.Broker.NewId(),
+            Reply.Done(company.Handlers.Broker.NewId()));
         await thief.HeardAsync(own.DownPrefix + "reply/boot");
         Assert.All(thief.Topics, topic => Assert.StartsWith(
             own.DownPrefix, topic, StringComparison.Ordinal));

@@ -3,9 +3,9 @@ using Tomada.DeviceApi;
 using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Desks;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -46,17 +46,17 @@ internal sealed class Company : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
-    public DeviceDesks Desks { get; private set; } = null!;
+    public DeviceHandlers Handlers { get; private set; } = null!;
 
     /// <summary>Where devices connect in the clear, with a secret or a token.</summary>
-    public IPEndPoint Plain => _mosquitto?.Listeners.Plain ?? Desks.Embedded.EndPoint;
+    public IPEndPoint Plain => _mosquitto?.Listeners.Plain ?? Handlers.Embedded.EndPoint;
 
     /// <summary>The same over TLS.</summary>
-    public IPEndPoint Tls => _mosquitto?.Listeners.Tls ?? Desks.Embedded.TlsEndPoint!;
+    public IPEndPoint Tls => _mosquitto?.Listeners.Tls ?? Handlers.Embedded.TlsEndPoint!;
 
     /// <summary>Where devices connect with a certificate.</summary>
     public IPEndPoint Certificates =>
-        _mosquitto?.Listeners.Certificates ?? Desks.Embedded.TlsEndPoint!;
+        _mosquitto?.Listeners.Certificates ?? Handlers.Embedded.TlsEndPoint!;
 
     private CancellationTokenSource _stop = new();
 
@@ -97,8 +97,8 @@ internal sealed class Company : IAsyncDisposable
 
     private async Task StartNodeAsync()
     {
-        Desks = await DeviceDesks.StartAsync(
-            new DeviceDesksOptions
+        Handlers = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
             {
                 Ledger = Ledger.Desk,
                 Store = _store,
@@ -110,8 +110,8 @@ internal sealed class Company : IAsyncDisposable
                 Wall = _wall,
             },
             Stop);
-        _running = Desks.RunAsync(_stop.Token);
-        if (Desks.Broker is ExternalBroker external)
+        _running = Handlers.RunAsync(_stop.Token);
+        if (Handlers.Broker is ExternalBroker external)
         {
             await external.WaitUntilConnectedAsync(Stop);
         }
@@ -121,7 +121,7 @@ internal sealed class Company : IAsyncDisposable
     {
         await _stop.CancelAsync();
         await _running;
-        await Desks.DisposeAsync();
+        await Handlers.DisposeAsync();
         _stop.Dispose();
     }
 
@@ -132,14 +132,14 @@ internal sealed class Company : IAsyncDisposable
 
     public async Task<string> EnrollAsync(DeviceKind kind, string id)
     {
-        string secret = Desks.Registry.Enroll(kind, id);
+        string secret = Handlers.Registry.Enroll(kind, id);
         await HeardAsync();
         return secret;
     }
 
     public async Task<string> IssueTokenAsync(DeviceKind kind, string id)
     {
-        string token = Desks.Registry.IssueToken(kind, id);
+        string token = Handlers.Registry.IssueToken(kind, id);
         await HeardAsync();
         return token;
     }

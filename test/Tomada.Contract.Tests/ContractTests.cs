@@ -57,10 +57,10 @@ public class ContractTests
     {
         await using Company company = await Company.StartAsync(mode);
         string authority = company.FileOf("ca.pem");
-        await File.WriteAllTextAsync(authority, company.Desks.Registry.Authority.Pem, Stop);
+        await File.WriteAllTextAsync(authority, company.Handlers.Registry.Authority.Pem, Stop);
         string url = transport == "mqtts"
             ? $"mqtts://127.0.0.1:{company.Tls.Port}"
-            : $"ws://{company.Desks.Embedded.WebSocketEndPoint}/mqtt";
+            : $"ws://{company.Handlers.Embedded.WebSocketEndPoint}/mqtt";
         await NodeAgreesAsync(company, mode, url, "5", DeviceKind.Car, authority);
     }
 

@@ -23,7 +23,7 @@ public class EnrolmentTests
         await using Company company = await Company.StartAsync(mode);
         string token = await company.IssueTokenAsync(DeviceKind.Car, "one");
         await File.WriteAllTextAsync(
-            company.FileOf("ca.pem"), company.Desks.Registry.Authority.Pem, Stop);
+            company.FileOf("ca.pem"), company.Handlers.Registry.Authority.Pem, Stop);
         string[] byToken =
         [
             "-h", "127.0.0.1", "-p", $"{company.Tls.Port}",
@@ -56,7 +56,7 @@ public class EnrolmentTests
             "mosquitto_sub", [.. byCertificate, "-i", "car/one", "-t", Down + "#"]);
         Assert.Contains(
             "majors", await ear.StandardOutput.ReadLineAsync(Stop), StringComparison.Ordinal);
-        Assert.True(company.Desks.Registry.Revoke(DeviceKind.Car, "one"));
+        Assert.True(company.Handlers.Registry.Revoke(DeviceKind.Car, "one"));
         await ear.WaitForExitAsync(Stop);
         await company.HeardAsync();
         Assert.NotEqual(0, await RunAsync([.. byCertificate, .. state]));
@@ -99,7 +99,7 @@ public class EnrolmentTests
         using Process ear = Start("mosquitto_sub", [.. who, "-t", Down + "#"]);
         Assert.Contains(
             "majors", await ear.StandardOutput.ReadLineAsync(Stop), StringComparison.Ordinal);
-        company.Desks.Registry.Revoke(DeviceKind.Car, "one");
+        company.Handlers.Registry.Revoke(DeviceKind.Car, "one");
 
         // The client ends when it is told that it may not, now or when it tries again.
         await ear.WaitForExitAsync(Stop);

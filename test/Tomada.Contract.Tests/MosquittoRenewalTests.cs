@@ -15,7 +15,7 @@ public class MosquittoRenewalTests
         await using Company company = await Company.StartAsync(Company.External);
         string first = await ShownAsync(company);
         new MosquittoFiles(
-            company.FileOf(MosquittoFiles.FolderName), company.Desks.Registry.Authority,
+            company.FileOf(MosquittoFiles.FolderName), company.Handlers.Registry.Authority,
             new NextYear()).RenewCertificate();
         await company.HeardAsync();
 

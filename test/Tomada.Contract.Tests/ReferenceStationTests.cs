@@ -50,7 +50,7 @@ public class ReferenceStationTests
             Address = new DeviceAddress(Company.Id, DeviceKind.Station, "one"),
             Secret = token,
             Broker = company.Tls,
-            AuthorityPem = company.Desks.Registry.Authority.Pem,
+            AuthorityPem = company.Handlers.Registry.Authority.Pem,
             Folder = company.FileOf("station"),
         };
         string secret = await Enrolment.EnrolAsync(byToken, Stop);
@@ -72,7 +72,7 @@ public class ReferenceStationTests
             Address = new DeviceAddress(Company.Id, DeviceKind.Station, "one"),
             Secret = secret,
             Broker = company.Tls,
-            AuthorityPem = other.Desks.Registry.Authority.Pem,
+            AuthorityPem = other.Handlers.Registry.Authority.Pem,
             Folder = company.FileOf("station"),
         });
         link.OnOffline = _ => refused.TrySetResult();
@@ -183,7 +183,7 @@ public class ReferenceStationTests
     private static async Task ShownAsync(Company company, EvseStatus status)
     {
         using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (!(await company.Desks.StationsAsync(Stop)).SelectMany(each => each.Evses)
+        while (!(await company.Handlers.StationsAsync(Stop)).SelectMany(each => each.Evses)
             .Any(each => each.Evse == s_evse && each.Shown.Status == status))
         {
             await look.WaitForNextTickAsync(Stop);

@@ -49,7 +49,7 @@ internal static class Samples
 
     public static NodeBody Node { get; } = new(true, 3, Time, 60, [1], Hash);
 
-    public static string NodeJson { get; } =
+    public static string ControlJson { get; } =
         $$"""{"online":true,"epoch":3,"now":{{T}},"factor":60,"majors":[1],"network":"{{B}}"}""";
 
     public static ReservationBody Reservation { get; } =
@@ -82,7 +82,7 @@ internal static class Samples
             new PositionBody(512, 180_000, "aracaju"),
             """{"socPermille":512,"rangeM":180000,"place":"aracaju"}""",
             seen);
-        One(Node, NodeJson, seen);
+        One(Node, ControlJson, seen);
         One(
             new SessionBody(
                 SessionEvent.Ended, 3, Session, Evse, Time, 9_000, true, new byte[64],
@@ -111,7 +111,7 @@ internal static class Samples
             seen);
         One(
             new BootReply(10_000, Node, 7),
-            $$"""{"heartbeatMs":10000,"node":{{NodeJson}},"boot":7}""",
+            $$"""{"heartbeatMs":10000,"node":{{ControlJson}},"boot":7}""",
             seen);
         One(
             new HoldCommand(Leg, Evse, Window, 20_000),

@@ -1,8 +1,8 @@
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -64,7 +64,7 @@ public sealed class AtThePlugTests
         Assert.Equal((ReplyCode.Occupied, $"{TripWorld.Evse} is reserved until {next.Until}"), no);
 
         ReserveRequest? given =
-            ChargingNow.Make(state, next.From.Plus(-DeskLimits.NowAtLeast), asked, out _);
+            ChargingNow.Make(state, next.From.Plus(-HandlerLimits.NowAtLeast), asked, out _);
         Assert.Equal(next.From, Assert.Single(given!.Legs).Window.Until);
     }
 

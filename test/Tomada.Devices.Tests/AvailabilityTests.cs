@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Stations;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -17,7 +17,7 @@ public sealed class AvailabilityTests : IDisposable
 
     private readonly LocalLedger _ledger;
     private readonly Timestamp _until;
-    private readonly AvailabilityDesk _desk;
+    private readonly AvailabilityHandler _desk;
     private EvseStatus _shown = EvseStatus.Available;
     private int _submitted;
 
@@ -36,7 +36,7 @@ public sealed class AvailabilityTests : IDisposable
                 },
             },
             (_, _) => ValueTask.CompletedTask);
-        _desk = new AvailabilityDesk(_ledger.Desk, submitter, () => [s_evse], _ => _shown, _wall);
+        _desk = new AvailabilityHandler(_ledger.Desk, submitter, () => [s_evse], _ => _shown, _wall);
     }
 
     private Availability OnLedger => _ledger.State.Evses[s_evse].Availability;
@@ -46,10 +46,10 @@ public sealed class AvailabilityTests : IDisposable
     [Fact]
     public void A_lasting_fault_is_told_and_a_lasting_repair_as_well()
     {
-        Pass(EvseStatus.OUTOFORDER, DeskLimits.BrokenFor);
+        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
         Assert.Equal(Availability.OutOfOrder, OnLedger);
         Assert.Equal(_until, _ledger.State.Evses[s_evse].AvailableUntil);
-        Pass(EvseStatus.Available, DeskLimits.AvailabilityPause);
+        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause);
         Assert.Equal(Availability.Available, OnLedger);
         Assert.Equal(2, _submitted);
     }
@@ -59,7 +59,7 @@ public sealed class AvailabilityTests : IDisposable
     {
         for (int i = 0; i < 20; i++)
         {
-            Pass(EvseStatus.OUTOFORDER, DeskLimits.BrokenFor / 2);
+            Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor / 2);
             Pass(EvseStatus.Available, TimeSpan.FromSeconds(1));
         }
 
@@ -69,8 +69,8 @@ public sealed class AvailabilityTests : IDisposable
     [Fact]
     public void Between_two_changes_there_is_a_pause()
     {
-        Pass(EvseStatus.OUTOFORDER, DeskLimits.BrokenFor);
-        Pass(EvseStatus.Available, DeskLimits.AvailabilityPause - TimeSpan.FromSeconds(1));
+        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
+        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause - TimeSpan.FromSeconds(1));
         Assert.Equal(Availability.OutOfOrder, OnLedger);
         Pass(EvseStatus.Available, TimeSpan.FromSeconds(1));
         Assert.Equal(Availability.Available, OnLedger);
@@ -81,7 +81,7 @@ public sealed class AvailabilityTests : IDisposable
     {
         Pass(EvseStatus.Unknown, TimeSpan.FromHours(1));
         Assert.Equal(Availability.Available, OnLedger);
-        Pass(EvseStatus.OUTOFORDER, DeskLimits.BrokenFor);
+        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
         Pass(EvseStatus.Unknown, TimeSpan.FromHours(1));
         Assert.Equal(Availability.OutOfOrder, OnLedger);
     }

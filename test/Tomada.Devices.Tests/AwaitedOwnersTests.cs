@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -36,7 +36,7 @@ public sealed class AwaitedOwnersTests : IDisposable
         WaitingRequest? asked = null;
         AwaitedOwners owners = new(_ledger.Desk, world.Broker, _ => asked);
         owners.On(new TripHeld(Propose(), default));
-        _wall.Advance(DeskLimits.OwnerAnswer);
+        _wall.Advance(HandlerLimits.OwnerAnswer);
 
         // The node has just started, and the car has yet to ask again.
         owners.Work();

@@ -1,6 +1,6 @@
 using Tomada.Ledger;
-using Tomada.Node.Desks.Trips;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Devices.Tests;
 

@@ -1,11 +1,11 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Charging;
-using Tomada.Node.Desks.Stations;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Charging;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -41,9 +41,9 @@ public sealed class DeskTests : IDisposable
         SessionId first = Confirm(1);
         SessionId second = Confirm(2);
         SessionBody started = Started(first, Grid(1));
-        Assert.Equal(Outcome.Applied, _ledger.Submit(ChargingDesk.BodyOf(started)).Outcome);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(ChargingHandler.BodyOf(started)).Outcome);
 
-        ChargingDesk desk = Charging(Grid(2));
+        ChargingHandler desk = Charging(Grid(2));
         desk.Start([Logged(Started(second, Grid(2)))]);
         desk.Work(TestContext.Current.CancellationToken);
         Assert.Empty(_submitted);
@@ -59,14 +59,14 @@ public sealed class DeskTests : IDisposable
         await using BrokerWorld world = await BrokerWorld.StartAsync();
         SessionId done = Confirm(1);
         SessionBody started = Started(done, Grid(1));
-        Assert.Equal(Outcome.Applied, _ledger.Submit(ChargingDesk.BodyOf(started)).Outcome);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(ChargingHandler.BodyOf(started)).Outcome);
         End(done);
         SessionId waits = Confirm(2);
         LoggedMessage again = Logged(started);
         world.Devices.Append(
             [Logged(Started(waits, Grid(2))), .. Enumerable.Repeat(again, 20_000)]);
 
-        ChargingDesk desk = Charging(Grid(2));
+        ChargingHandler desk = Charging(Grid(2));
         desk.Recover(world.Devices);
         desk.Work(TestContext.Current.CancellationToken);
         Assert.Equal(waits, Assert.IsType<StartSession>(Assert.Single(_submitted)).Start.Session);
@@ -80,7 +80,7 @@ public sealed class DeskTests : IDisposable
     public void Sessions_of_one_evse_begin_on_the_ledger_in_their_order()
     {
         SessionId[] sessions = [Confirm(1), Confirm(2), Confirm(3)];
-        ChargingDesk desk = Charging(Grid(4));
+        ChargingHandler desk = Charging(Grid(4));
         desk.Start(sessions.Select((each, i) => Logged(Started(each, Grid(i + 1)))).Reverse());
         desk.Work(TestContext.Current.CancellationToken);
         StartSession first = Assert.IsType<StartSession>(Assert.Single(_submitted));
@@ -99,12 +99,12 @@ public sealed class DeskTests : IDisposable
     {
         SessionId[] sessions = [Confirm(1), Confirm(2)];
         Submitter submitter = Submitter();
-        ChargingDesk desk = new(
+        ChargingHandler desk = new(
             _ledger.Desk with { Now = () => Grid(3) }, submitter, null!, TimeProvider.System);
         desk.Start(sessions.Select((each, i) => Logged(Started(each, Grid(i + 1)))));
         desk.Work(TestContext.Current.CancellationToken);
         Body first = Assert.Single(_submitted);
-        submitter.Ended(new DeskInput.Submitted(
+        submitter.Ended(new HandlerInput.Submitted(
             $"session {sessions[0]} 0", first, new Submission(
                 default, Outcome.Refused(OutcomeCode.OutOfRules, "at"), "refused")));
         desk.Work(TestContext.Current.CancellationToken);
@@ -121,17 +121,17 @@ public sealed class DeskTests : IDisposable
     {
         SessionId first = Confirm(1);
         SessionId second = first with { Attempt = 2 };
-        ChargingDesk waiting = Charging(Grid(2));
+        ChargingHandler waiting = Charging(Grid(2));
         waiting.Start([Logged(Started(second, Grid(2)))]);
         Assert.Equal(
             Outcome.Applied,
-            _ledger.Submit(ChargingDesk.BodyOf(Started(first, Grid(1)))).Outcome);
+            _ledger.Submit(ChargingHandler.BodyOf(Started(first, Grid(1)))).Outcome);
         End(first);
         waiting.Work(TestContext.Current.CancellationToken);
         Assert.Empty(_submitted);
         Assert.Equal(0, waiting.Count);
 
-        ChargingDesk later = Charging(Grid(2));
+        ChargingHandler later = Charging(Grid(2));
         later.Start([Logged(Started(second, Grid(2)))]);
         Assert.Equal(0, later.Count);
     }
@@ -141,7 +141,7 @@ public sealed class DeskTests : IDisposable
     {
         SessionBody genuine = Started(Confirm(1), Grid(1));
         SessionBody forged = genuine with { Signature = [.. genuine.Signature.Reverse()] };
-        ChargingDesk desk = Charging(Grid(1));
+        ChargingHandler desk = Charging(Grid(1));
         desk.Start([Logged(forged), Logged(genuine)]);
         desk.Work(TestContext.Current.CancellationToken);
         StartSession sent = Assert.IsType<StartSession>(Assert.Single(_submitted));
@@ -151,7 +151,7 @@ public sealed class DeskTests : IDisposable
     [Fact]
     public void A_session_from_a_clock_far_ahead_waits_instead_of_being_refused_for_good()
     {
-        ChargingDesk desk = Charging(_ledger.Now());
+        ChargingHandler desk = Charging(_ledger.Now());
         Timestamp tomorrow = _ledger.Now().Plus(TimeSpan.FromDays(1));
         desk.Start([Logged(Started(Confirm(1), tomorrow))]);
         desk.Work(TestContext.Current.CancellationToken);
@@ -162,7 +162,7 @@ public sealed class DeskTests : IDisposable
     public async Task A_car_that_claims_an_evse_is_no_station()
     {
         await using BrokerWorld world = await BrokerWorld.StartAsync();
-        StationDesk desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
         Boot(desk, BrokerWorld.Car, s_evse);
         Assert.Empty(desk.Describe());
     }
@@ -171,7 +171,7 @@ public sealed class DeskTests : IDisposable
     public async Task A_station_takes_no_evse_from_one_that_lives()
     {
         await using BrokerWorld world = await BrokerWorld.StartAsync();
-        StationDesk desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
         DeviceAddress second = BrokerWorld.Station with { Id = "two" };
         EvseId foreign = EvseId.Parse("br-bbb/dc-1");
         Boot(desk, BrokerWorld.Station, s_evse);
@@ -195,7 +195,7 @@ public sealed class DeskTests : IDisposable
             _ledger.Submit(new AnswerLeg(leg, RefusalReason.Occupied)).Outcome);
         Assert.Equal(TripState.Refused, _ledger.State.Trips[leg.Trip].State);
 
-        StationDesk desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
         desk.Start(_ledger.State);
         Boot(desk, BrokerWorld.Station, s_evse);
         desk.Work(TestContext.Current.CancellationToken);
@@ -216,10 +216,10 @@ public sealed class DeskTests : IDisposable
     }
 
     /// <summary>A desk whose ledger clock stands.</summary>
-    private ChargingDesk Charging(Timestamp now) => new(
+    private ChargingHandler Charging(Timestamp now) => new(
         _ledger.Desk with { Now = () => now }, Submitter(), null!, TimeProvider.System);
 
-    private static void Boot(StationDesk desk, DeviceAddress from, params EvseId[] evses)
+    private static void Boot(StationHandler desk, DeviceAddress from, params EvseId[] evses)
     {
         BootRequest boot = new("model", "1.0", [.. evses]);
         byte[] payload = Envelope.Encode(

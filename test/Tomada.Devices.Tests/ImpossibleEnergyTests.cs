@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Charging;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -20,7 +20,7 @@ public sealed class ImpossibleEnergyTests : IDisposable
     private readonly Ed25519Key _station = new(Digest.Of([9]).ToArray());
     private readonly LocalLedger _ledger;
     private readonly SessionStart _start;
-    private ClearingDesk _desk;
+    private ClearingHandler _desk;
     private int _seen;
 
     public ImpossibleEnergyTests()
@@ -101,9 +101,9 @@ public sealed class ImpossibleEnergyTests : IDisposable
         Assert.Equal((CdrState.Accepted, height), (State, _ledger.State.Height));
     }
 
-    private ClearingDesk Restart()
+    private ClearingHandler Restart()
     {
-        ClearingDesk desk = new(
+        ClearingHandler desk = new(
             _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
             NullLogger.Instance);
         desk.Start(_ledger.State);
@@ -115,7 +115,7 @@ public sealed class ImpossibleEnergyTests : IDisposable
     {
         foreach (AppliedBlock block in _ledger.Blocks.Skip(_seen))
         {
-            foreach (Effect effect in DeskLedger.EffectsOf(block))
+            foreach (Effect effect in HandlerLedger.EffectsOf(block))
             {
                 _desk.On(effect, block.After);
             }

@@ -1,6 +1,6 @@
 using Spectre.Console;
 using Spectre.Console.Rendering;
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 
 namespace Tomada.Devices.Tests;
 

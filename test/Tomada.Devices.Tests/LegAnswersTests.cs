@@ -1,8 +1,8 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Stations;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -15,7 +15,7 @@ public sealed class LegAnswersTests : IDisposable
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/dc-1");
 
     private readonly Queue<(Body Body, TaskCompletionSource<Submission> End)> _onTheirWay = [];
-    private readonly Channel<DeskInput> _told = Channel.CreateUnbounded<DeskInput>();
+    private readonly Channel<HandlerInput> _told = Channel.CreateUnbounded<HandlerInput>();
     private readonly Submitter _submitter;
     private readonly LegAnswers _answers;
     private LocalLedger _ledger = Found(Rules.Default);
@@ -79,7 +79,7 @@ public sealed class LegAnswersTests : IDisposable
             Accept([legs[0], .. fresh]);
             Assert.Equal(fresh, Acceptances.LegsOf(Assert.Single(_onTheirWay).Body));
             await EndAllAsync();
-            for (int tick = 0; tick < DeskLimits.RestTicks; tick++)
+            for (int tick = 0; tick < HandlerLimits.RestTicks; tick++)
             {
                 _submitter.Tick();
             }
@@ -149,8 +149,8 @@ public sealed class LegAnswersTests : IDisposable
     {
         (Body body, TaskCompletionSource<Submission> end) = _onTheirWay.Dequeue();
         end.SetResult(isLost ? new Submission(default, null, "expired") : _ledger.Submit(body));
-        DeskInput.Submitted ended =
-            Assert.IsType<DeskInput.Submitted>(await _told.Reader.ReadAsync(Stop));
+        HandlerInput.Submitted ended =
+            Assert.IsType<HandlerInput.Submitted>(await _told.Reader.ReadAsync(Stop));
         _submitter.Ended(ended);
         _answers.On(ended);
         _answers.Send(_ledger.State, Stop);

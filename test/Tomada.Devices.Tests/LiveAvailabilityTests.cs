@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Outlooks;
-using Tomada.Node.Desks.Plans;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -165,7 +165,7 @@ public sealed class LiveAvailabilityTests : IDisposable
         {
             Silent = () => _away,
         };
-        PlanDesk desk = new(
+        PlanHandler desk = new(
             _ledger.Desk with { Self = s_planner },
             () => ImmutableSortedDictionary<EvseId, EvseStatus>.Empty,
             ShortJourney.Roads(),

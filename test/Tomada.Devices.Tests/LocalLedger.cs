@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Desks;
+using Tomada.Node.Handlers;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -50,12 +50,12 @@ internal sealed class LocalLedger : IDisposable
             rules, WallNow, Simulated: true);
         State = LedgerState.FromGenesis(
             new Genesis(draft, [.. founders.Select(each => each.Key.Sign(draft.SignedMessage()))]));
-        Desk = new DeskLedger(company, () => State, Now, SubmitOfDeskAsync, FollowAsync);
+        Desk = new HandlerLedger(company, () => State, Now, SubmitOfDeskAsync, FollowAsync);
     }
 
     public LedgerState State { get; private set; }
 
-    public DeskLedger Desk { get; }
+    public HandlerLedger Desk { get; }
 
     /// <summary>What a transaction of the desks waits for; default: nothing.</summary>
     public Func<Body, Task> Delay { get; set; } = _ => Task.CompletedTask;

@@ -4,11 +4,11 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Charging;
-using Tomada.Node.Desks.Stations;
-using Tomada.Node.Desks.Trips;
 using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Charging;
+using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -28,7 +28,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
         Rules.Default,
         new FakeTimeProvider(DateTimeOffset.Parse("2026-11-23T12:01:00Z", null)));
 
-    private readonly Channel<DeskInput> _told = Channel.CreateUnbounded<DeskInput>();
+    private readonly Channel<HandlerInput> _told = Channel.CreateUnbounded<HandlerInput>();
     private readonly byte[] _secret = Digest.Of([8]).ToArray();
     private BrokerWorld _world = null!;
 
@@ -65,7 +65,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
 
         // They are below a snapshot, and come later.
         Store(_ledger.Blocks);
-        for (int i = 0; i < DeskLimits.EndsSearchTicks; i++)
+        for (int i = 0; i < HandlerLimits.EndsSearchTicks; i++)
         {
             own.Tick(Stop);
         }
@@ -120,7 +120,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
     [Fact]
     public void Desks_look_at_a_trip_when_something_happened_to_it()
     {
-        StationDesk desk = new(_ledger.Desk, _world.Broker, Submitter([]), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, _world.Broker, Submitter([]), TimeProvider.System);
         for (int i = 1; i <= 50; i++)
         {
             Confirm(i);
@@ -159,14 +159,14 @@ public sealed class OwnTripsTests : IAsyncLifetime
             Envelope.Encode(new MessageId(Guid.CreateVersion7()), at, 1, 1, body));
         _world.Devices.Append([said]);
         List<Body> submitted = [];
-        ChargingDesk waiting = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
+        ChargingHandler waiting = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
         waiting.Start([said]);
         Assert.Equal(1, waiting.Count);
 
         LetGo();
 
         waiting.Work(Stop);
-        ChargingDesk next = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
+        ChargingHandler next = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
         next.Recover(_world.Devices);
         next.Start([said]);
         next.Work(Stop);
@@ -185,8 +185,8 @@ public sealed class OwnTripsTests : IAsyncLifetime
 
     private async Task<ImmutableArray<ReservationBody>> FoundAsync(OwnTrips own)
     {
-        DeskInput.EndsFound found =
-            Assert.IsType<DeskInput.EndsFound>(await _told.Reader.ReadAsync(Stop));
+        HandlerInput.EndsFound found =
+            Assert.IsType<HandlerInput.EndsFound>(await _told.Reader.ReadAsync(Stop));
         own.On(found);
         return found.Ends;
     }

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Ledger.Tests;
-using Tomada.Node.Desks.Plans;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 using Tomada.Routing;
 

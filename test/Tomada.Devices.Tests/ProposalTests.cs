@@ -1,7 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Ledger.Tests;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;

@@ -2,8 +2,8 @@ using System.Net;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
 using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -32,7 +32,7 @@ public sealed class ReplanTests : IAsyncLifetime
 
     private readonly List<Task> _running = [];
     private readonly NodeStore _store;
-    private DeviceDesks _desks = null!;
+    private DeviceHandlers _desks = null!;
     private Station _station = null!;
     private CarClient _car = null!;
 
@@ -42,8 +42,8 @@ public sealed class ReplanTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _desks = await DeviceDesks.StartAsync(
-            new DeviceDesksOptions
+        _desks = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
             {
                 Ledger = _ledger.Desk,
                 Store = _store,

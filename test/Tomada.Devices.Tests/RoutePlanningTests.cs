@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks.Plans;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using Tomada.Routing;

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Stations;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -18,13 +18,13 @@ public sealed class StationStateTests : IDisposable
         new(DateTimeOffset.Parse("2026-11-23T12:01:00Z", null));
 
     private readonly LocalLedger _ledger;
-    private readonly StationDesk _desk;
+    private readonly StationHandler _desk;
 
     public StationStateTests()
     {
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
         Submitter submitter = new(_ledger.Desk, (_, _) => ValueTask.CompletedTask);
-        _desk = new StationDesk(_ledger.Desk, null!, submitter, _wall);
+        _desk = new StationHandler(_ledger.Desk, null!, submitter, _wall);
         _desk.OnBoot(BrokerWorld.Station, new BootRequest("model", "1.0", [s_evse]));
     }
 

@@ -1,5 +1,5 @@
 using Tomada.Ledger;
-using Tomada.Node.Desks;
+using Tomada.Node.Handlers;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -7,7 +7,7 @@ namespace Tomada.Devices.Tests;
 public class SubmitterTests
 {
     private static readonly CancellationToken s_never = CancellationToken.None;
-    private readonly List<DeskInput> _told = [];
+    private readonly List<HandlerInput> _told = [];
     private int _submitted;
 
     [Fact]
@@ -15,8 +15,8 @@ public class SubmitterTests
     {
         Submitter submitter = Submitter(() => new Submission(default, null, "busy"));
         submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended(Assert.IsType<DeskInput.Submitted>(Assert.Single(_told)));
-        for (int i = 1; i < DeskLimits.RestTicks; i++)
+        submitter.Ended(Assert.IsType<HandlerInput.Submitted>(Assert.Single(_told)));
+        for (int i = 1; i < HandlerLimits.RestTicks; i++)
         {
             submitter.Tick();
             submitter.Submit("duty", new ClosePeriod(1), s_never);
@@ -34,14 +34,14 @@ public class SubmitterTests
         Submitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
         List<int> triedAt = [];
-        for (int tick = 0; tick < 10 * DeskLimits.RefusedTicksMin; tick++)
+        for (int tick = 0; tick < 10 * HandlerLimits.RefusedTicksMin; tick++)
         {
             int before = _submitted;
             submitter.Submit("duty", new ClosePeriod(1), s_never);
             if (_submitted > before)
             {
-                triedAt.Add(tick / DeskLimits.RefusedTicksMin);
-                submitter.Ended((DeskInput.Submitted)_told[^1]);
+                triedAt.Add(tick / HandlerLimits.RefusedTicksMin);
+                submitter.Ended((HandlerInput.Submitted)_told[^1]);
             }
 
             submitter.Tick();
@@ -55,10 +55,10 @@ public class SubmitterTests
     {
         Submitter submitter = Submitter(
             () => new Submission(default, null, "a rule failed") { HasFailed = true });
-        for (int tick = 0; tick < 10 * DeskLimits.RefusedTicksMin; tick++)
+        for (int tick = 0; tick < 10 * HandlerLimits.RefusedTicksMin; tick++)
         {
             submitter.Submit("duty", new ClosePeriod(1), s_never);
-            _told.ForEach(ended => submitter.Ended((DeskInput.Submitted)ended));
+            _told.ForEach(ended => submitter.Ended((HandlerInput.Submitted)ended));
             _told.Clear();
             submitter.Tick();
         }
@@ -72,7 +72,7 @@ public class SubmitterTests
         Submitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
         submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended((DeskInput.Submitted)_told[^1]);
+        submitter.Ended((HandlerInput.Submitted)_told[^1]);
         submitter.Submit("duty", new ClosePeriod(2), s_never);
         Assert.Equal(2, _submitted);
     }
@@ -83,7 +83,7 @@ public class SubmitterTests
         Submitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
         submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended(Assert.IsType<DeskInput.Submitted>(Assert.Single(_told)));
+        submitter.Ended(Assert.IsType<HandlerInput.Submitted>(Assert.Single(_told)));
         submitter.Submit("duty", new ClosePeriod(1), s_never);
         Assert.Equal(1, _submitted);
     }
@@ -93,11 +93,11 @@ public class SubmitterTests
     {
         InvariantBrokenException defect = new("a text fits");
         Submitter(() => throw defect).Submit("duty", new ClosePeriod(1), s_never);
-        Assert.Same(defect, Assert.IsType<DeskInput.Failed>(Assert.Single(_told)).Why);
+        Assert.Same(defect, Assert.IsType<HandlerInput.Failed>(Assert.Single(_told)).Why);
     }
 
     private Submitter Submitter(Func<Submission> end) => new(
-        new DeskLedger(
+        new HandlerLedger(
             CompanyId.Parse("br-aaa"),
             () => throw new InvalidOperationException("not needed"),
             () => default,

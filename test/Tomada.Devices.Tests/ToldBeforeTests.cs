@@ -1,4 +1,4 @@
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;

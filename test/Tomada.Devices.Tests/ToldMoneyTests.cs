@@ -4,7 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Ledger.Tests;
 using Tomada.Node.Control;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;

@@ -2,8 +2,8 @@ using System.Net;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
 using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -34,7 +34,7 @@ internal sealed class TripWorld : IAsyncDisposable
     private readonly List<Task> _running = [];
     private readonly NodeStore _store;
     private readonly Timestamp _begun;
-    private DeviceDesks _desks = null!;
+    private DeviceHandlers _desks = null!;
 
     private TripWorld(bool isTooFast, CompanyId? other)
     {
@@ -71,8 +71,8 @@ internal sealed class TripWorld : IAsyncDisposable
             File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
         }
 
-        world._desks = await DeviceDesks.StartAsync(
-            new DeviceDesksOptions
+        world._desks = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
             {
                 Ledger = world.Ledger.Desk,
                 Store = world._store,

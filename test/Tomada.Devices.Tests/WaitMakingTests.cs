@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Ledger.Tests;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Trips;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -31,7 +31,7 @@ public sealed class WaitMakingTests
             LedgerLimits.EnergyWhMax, digest, new Money(Money.AmountMax, Currency.Parse("BRL")),
             digest, LedgerLimits.ConnectorsMax);
         ImmutableArray<LegRequest> legs = [.. Enumerable.Repeat(leg, LegId.NumberMax)];
-        int others = (DeskLimits.WaitingLegsMax / legs.Length) - 1;
+        int others = (HandlerLimits.WaitingLegsMax / legs.Length) - 1;
         Transaction asked = new(
             digest, LedgerWorld.A, LedgerLimits.LaneMax, LedgerLimits.NumberMax,
             new Timestamp(LastMs),

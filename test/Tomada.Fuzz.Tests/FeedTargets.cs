@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Cli;
-using Tomada.Cli.Import.Ocm;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocm;
+using Tomada.Import.Ocpi;
 using Tomada.Primitives;
 
 namespace Tomada.Fuzz.Tests;
@@ -49,7 +49,7 @@ internal static class FeedTargets
             {
                 import.Add(OcpiFeed.Parse(bytes, name));
             }
-            catch (CommandException)
+            catch (UserException)
             {
                 return false;
             }

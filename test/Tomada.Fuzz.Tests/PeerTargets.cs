@@ -1,6 +1,8 @@
 using System.Text;
 using Tomada.Node.Configuration;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Bootstrap;
+using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 using Tomada.Replication;
 

@@ -3,7 +3,7 @@ using MQTTnet;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -5,7 +5,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 
 namespace Tomada.Golden.Tests;

@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
-using Tomada.Cli;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Ocm;
-using Tomada.Cli.Import.Ocpi;
-using Tomada.Cli.Import.Osm;
+using Tomada.Common;
+using Tomada.Import.Ocm;
+using Tomada.Import.Ocpi;
+using Tomada.Import.Osm;
 using Tomada.Import.Tests.Osm;
 using Tomada.Primitives;
 
@@ -90,7 +89,7 @@ public class EveryFileTests
             Assert.Equal(import.Report.Read, import.Report.Written + import.Report.Refused);
             return locations.Count + tariffs.Count > 0;
         }
-        catch (CommandException refused)
+        catch (UserException refused)
         {
             Assert.NotEmpty(refused.Message);
             return false;

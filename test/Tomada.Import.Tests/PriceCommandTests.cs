@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Tomada.Cli;
 using Tomada.Cli.Commands;
+using Tomada.Common;
 
 namespace Tomada.Import.Tests;
 

@@ -8,8 +8,8 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Devices.Tests;
 using Tomada.Ledger;
-using Tomada.Node.Desks;
 using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -43,7 +43,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private CancellationTokenSource _stop = new();
     private readonly NodeStore _store;
-    private DeviceDesks _desks = null!;
+    private DeviceHandlers _desks = null!;
     private Task _deskWork = Task.CompletedTask;
     private CancellationTokenSource _stopGateway = new();
     private Task _gatewayWork = Task.CompletedTask;
@@ -252,8 +252,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private async Task StartNodeAsync(IPEndPoint listen)
     {
-        _desks = await DeviceDesks.StartAsync(
-            new DeviceDesksOptions
+        _desks = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
             {
                 Ledger = Ledger.Desk,
                 Store = _store,

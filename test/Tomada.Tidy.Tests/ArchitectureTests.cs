@@ -27,11 +27,17 @@ public partial class ArchitectureTests
             ["Routing"] = ["Primitives", "Transparency", "Ledger"],
             ["DeviceApi"] = ["Primitives", "Transparency"],
             ["Replication"] = s_core,
-            ["Node"] = s_pure,
-            ["Devices"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing"],
-            ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Devices"],
-            ["Audit"] = s_pure,
-            ["Cli"] = [.. s_pure, "Node", "Devices", "Ocpp", "Audit"],
+            ["Common"] = ["Primitives"],
+            ["Api"] = [.. s_pure, "Common"],
+            ["Settlement"] = [.. s_core, "Common", "Api"],
+            ["Import"] = ["Primitives", "Ledger", "Routing", "Common", "Api"],
+            ["Devices"] =
+                ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Common"],
+            ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
+            ["Audit"] = [.. s_pure, "Common"],
+            ["Node"] = [.. s_pure, "Common", "Api", "Settlement", "Ocpp"],
+            ["Demo"] = ["Audit", "Import", "Node"],
+            ["Cli"] = ["Audit", "Demo", "Devices", "Node", "Ocpp"],
         };
 
     [Fact]

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

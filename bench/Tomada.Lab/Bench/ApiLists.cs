@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Node.PublicApi;
 using Tomada.Primitives;
 
@@ -130,7 +131,7 @@ internal sealed class ApiLists(int transactions)
         using JsonDocument page = JsonDocument.Parse(answer[body..]);
         if (!page.RootElement.TryGetProperty("next", out JsonElement next))
         {
-            throw CommandException.Failed($"{list}: {page.RootElement.GetRawText()}");
+            throw UserException.Failed($"{list}: {page.RootElement.GetRawText()}");
         }
 
         char sign = list.Contains('?', StringComparison.Ordinal) ? '&' : '?';

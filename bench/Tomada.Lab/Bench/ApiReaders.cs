@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Tomada.Common;
 
 namespace Tomada.Lab.Bench;
 
@@ -71,7 +72,7 @@ internal sealed class ApiReaders : IDisposable
             _viewers.Add(Open(Address(i / ViewersOfAddress), Request("/v1/events")));
             if (_viewers[i].Refusal is { } refusal)
             {
-                throw CommandException.Failed($"viewer {i + 1}: {refusal}");
+                throw UserException.Failed($"viewer {i + 1}: {refusal}");
             }
         }
 

@@ -5,7 +5,8 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Tomada.Audit;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -186,7 +187,7 @@ internal sealed class AuditBench(int transactions, Uri? node)
 
         return process.ExitCode == ExitCodes.Passed
             ? peak
-            : throw CommandException.Failed(await process.StandardOutput.ReadToEndAsync(stop));
+            : throw UserException.Failed(await process.StandardOutput.ReadToEndAsync(stop));
     }
 
     private async Task ProofsAsync(Uri url, CancellationToken stop)
@@ -203,12 +204,12 @@ internal sealed class AuditBench(int transactions, Uri? node)
         }
         catch (HttpRequestException silent)
         {
-            throw CommandException.Unreachable($"{url} does not answer: {silent.Message}");
+            throw UserException.Unreachable($"{url} does not answer: {silent.Message}");
         }
 
         if (ids.Length == 0)
         {
-            throw CommandException.Failed($"{url} has no transaction yet.");
+            throw UserException.Failed($"{url} has no transaction yet.");
         }
 
         (long served, long refused) = await LoadAsync(url, ids, stop);

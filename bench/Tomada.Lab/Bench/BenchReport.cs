@@ -1,6 +1,6 @@
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

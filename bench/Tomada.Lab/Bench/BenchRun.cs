@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 
@@ -153,7 +154,7 @@ internal static class BenchRun
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw CommandException.Failed(
+            throw UserException.Failed(
                 $"{system.Name} did not start within {BenchOptions.StartMax.TotalSeconds:0} s; "
                 + "its logs say what each node waits for");
         }

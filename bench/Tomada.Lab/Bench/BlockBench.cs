@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;

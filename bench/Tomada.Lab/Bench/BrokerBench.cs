@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 
@@ -216,7 +217,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
                 && double.TryParse(words[0], CultureInfo.InvariantCulture, out double p50)
                 && double.TryParse(words[1], CultureInfo.InvariantCulture, out double p99)
                 ? (p50, p99)
-                : throw CommandException.Failed(string.Join(' ', words));
+                : throw UserException.Failed(string.Join(' ', words));
         }
 
         public ValueTask DisposeAsync() => _process.DisposeAsync();

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Tomada.Common;
 using Tomada.DeviceApi;
 
 namespace Tomada.Lab.Bench;
@@ -120,12 +121,12 @@ internal sealed class BrokerConnection : IDisposable
         switch (packet.Span[0] >> 4)
         {
             case MqttPackets.ConnectAck when packet.Span[header + 1] != 0:
-                _subscribed.TrySetException(CommandException.Failed(
+                _subscribed.TrySetException(UserException.Failed(
                     $"{_station} was refused with {packet.Span[header + 1]}"));
                 break;
             case MqttPackets.SubscribeAck when packet.Span[header + 2] > 1:
                 _subscribed.TrySetException(
-                    CommandException.Failed($"{_station} may not subscribe"));
+                    UserException.Failed($"{_station} may not subscribe"));
                 break;
             case MqttPackets.SubscribeAck:
                 _subscribed.TrySetResult();

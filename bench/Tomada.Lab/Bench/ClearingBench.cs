@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Transparency;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
 

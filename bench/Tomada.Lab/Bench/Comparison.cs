@@ -1,4 +1,4 @@
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Tomada.Cli.Demo;
+using Tomada.Api.Control;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 
 namespace Tomada.Lab.Bench;
 
@@ -35,7 +35,7 @@ internal sealed class ControlConnection(HttpConnection connection, string token)
         int from = response.IndexOf((byte)'{');
         int until = response.LastIndexOf((byte)'}') + 1;
         SubmitAnswer? answer = from < 0 ? null : JsonSerializer.Deserialize(
-            response[from..until], NodeJson.Default.SubmitAnswer);
+            response[from..until], ControlJson.Default.SubmitAnswer);
         return answer is { End: not null }
             ? answer
             : throw new IOException(Encoding.UTF8.GetString(response));

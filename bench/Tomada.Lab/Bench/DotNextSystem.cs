@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

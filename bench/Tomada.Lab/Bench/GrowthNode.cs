@@ -1,8 +1,11 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
-using Tomada.Cli.Demo;
+using Tomada.Api;
+using Tomada.Api.Public;
+using Tomada.Common;
 using Tomada.Consensus;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
@@ -104,7 +107,7 @@ internal sealed class GrowthNode : IDisposable
             JsonElement? page = await node.Client.GetAsync($"/v1/trips/{trip}", stop);
             if (page is null)
             {
-                throw CommandException.Failed($"the node does not know trip {trip}");
+                throw UserException.Failed($"the node does not know trip {trip}");
             }
 
             pages.Add(elapsed.Elapsed.TotalMilliseconds);
@@ -180,7 +183,7 @@ internal sealed class GrowthNode : IDisposable
         {
             if (node.HasExited)
             {
-                throw CommandException.Failed(
+                throw UserException.Failed(
                     File.ReadAllText(Path.Combine(_folder.FullName, "node.log")));
             }
 

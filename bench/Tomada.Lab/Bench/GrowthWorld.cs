@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
@@ -280,7 +281,7 @@ internal sealed class GrowthWorld : IDisposable
         SignedTransaction[] left = [.. all.Except(block.Transactions.OfType<SignedTransaction>())];
         if (refused is not null || (left.Length > 0 && !block.IsFull))
         {
-            throw CommandException.Failed($"block {State.Height}: {refused?.Detail ?? "left out"}");
+            throw UserException.Failed($"block {State.Height}: {refused?.Detail ?? "left out"}");
         }
 
         _made(block);

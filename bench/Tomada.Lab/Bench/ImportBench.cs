@@ -2,8 +2,9 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using OsmSharp.Streams;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Osm;
+using Tomada.Common;
+using Tomada.Import;
+using Tomada.Import.Osm;
 
 namespace Tomada.Lab.Bench;
 
@@ -20,7 +21,7 @@ internal static class ImportBench
     {
         if (!file.Exists)
         {
-            throw new CommandException(ExitCodes.Usage, $"{file.FullName} is not there");
+            throw new UserException(ExitCodes.Usage, $"{file.FullName} is not there");
         }
 
         byte[] map = File.ReadAllBytes(file.FullName);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Tomada.Common;
 
 namespace Tomada.Lab.Bench;
 
@@ -42,7 +43,7 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         Sample[] samples = await load.EndAsync();
         if (samples.Length == 0)
         {
-            throw CommandException.Failed(
+            throw UserException.Failed(
                 $"{system.Name} decided nothing: {load.FirstFailure ?? "no answer"}");
         }
     }

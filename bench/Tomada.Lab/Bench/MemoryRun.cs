@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 
@@ -47,7 +48,7 @@ internal sealed class MemoryRun(TomadaSystem system, string folder, int transact
                 await Task.Delay(s_poll, stop);
                 if (load.HasEnded)
                 {
-                    throw CommandException.Failed(
+                    throw UserException.Failed(
                         $"every submitter ended: {load.FirstFailure ?? "no answer"}");
                 }
             }

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices.Broker;
 

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -74,7 +75,7 @@ internal static class PlannerBench
         LegCache legs = new(roads, (parts, run) => Parallel.For(0, parts, run));
         if (!TripPlanner.TryCreate(legs, sites, out TripPlanner? planner, out string? why))
         {
-            throw CommandException.Failed(why);
+            throw UserException.Failed(why);
         }
 
         (double tableMs, double tableCpuMs) = Timed(() => planner.Prepare(PlannerWorlds.Car, 120));

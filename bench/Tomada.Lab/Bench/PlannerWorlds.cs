@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -137,14 +138,14 @@ internal static class PlannerWorlds
     private static RoadGraph Build(ImmutableArray<Place> places, ImmutableArray<Road> roads) =>
         RoadGraph.TryBuild(places, roads, out RoadGraph? graph, out string? why)
             ? graph
-            : throw CommandException.Failed(why);
+            : throw UserException.Failed(why);
 
     private static IEnumerable<string[]> Rows(DirectoryInfo folder, string name)
     {
         string path = Path.Combine(folder.FullName, name);
         return File.Exists(path)
             ? File.ReadLines(path).Skip(1).Select(line => line.Split(','))
-            : throw CommandException.Configuration($"--places: there is no {path}");
+            : throw UserException.Configuration($"--places: there is no {path}");
     }
 
     private static int E6(string text) =>

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -102,7 +103,7 @@ internal static class SyncBench
                 TransactionResult result = await desk.SubmitAsync(Location(number), ended);
                 if (!result.IsApplied)
                 {
-                    throw CommandException.Failed(result.Explain());
+                    throw UserException.Failed(result.Explain());
                 }
             });
 

@@ -1,7 +1,8 @@
 using System.Net;
-using Tomada.Cli.Demo;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Demo.Scenario;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench;

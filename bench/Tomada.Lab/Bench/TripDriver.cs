@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -61,7 +62,7 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
     {
         if (journey >= JourneysMax)
         {
-            throw CommandException.Failed(
+            throw UserException.Failed(
                 $"all {JourneysMax} journeys are taken; measure for fewer --seconds");
         }
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Tomada.Cli.Demo;
+using Tomada.Api.Control;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Control;
-using Tomada.Node.Desks.Stations;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench;

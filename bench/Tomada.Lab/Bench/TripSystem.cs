@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -94,7 +95,7 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
             {
                 if (Stopwatch.GetElapsedTime(started) > s_checkMax)
                 {
-                    throw CommandException.Failed(
+                    throw UserException.Failed(
                         $"every owner has accepted trip {trip}, and it is {state ?? "unknown"}");
                 }
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

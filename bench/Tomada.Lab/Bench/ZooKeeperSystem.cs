@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 

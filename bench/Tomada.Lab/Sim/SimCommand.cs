@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Tomada.Demo.Cars;
 
 namespace Tomada.Lab.Sim;
 
@@ -38,7 +39,7 @@ internal static class SimCommand
         Option<TimeSpan?> time = new("--for")
         {
             Description = "How long to run: a number with s, m or h, as in 90s or 10m.",
-            CustomParser = result => Options.Parse<TimeSpan?>(result, text => ParseTime(text)),
+            CustomParser = result => OptionValue.Parse<TimeSpan?>(result, text => ParseTime(text)),
         };
         Option<ulong?> replay = new("--replay")
         {

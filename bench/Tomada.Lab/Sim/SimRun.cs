@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Demo;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
 using Tomada.Simulation;
 
 namespace Tomada.Lab.Sim;

@@ -88,7 +88,7 @@ public sealed class MirrorUpdate(
         if (!File.Exists(file))
         {
             byte[] bytes = await NeedAsync("v1/network/genesis", stop);
-            MirrorFolder.Write(file, NodeJson.Bytes(bytes, Genesis.Codec, "genesis"));
+            MirrorFolder.Write(file, ControlJson.Bytes(bytes, Genesis.Codec, "genesis"));
         }
 
         return MirrorHead.ReadGenesis(mirror, network, verify);
@@ -280,7 +280,7 @@ public sealed class MirrorUpdate(
         }
 
         string path = $"v1/blocks/{height}/certificate";
-        byte[] bytes = NodeJson.Bytes(await NeedAsync(path, stop), BlockProof.Codec, path);
+        byte[] bytes = ControlJson.Bytes(await NeedAsync(path, stop), BlockProof.Codec, path);
         if (BlockProof.Codec.Decode(bytes).Certificate.Ballot > 0)
         {
             // Who hid a lock in a ballot between is shown by no certificate. Members keep the
@@ -300,7 +300,7 @@ public sealed class MirrorUpdate(
             return false;
         }
 
-        byte[] bytes = NodeJson.Bytes(answer, HeardVotes.Codec, path);
+        byte[] bytes = ControlJson.Bytes(answer, HeardVotes.Codec, path);
         MirrorFolder.Write(
             Path.Combine(mirror.VotesFolder(height), Digest.Of(bytes).ToShortString()), bytes);
         return true;
@@ -340,7 +340,7 @@ public sealed class MirrorUpdate(
 }
 
 /// <summary>A record as a node's API gives it: its bytes, or the JSON form.</summary>
-internal static class NodeJson
+internal static class ControlJson
 {
     /// <summary>The canonical bytes.</summary>
     /// <exception cref="MirrorException">It is neither.</exception>

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Tomada.Audit;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -32,7 +34,7 @@ internal static class AuditOptions
     {
         Description = "The network's id: anything else is refused. Without it the genesis' word "
             + "is taken.",
-        CustomParser = result => Options.Parse<Digest?>(result, text => Digest.Parse(text)),
+        CustomParser = result => OptionValue.Parse<Digest?>(result, text => Digest.Parse(text)),
     };
 
     public static Option<DirectoryInfo?> Mirror(string what, bool required) => new("--mirror")
@@ -55,12 +57,12 @@ internal static class AuditOptions
     public static Language LanguageOf(string text) =>
         text == "pt" ? Tomada.Audit.Language.Portuguese : Tomada.Audit.Language.English;
 
-    /// <exception cref="CommandException">There is no such folder.</exception>
+    /// <exception cref="UserException">There is no such folder.</exception>
     public static MirrorFolder Open(DirectoryInfo folder) => folder.Exists
         ? new MirrorFolder(folder.FullName)
-        : throw CommandException.Configuration($"{folder} is not a folder.");
+        : throw UserException.Configuration($"{folder} is not a folder.");
 
-    /// <exception cref="CommandException">There is no such file, or it cannot be read.</exception>
+    /// <exception cref="UserException">There is no such file, or it cannot be read.</exception>
     public static byte[] Read(FileInfo file)
     {
         try
@@ -70,15 +72,15 @@ internal static class AuditOptions
         catch (Exception wrong) when (wrong is MirrorException or IOException
             or UnauthorizedAccessException)
         {
-            throw CommandException.Configuration(wrong.Message);
+            throw UserException.Configuration(wrong.Message);
         }
     }
 
-    /// <exception cref="CommandException">It is not a policy.</exception>
+    /// <exception cref="UserException">It is not a policy.</exception>
     public static TlogPolicy ReadPolicy(FileInfo file) =>
         TlogPolicy.TryParse(Read(file), out TlogPolicy? policy, out string? why)
             ? policy
-            : throw CommandException.Configuration($"{file}: {why}");
+            : throw UserException.Configuration($"{file}: {why}");
 
     private static void Validate(OptionResult result)
     {

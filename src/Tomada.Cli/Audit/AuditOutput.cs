@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
 using Tomada.Audit;
+using Tomada.Common;
 
 namespace Tomada.Cli.Audit;
 
@@ -85,7 +86,7 @@ internal static class AuditOutput
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw CommandException.Configuration(refused.Message);
+            throw UserException.Configuration(refused.Message);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Audit;
+using Tomada.Common;
 
 namespace Tomada.Cli.Audit;
 
@@ -41,7 +42,7 @@ internal static class ExportCommands
             }
             catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException)
             {
-                throw CommandException.Configuration(wrong.Message);
+                throw UserException.Configuration(wrong.Message);
             }
         });
         return command;

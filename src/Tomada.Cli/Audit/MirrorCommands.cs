@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -109,15 +110,15 @@ internal static class MirrorCommands
         }
         catch (LogUnreachableException silent)
         {
-            throw CommandException.Unreachable(silent.Message);
+            throw UserException.Unreachable(silent.Message);
         }
         catch (TaskCanceledException slow) when (!stop.IsCancellationRequested)
         {
-            throw CommandException.Unreachable($"{url} does not answer: {slow.Message}");
+            throw UserException.Unreachable($"{url} does not answer: {slow.Message}");
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw CommandException.Configuration(refused.Message);
+            throw UserException.Configuration(refused.Message);
         }
     }
 }

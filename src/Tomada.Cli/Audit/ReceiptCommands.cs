@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
@@ -74,7 +75,7 @@ internal static class ReceiptCommands
 
         FileInfo beside = new(Path.Combine(
             receipt.DirectoryName ?? ".", MirrorFolder.PolicyName));
-        FileInfo given = policy ?? (beside.Exists ? beside : throw new CommandException(
+        FileInfo given = policy ?? (beside.Exists ? beside : throw new UserException(
             ExitCodes.Usage,
             "whose signatures count? Give --policy, --mirror, or a file 'policy' beside the "
                 + "receipt."));

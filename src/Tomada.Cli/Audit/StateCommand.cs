@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -62,12 +63,12 @@ internal static class StateCommand
 
         Table[] all = [.. Tables.All.Where(each => each.IsProven)];
         Table rows = all.FirstOrDefault(each => each.Name == table)
-            ?? throw new CommandException(
+            ?? throw new UserException(
                 ExitCodes.Usage,
                 $"--table is one of {string.Join(", ", all.Select(each => each.Name))}.");
         return key is not null && rows.TryPathOf(key, out Digest path)
             ? (rows, path)
-            : throw new CommandException(ExitCodes.Usage, $"--key is {rows.KeyAllowed}.");
+            : throw new UserException(ExitCodes.Usage, $"--key is {rows.KeyAllowed}.");
     }
 
     private static string Sentence(ProvenAnswer proven, Table? rows)

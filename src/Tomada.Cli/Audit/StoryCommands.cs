@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Tomada.Audit;
 using Tomada.Cli.Clearing;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -56,7 +58,7 @@ internal static class StoryCommands
             }
             catch (FormatException wrong)
             {
-                throw new CommandException(ExitCodes.Usage, wrong.Message);
+                throw new UserException(ExitCodes.Usage, wrong.Message);
             }
             catch (MirrorException unreadable)
             {
@@ -125,7 +127,7 @@ internal static class StoryCommands
         Argument<TripId> trip = new("trip")
         {
             Description = "The trip's id.",
-            CustomParser = result => Options.Parse(
+            CustomParser = result => OptionValue.Parse(
                 result, text => new TripId(Digest.Parse(text))),
         };
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(MirrorHelp, true);

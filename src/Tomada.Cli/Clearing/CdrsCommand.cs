@@ -3,7 +3,9 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Spectre.Console;
-using Tomada.Cli.Cars;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -29,7 +31,7 @@ internal static class CdrsCommand
     private static readonly Option<CompanyId?> s_with = new("--with")
     {
         Description = "Only those with this company.",
-        CustomParser = result => Options.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
+        CustomParser = result => OptionValue.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
     };
 
     private static readonly Option<int?> s_period =
@@ -102,7 +104,7 @@ internal static class CdrsCommand
             {
                 if (!Cdr.Codec.TryReadJson(each, out Cdr? cdr, out string? why))
                 {
-                    throw CommandException.Failed($"the node is of another version: {why}");
+                    throw UserException.Failed($"the node is of another version: {why}");
                 }
 
                 if (filter.Takes(cdr))
@@ -179,14 +181,14 @@ internal static class CdrsCommand
         catch (Exception refused) when (refused
             is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandException.Configuration(refused.Message);
+            throw UserException.Configuration(refused.Message);
         }
     }
 
     private static Option<Timestamp?> Day(string name, string what) => new(name)
     {
         Description = what,
-        CustomParser = result => Options.Parse<Timestamp?>(result, text =>
+        CustomParser = result => OptionValue.Parse<Timestamp?>(result, text =>
             DateOnly.TryParseExact(
                 text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
                 out DateOnly day)

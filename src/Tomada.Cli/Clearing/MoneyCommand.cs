@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -40,7 +42,7 @@ internal static class MoneyCommand
             if (parsed.GetValue(json) is { } file)
             {
                 await JsonFile.WriteAsync(
-                    file, money, Node.Control.NodeJson.Default.JsonElement, stop);
+                    file, money, ControlJson.Default.JsonElement, stop);
             }
 
             return ExitCodes.Passed;
@@ -189,5 +191,5 @@ internal static class MoneyCommand
     private static T ReadOne<T>(JsonElement json, Codec<T> codec) =>
         codec.TryReadJson(json, out T? value, out string? why)
             ? value
-            : throw CommandException.Failed($"the node is of another version: {why}");
+            : throw UserException.Failed($"the node is of another version: {why}");
 }

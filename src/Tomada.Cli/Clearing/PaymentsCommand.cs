@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Cli.Clearing;
 
@@ -33,7 +36,7 @@ internal static class PaymentsCommand
     {
         Arity = ArgumentArity.ZeroOrOne,
         Description = "Only those of this settlement period.",
-        CustomParser = result => Options.Parse<int?>(
+        CustomParser = result => OptionValue.Parse<int?>(
             result, text => StatementCommand.ParsePeriod(text)),
     };
 
@@ -47,7 +50,7 @@ internal static class PaymentsCommand
     private static readonly Option<PainVersion> s_version = new("--pain001-version")
     {
         Description = "3 or 9: the version that the bank takes; 9 by default.",
-        CustomParser = result => Options.Parse(result, text => text switch
+        CustomParser = result => OptionValue.Parse(result, text => text switch
         {
             "3" => PainVersion.V3,
             "9" => PainVersion.V9,
@@ -82,13 +85,13 @@ internal static class PaymentsCommand
         FileInfo[] notifications = parsed.GetValue(s_camt) ?? [];
         if (parsed.GetValue(s_pain) is not null && notifications.Length > 0)
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage, "--pain001 and --camt054 are two steps; take one after the other");
         }
 
         if (parsed.GetValue(s_period) is not null && notifications.Length > 0)
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage,
                 "--camt054 takes the payments of all periods; leave the number out");
         }
@@ -173,7 +176,7 @@ internal static class PaymentsCommand
             }
             catch (FormatException wrong)
             {
-                throw new CommandException(ExitCodes.Usage, $"{file}: {wrong.Message}");
+                throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
             }
         }
 
@@ -188,12 +191,12 @@ internal static class PaymentsCommand
         CancellationToken stop)
     {
         ImmutableArray<BankFinding> found =
-            await FindAsync(control, company, network, bank.Entries, stop);
+            await BankFindings.FindAsync(control, company, network, bank.Entries, stop);
         bool isWhole = found.All(each => !each.NeedsCare);
         foreach (BankFinding each in found)
         {
-            Console.WriteLine(Words(each));
-            if (BodyOf(each) is { } body)
+            Console.WriteLine(BankFindings.Words(each));
+            if (BankFindings.BodyOf(each) is { } body)
             {
                 SubmitAnswer end = await control.SubmitAsync(body, stop);
                 bool isApplied = end.Outcome == nameof(OutcomeCode.Applied);
@@ -210,70 +213,11 @@ internal static class PaymentsCommand
         return isWhole ? ExitCodes.Passed : ExitCodes.Failed;
     }
 
-    /// <summary>What the bank's word means for each payment that it names.</summary>
-    internal static async Task<ImmutableArray<BankFinding>> FindAsync(
-        ControlClient control,
-        CompanyId company,
-        string network,
-        IReadOnlyList<BankEntry> entries,
-        CancellationToken stop)
-    {
-        int open = (await control.MoneyAsync(stop)).GetProperty("period").GetInt32();
-        Dictionary<int, Period> periods = [];
-        foreach (int number in entries.Where(IsOurs)
-            .Select(each => each.Reference!.Period).Distinct().Where(each => each < open))
-        {
-            periods[number] = await control.PeriodAsync(number, stop);
-        }
-
-        return PaymentMatching.Of(company, entries.Where(IsOurs), reference =>
-            periods.GetValueOrDefault(reference.Period)?.Payments
-                .FirstOrDefault(each => each.Number == reference.Number));
-
-        // A company may be in several networks, and have one bank.
-        bool IsOurs(BankEntry entry) =>
-            entry.Reference?.Network == network[..PaymentReference.NetworkDigits];
-    }
-
-    /// <summary>What the company says on the ledger then; null: nothing.</summary>
-    internal static Body? BodyOf(BankFinding found) => found.Word switch
-    {
-        BankWord.ToReport => new ReportPayment(
-            found.Reference.Period, found.Reference.Number, found.Reference.Hash),
-        BankWord.ToConfirm => new ConfirmPayment(
-            found.Reference.Period, found.Reference.Number, found.Reference.Hash),
-        _ => null,
-    };
-
-    internal static string Words(BankFinding found)
-    {
-        Payment? payment = found.Payment;
-        return $"{found.Reference}: " + found.Word switch
-        {
-            BankWord.ToReport => $"{payment!.Amount} went to {payment.To}",
-            BankWord.ToConfirm => $"{payment!.Amount} came from {payment.From}",
-            BankWord.NotReported => $"{payment!.Amount} came, and {payment.From} has not reported "
-                + "it yet; read the file again when it has",
-            BankWord.KnownBefore => $"{payment!.Amount}, as the ledger knows",
-            BankWord.TooLittle => $"TOO LITTLE: {found.Booked} of {payment!.Amount}; when the rest "
-                + "is booked, give all notifications together",
-            BankWord.TooMuch => $"TOO MUCH: {found.Booked} instead of {payment!.Amount}",
-            BankWord.Twice => $"TWICE: {found.Booked} in all; {found.Booked - payment!.Amount} are "
-                + $"to go back to {payment.From}",
-            BankWord.WrittenOff => $"WRITTEN OFF: {found.Booked} was booked for a payment that "
-                + "the members wrote off; record it in your own books",
-            BankWord.OtherCurrency =>
-                $"OTHER CURRENCY: {found.Booked} instead of {payment!.Amount}",
-            _ => $"UNKNOWN REFERENCE: {found.Booked}, for no payment between this company and "
-                + "another",
-        };
-    }
-
     private static string Words(CreditTransfer each) =>
         $"{each.Reference}: {each.Payment.From} pays {each.Payment.To} {each.Payment.Amount}";
 
     private static T Read<T>(JsonElement json, Codec<T> codec) =>
         codec.TryReadJson(json, out T? value, out string? why)
             ? value
-            : throw CommandException.Failed($"the node is of another version: {why}");
+            : throw UserException.Failed($"the node is of another version: {why}");
 }

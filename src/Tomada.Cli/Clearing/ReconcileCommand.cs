@@ -1,7 +1,12 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
+using Tomada.Settlement.Books;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Clearing;
 
@@ -43,7 +48,8 @@ internal static class ReconcileCommand
         Description = "id=NAME, amount=NAME or currency=NAME: what a column is called.",
         CustomParser = result =>
         [
-            .. result.Tokens.Select(each => Options.Parse(result, BookColumns.Parse, each.Value)),
+            .. result.Tokens.Select(
+                each => OptionValue.Parse(result, BookColumns.Parse, each.Value)),
         ],
     };
 
@@ -93,7 +99,7 @@ internal static class ReconcileCommand
         }
         catch (FormatException wrong)
         {
-            throw new CommandException(ExitCodes.Usage, $"{file}: {wrong.Message}");
+            throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
         }
     }
 

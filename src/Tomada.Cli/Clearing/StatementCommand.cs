@@ -1,17 +1,13 @@
 using System.CommandLine;
 using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Clearing;
-
-/// <summary>The forms of a statement.</summary>
-internal enum StatementFormat
-{
-    Csv = 1,
-    Json = 2,
-    Parquet = 3,
-}
 
 /// <summary>
 /// <c>tomada company statement</c>: a period line by line, with totals that are the ledger's.
@@ -45,7 +41,7 @@ internal static class StatementCommand
     private static readonly Option<CompanyId?> s_company = new("--company")
     {
         Description = "Another company, whose lines are on the ledger as well.",
-        CustomParser = result => Options.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
+        CustomParser = result => OptionValue.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
     };
 
     public static Command Create()
@@ -59,7 +55,7 @@ internal static class StatementCommand
     internal static Argument<int> PeriodArgument() => new("period")
     {
         Description = "The settlement period's number.",
-        CustomParser = result => Options.Parse(result, ParsePeriod),
+        CustomParser = result => OptionValue.Parse(result, ParsePeriod),
     };
 
     /// <exception cref="FormatException">It is no period's number.</exception>
@@ -76,7 +72,7 @@ internal static class StatementCommand
         StatementFormat format = parsed.GetValue(s_format) ?? FormatOf(to);
         if (format == StatementFormat.Parquet && to is null)
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage, "Parquet is no text for a screen: name a file with --out");
         }
 
@@ -86,11 +82,12 @@ internal static class StatementCommand
         if (to is null)
         {
             await using Stream screen = Console.OpenStandardOutput();
-            await WriteAsync(statement, format, screen, stop);
+            await StatementWriter.WriteAsync(statement, format, screen, stop);
             return ExitCodes.Passed;
         }
 
-        await WholeFile.WriteAsync(to, file => WriteAsync(statement, format, file, stop));
+        await WholeFile.WriteAsync(
+            to, file => StatementWriter.WriteAsync(statement, format, file, stop));
         int lines = statement.Totals.Values.Sum(each => each.Lines);
         Console.WriteLine($"lines written to {to}: {lines}");
         foreach (StatementTotal each in statement.Totals.Values)
@@ -107,25 +104,6 @@ internal static class StatementCommand
         ControlClient control, int period, CompanyId? company, CancellationToken stop) =>
         Statement.OpenAsync(
             (before, stopped) => control.StatementAsync(period, company, before, stopped), stop);
-
-    /// <summary>Writes all of it; fails when the sums are not the ledger's.</summary>
-    internal static async Task WriteAsync(
-        Statement statement, StatementFormat format, Stream to, CancellationToken stop)
-    {
-        await using IStatementFile file = format switch
-        {
-            StatementFormat.Json => new StatementJson(statement, to),
-            StatementFormat.Parquet => await StatementParquet.CreateAsync(statement, to, stop),
-            _ => new StatementCsv(statement, to),
-        };
-        await foreach (StatementLine line in statement.LinesAsync(stop))
-        {
-            await file.WriteAsync(line, stop);
-        }
-
-        statement.RequireWhole();
-        await file.EndAsync(statement.Totals.Values, stop);
-    }
 
     private static StatementFormat FormatOf(FileInfo? file) =>
         file?.Extension.ToUpperInvariant() switch

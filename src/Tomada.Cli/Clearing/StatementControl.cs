@@ -2,7 +2,10 @@ using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Control.Staff;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Clearing;
 
@@ -48,7 +51,7 @@ internal static class StatementControl
         {
             using ControlClient node = ControlClient.Open(data);
             Statement statement = await StatementCommand.OpenAsync(node, period, null, stop);
-            await StatementCommand.WriteAsync(statement, format, whole, stop);
+            await StatementWriter.WriteAsync(statement, format, whole, stop);
             whole.Position = 0;
             return TypedResults.Stream(
                 whole,
@@ -59,7 +62,7 @@ internal static class StatementControl
         catch (Exception failed)
         {
             await whole.DisposeAsync();
-            if (failed is not CommandException refused)
+            if (failed is not UserException refused)
             {
                 throw;
             }

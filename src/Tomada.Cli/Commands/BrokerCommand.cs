@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Net;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Ground;
 
 namespace Tomada.Cli.Commands;
 
@@ -26,13 +27,13 @@ internal static class BrokerCommand
         Option<IPEndPoint?> plain = new("--plain")
         {
             Description = "Address and port for devices in the clear; nowhere when absent.",
-            CustomParser = result => Options.Parse(result, IPEndPoint.Parse),
+            CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
         Option<IPEndPoint?> nodeTls = new("--node-tls")
         {
             Description = "Address and port for a node on another machine, over TLS; nowhere when "
                 + "absent. The node then names broker/authority.pem as its \"authority\".",
-            CustomParser = result => Options.Parse(result, IPEndPoint.Parse),
+            CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
         Command command = new(
             "mosquitto-conf",
@@ -54,7 +55,7 @@ internal static class BrokerCommand
     {
         if (!NodeConfig.TryLoad(directory, out NodeConfig? config, out string? why))
         {
-            throw CommandException.Configuration(why);
+            throw UserException.Configuration(why);
         }
 
         string folder = MosquittoConf.Write(
@@ -79,6 +80,6 @@ internal static class BrokerCommand
     {
         Description = $"Address and port for {what}.",
         DefaultValueFactory = _ => IPEndPoint.Parse(usual),
-        CustomParser = result => Options.Parse(result, IPEndPoint.Parse),
+        CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
     };
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
+using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;
 

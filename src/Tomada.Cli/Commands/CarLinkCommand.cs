@@ -1,8 +1,9 @@
 using System.CommandLine;
-using Tomada.Cli.Cars;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -25,7 +26,7 @@ internal static class CarLinkCommand
         Argument<string> car = new("car")
         {
             Description = "car/ and 1 to 40 characters of a-z, 0-9 and '-'.",
-            CustomParser = result => Options.Parse(result, NameOf),
+            CustomParser = result => OptionValue.Parse(result, NameOf),
         };
         Command command = new("link", """
             Prints a link, and its QR code, that signs a driver in on the page of his company. It is
@@ -66,7 +67,7 @@ internal static class CarLinkCommand
             ? new Uri(page.ToString())
         : NodeEndpoints.TryLoad(directory) is { Http: { } http }
             ? PageAddress.Of(System.Net.IPEndPoint.Parse(http))
-            : throw CommandException.Unreachable(
+            : throw UserException.Unreachable(
                 $"The node of {directory} has no page yet: it is not running, or its network is "
                 + $"not formed. See: tomada network status --data {ShellWord.Of(directory)}");
 

@@ -1,8 +1,9 @@
 using System.CommandLine;
-using Tomada.Cli.Cars;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Devices;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -18,12 +19,12 @@ internal static class CarPlugCommand
         Argument<EvseId> evse = new("evse")
         {
             Description = "The simulated charging point, as br-bbb/porto-1.",
-            CustomParser = result => Options.Parse(result, EvseId.Parse),
+            CustomParser = result => OptionValue.Parse(result, EvseId.Parse),
         };
         Argument<string> code = new("code")
         {
             Description = "The 20 letters and digits that the driver's page shows for it.",
-            CustomParser = result => Options.Parse(result, ReadCode),
+            CustomParser = result => OptionValue.Parse(result, ReadCode),
         };
         Option<DirectoryInfo> data = new("--data")
         {
@@ -64,7 +65,7 @@ internal static class CarPlugCommand
             }
             catch (DriveFailedException refused)
             {
-                throw CommandException.Failed(refused.Message);
+                throw UserException.Failed(refused.Message);
             }
         });
         return command;

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Cars;
 using Tomada.Cli.Import;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Routing;
 using Table = Spectre.Console.Table;
@@ -59,7 +60,7 @@ internal static class CarsCommand
     {
         if (!isSo)
         {
-            throw new CommandException(ExitCodes.Usage, otherwise);
+            throw new UserException(ExitCodes.Usage, otherwise);
         }
     }
 

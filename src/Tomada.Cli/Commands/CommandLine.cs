@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage;
 
 namespace Tomada.Cli.Commands;
@@ -29,7 +30,7 @@ internal static class CommandLine
                     ProcessTerminationTimeout = TimeSpan.FromSeconds(20),
                 });
         }
-        catch (CommandException refused)
+        catch (UserException refused)
         {
             await Console.Error.WriteLineAsync($"tomada: {refused.Message}");
             return refused.ExitCode;

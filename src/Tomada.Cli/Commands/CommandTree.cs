@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Tomada.Cli.Audit;
-using Tomada.Cli.Cars;
 using Tomada.Cli.Import;
 using Tomada.Cli.Ocpp;
 

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Publish;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Commands;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 
 namespace Tomada.Cli.Commands;
 

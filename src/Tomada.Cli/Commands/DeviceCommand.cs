@@ -1,7 +1,8 @@
 using System.CommandLine;
 using Spectre.Console;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.DeviceApi;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -136,7 +137,7 @@ internal static class DeviceCommand
         return parts.Length == 2 && DeviceAddress.TryParseKind(parts[0], out _)
             && IdRules.IsName(parts[1])
             ? (parts[0], parts[1])
-            : throw new CommandException(
+            : throw new UserException(
                 ExitCodes.Usage, $"'{given}': allowed are {DeviceAddress.UserAllowed}.");
     }
 }

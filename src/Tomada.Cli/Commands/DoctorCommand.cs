@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using Tomada.Node.Chain;
-using Tomada.Node.Control;
+using Tomada.Api.Control;
+using Tomada.Common;
 
 namespace Tomada.Cli.Commands;
 
@@ -48,7 +48,7 @@ internal static class DoctorCommand
                 : "What is wrong is asked of the peers; run this again in a moment.");
             if (parsed.GetValue(json) is { } file)
             {
-                await JsonFile.WriteAsync(file, answer, NodeJson.Default.ChainAnswer, stop);
+                await JsonFile.WriteAsync(file, answer, ControlJson.Default.ChainAnswer, stop);
             }
 
             return answer.Faults.Length == 0 ? ExitCodes.Passed : ExitCodes.Failed;

@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
-using Tomada.Cli.Clearing;
 using Tomada.Cli.Trips;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -44,7 +45,7 @@ internal static class EvidenceCommands
         {
             Description = "The company that shall read it, as br-bbb.",
             Required = true,
-            CustomParser = result => Options.Parse(result, CompanyId.Parse),
+            CustomParser = result => OptionValue.Parse(result, CompanyId.Parse),
         };
         Command command = new("seal-evidence", SealHelp) { file, to, output, data };
         command.SetAction(async (parsed, stop) =>
@@ -55,7 +56,7 @@ internal static class EvidenceCommands
             JsonElement company = await node.GetAsync($"/v1/companies/{reader}", stop);
             byte[] box = SealedBox.Seal(
                 PublicNode.Read(PublicKey.Codec, company.GetProperty("identityKey")), content)
-                ?? throw CommandException.Failed($"nothing can be sealed for the key of {reader}");
+                ?? throw UserException.Failed($"nothing can be sealed for the key of {reader}");
             await WriteAsync(parsed.GetRequiredValue(output), box);
             Console.WriteLine($"sealed for {reader}; SHA-256 of the file: {Digest.Of(content)}");
             return ExitCodes.Passed;
@@ -70,7 +71,7 @@ internal static class EvidenceCommands
         {
             Description = "What is disputed: trip/number/attempt, or trip/number of a penalty.",
             Required = true,
-            CustomParser = result => Options.Parse(result, ChargeId.Parse),
+            CustomParser = result => OptionValue.Parse(result, ChargeId.Parse),
         };
         Command command = new("open-evidence", OpenHelp) { file, session, output, data };
         command.SetAction(async (parsed, stop) =>
@@ -79,7 +80,7 @@ internal static class EvidenceCommands
             FileInfo box = parsed.GetRequiredValue(file);
             byte[] content =
                 NodeKeys.Unseal(folder, Files.ReadAll(box, BytesMax + SealedBox.Overhead))
-                ?? throw CommandException.Failed(
+                ?? throw UserException.Failed(
                     $"{box} was changed, or is not sealed for this company's present identity "
                     + "key; ask for it again");
             string party = await PartyAsync(
@@ -99,7 +100,7 @@ internal static class EvidenceCommands
         JsonElement row = (await node.GetAsync(
             $"/v1/state?table={Tables.Disputes.Name}&key={charge}", stop)).GetProperty("row");
         Dispute dispute = row.ValueKind == JsonValueKind.Null
-            ? throw CommandException.Failed(
+            ? throw UserException.Failed(
                 $"the ledger has no dispute about {charge}: not yet, or not any more")
             : PublicNode.Read(Dispute.Codec, row);
         return (dispute.Evidence == hash, dispute.Answer == hash) switch
@@ -107,7 +108,7 @@ internal static class EvidenceCommands
             (true, true) => $"{dispute.Debtor} and {dispute.Creditor}",
             (true, false) => $"{dispute.Debtor}",
             (false, true) => $"{dispute.Creditor}",
-            _ => throw CommandException.Failed(
+            _ => throw UserException.Failed(
                 $"neither {dispute.Debtor} nor {dispute.Creditor} named this file for the "
                 + $"dispute: its SHA-256 is {hash}"),
         };

@@ -6,6 +6,7 @@ using System.Text.Json.Serialization.Metadata;
 using Tomada.Audit;
 using Tomada.Cli.Audit;
 using Tomada.Cli.Trips;
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;

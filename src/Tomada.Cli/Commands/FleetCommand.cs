@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Tomada.Cli.Fleet;
+using Tomada.Demo.Fleet;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Commands;

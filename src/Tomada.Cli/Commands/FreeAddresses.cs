@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using Tomada.Node.Ground;
+using Tomada.Common;
+using Tomada.Node.Common;
 
 namespace Tomada.Cli.Commands;
 
@@ -39,7 +40,7 @@ internal sealed class FreeAddresses
             : IPAddress.Loopback,
         _first + 3);
 
-    /// <exception cref="CommandException">This machine has none left.</exception>
+    /// <exception cref="UserException">This machine has none left.</exception>
     public static FreeAddresses Draw()
     {
         for (int i = 0; i < TriesMax; i++)
@@ -52,7 +53,7 @@ internal sealed class FreeAddresses
             }
         }
 
-        throw CommandException.Configuration(
+        throw UserException.Configuration(
             $"no {Count} neighbouring ports from {PortMin} to {PortMax} are free here; name others "
             + "with --http, --control, --mqtt and --peer");
     }

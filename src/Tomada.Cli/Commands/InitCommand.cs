@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
-using Tomada.Node.Ground;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -70,7 +71,7 @@ internal static class InitCommand
     {
         Description = "IPv4 multicast group of the announcements.",
         DefaultValueFactory = _ => IPAddress.Parse("239.255.84.68"),
-        CustomParser = result => Options.Parse(result, IPAddress.Parse),
+        CustomParser = result => OptionValue.Parse(result, IPAddress.Parse),
     };
 
     private static readonly Option<int> s_port = new("--port")
@@ -91,14 +92,15 @@ internal static class InitCommand
         Description = "Another node's peer endpoint, host:port, where multicast does not reach; "
             + "may be given several times.",
         CustomParser = result =>
-            [.. result.Tokens.Select(each => Options.Parse(result, HostPort.Parse, each.Value)!)],
+            [.. result.Tokens.Select(
+                each => OptionValue.Parse(result, HostPort.Parse, each.Value)!)],
     };
 
     private static readonly Option<HostPort?> s_advertise = new("--advertise")
     {
         Description = "Where the other nodes shall connect, host:port, when that is not where "
             + "this one listens.",
-        CustomParser = result => Options.Parse(result, HostPort.Parse),
+        CustomParser = result => OptionValue.Parse(result, HostPort.Parse),
     };
 
     private static readonly Option<IPEndPoint?> s_peer =
@@ -114,7 +116,7 @@ internal static class InitCommand
     {
         Description = "Where people open the page, as https://aratu.example, when a web proxy "
             + "stands in front of --http.",
-        CustomParser = result => Options.Parse(result, PageOrigin.Parse),
+        CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
     };
 
     private static readonly Option<IPEndPoint?> s_control =
@@ -171,7 +173,7 @@ internal static class InitCommand
     {
         if (File.Exists(Path.Combine(directory, NodeConfig.FileName)) || NodeKeys.Exist(directory))
         {
-            throw CommandException.Configuration(
+            throw UserException.Configuration(
                 $"{directory} is a data directory already; nothing was changed.");
         }
 
@@ -179,7 +181,7 @@ internal static class InitCommand
         byte[] json = NodeConfig.Codec.EncodeJson(config);
         if (!NodeConfig.TryParse(json, out _, out string? why))
         {
-            throw new CommandException(ExitCodes.Usage, why);
+            throw new UserException(ExitCodes.Usage, why);
         }
 
         (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
@@ -216,6 +218,6 @@ internal static class InitCommand
         {
             Description = $"Address and port for {what}. Default: {otherwise}, at a free port that "
                 + "is kept; port 0 takes another one at each start.",
-            CustomParser = result => Options.Parse(result, IPEndPoint.Parse),
+            CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
 }

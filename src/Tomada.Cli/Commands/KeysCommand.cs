@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 using Tomada.Node.Keys;
 
 namespace Tomada.Cli.Commands;

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Tomada.Node.Control;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;

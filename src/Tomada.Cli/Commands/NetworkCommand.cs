@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Net;
 using Spectre.Console;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Consensus;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 
 namespace Tomada.Cli.Commands;
 

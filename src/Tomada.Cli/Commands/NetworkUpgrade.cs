@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Spectre.Console;
-using Tomada.Node.Control;
+using Tomada.Api.Control;
+using Tomada.Common;
 
 namespace Tomada.Cli.Commands;
 
@@ -48,7 +49,7 @@ internal static class NetworkUpgrade
             if (parsed.GetValue(json) is { } file)
             {
                 await JsonFile.WriteAsync(
-                    file, await AskAsync(control, stop), NodeJson.Default.UpgradeAnswer, stop);
+                    file, await AskAsync(control, stop), ControlJson.Default.UpgradeAnswer, stop);
             }
 
             return ended;
@@ -129,7 +130,7 @@ internal static class NetworkUpgrade
 
     private static async Task<UpgradeAnswer> AskAsync(
         ControlClient control, CancellationToken stop) =>
-        (await control.NetworkAsync(stop)).Upgrade ?? throw CommandException.Failed(
+        (await control.NetworkAsync(stop)).Upgrade ?? throw UserException.Failed(
             "the node has not entered its network yet, or runs a program without editions");
 
     private static void Show(UpgradeAnswer upgrade)

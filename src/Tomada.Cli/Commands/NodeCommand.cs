@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Ocpp;
+using Tomada.Common;
 using Tomada.Node.Hosting;
 
 namespace Tomada.Cli.Commands;

@@ -2,6 +2,8 @@ using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.PublicApi;
 
@@ -39,7 +41,7 @@ internal static class OpenCommand
         {
             if (!PublicApiHost.HasPages)
             {
-                throw CommandException.Failed("this program was built without its pages");
+                throw UserException.Failed("this program was built without its pages");
             }
 
             using ControlClient control =

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Commands;

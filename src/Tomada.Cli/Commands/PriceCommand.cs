@@ -5,7 +5,8 @@ using System.Text.Json.Nodes;
 using NodaTime;
 using NodaTime.Text;
 using Spectre.Console;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -248,5 +249,5 @@ internal static class PriceCommand
     private static string Text(decimal value) =>
         value.ToString("0.######", CultureInfo.InvariantCulture);
 
-    private static CommandException Usage(string why) => new(ExitCodes.Usage, why);
+    private static UserException Usage(string why) => new(ExitCodes.Usage, why);
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Node.Hosting;
 
 namespace Tomada.Cli.Commands;

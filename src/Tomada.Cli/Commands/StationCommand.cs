@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;
@@ -41,7 +42,7 @@ internal static class StationKeys
             }
 
             Console.WriteLine(KeyOf(fleet.Stations.FirstOrDefault(each => each.Id == named)
-                ?? throw new CommandException(
+                ?? throw new UserException(
                     ExitCodes.Usage,
                     $"station: '{named}' is not in {file}; there are "
                     + string.Join(", ", fleet.Stations.Select(each => each.Id)))));

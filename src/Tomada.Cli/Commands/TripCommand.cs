@@ -2,11 +2,13 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Api.Control;
 using Tomada.Audit;
 using Tomada.Cli.Audit;
 using Tomada.Cli.Trips;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -26,7 +28,7 @@ internal static class TripCommand
     public static Argument<TripId> Trip() => new("trip")
     {
         Description = "The trip's id.",
-        CustomParser = result => Options.Parse(result, text => new TripId(Digest.Parse(text))),
+        CustomParser = result => OptionValue.Parse(result, text => new TripId(Digest.Parse(text))),
     };
 
     private static Command Timeline()
@@ -93,7 +95,7 @@ internal static class TripCommand
     private static string Write(TimelineAnswer answer, string[] sentences)
     {
         JsonObject json = JsonSerializer.SerializeToNode(
-            answer, NodeJson.Default.TimelineAnswer)!.AsObject();
+            answer, ControlJson.Default.TimelineAnswer)!.AsObject();
         JsonArray events = json["events"]!.AsArray();
         for (int i = 0; i < sentences.Length; i++)
         {

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;
@@ -24,7 +26,7 @@ internal sealed class TroubleOptions
     {
         Description = $"Trouble by chance: {TroubleRate.Allowed}. May be given several times.",
         CustomParser = result => [.. result.Tokens.Select(
-            each => Options.Parse(result, TroubleRate.Parse, each.Value)!)],
+            each => OptionValue.Parse(result, TroubleRate.Parse, each.Value)!)],
     };
 
     public Option<FileInfo?> Script { get; } = new("--script")
@@ -56,7 +58,7 @@ internal sealed class TroubleOptions
         command.Add(DriftPpm);
     }
 
-    /// <exception cref="CommandException">The script cannot be read.</exception>
+    /// <exception cref="UserException">The script cannot be read.</exception>
     public TroublePlan PlanOf(ParseResult parsed)
     {
         ImmutableArray<ScriptedTrouble> script = [];
@@ -69,7 +71,7 @@ internal sealed class TroubleOptions
             catch (Exception unreadable) when (unreadable
                 is IOException or UnauthorizedAccessException or FormatException)
             {
-                throw CommandException.Configuration($"{file}: {unreadable.Message}");
+                throw UserException.Configuration($"{file}: {unreadable.Message}");
             }
         }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
-using Tomada.Cli.Import.Ocpi;
-using Tomada.Cli.Import.Osm;
+using Tomada.Common;
+using Tomada.Import;
+using Tomada.Import.Osm;
 using Tomada.Routing;
 
 namespace Tomada.Cli.Import;
@@ -69,7 +70,7 @@ internal static class ImportCommand
     {
         if (heights is { Exists: false })
         {
-            throw new CommandException(ExitCodes.Usage, $"{heights.FullName} is not a folder");
+            throw new UserException(ExitCodes.Usage, $"{heights.FullName} is not a folder");
         }
 
         try
@@ -81,7 +82,7 @@ internal static class ImportCommand
         catch (Exception unreadable) when (unreadable
             is OsmUnreadableException or IOException or UnauthorizedAccessException)
         {
-            throw CommandException.Failed(unreadable.Message);
+            throw UserException.Failed(unreadable.Message);
         }
     }
 
@@ -106,7 +107,7 @@ internal static class ImportCommand
         catch (Exception unwritable) when (unwritable
             is IOException or UnauthorizedAccessException)
         {
-            throw new CommandException(ExitCodes.Disk, unwritable.Message);
+            throw new UserException(ExitCodes.Disk, unwritable.Message);
         }
     }
 }

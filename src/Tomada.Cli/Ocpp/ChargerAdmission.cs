@@ -2,9 +2,10 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -29,7 +30,7 @@ internal sealed record ChargerAccess(string Address, string Name, string? Passwo
 /// <summary>Lets chargers in and puts them out; one after another, whoever asks.</summary>
 internal static class ChargerAdmission
 {
-    /// <exception cref="CommandException">It cannot be let in; nothing has changed for chargers
+    /// <exception cref="UserException">It cannot be let in; nothing has changed for chargers
     /// that connect already.</exception>
     public static async Task<ChargerAccess> AddAsync(
         string data, ChargerOrder order, CancellationToken stop)
@@ -45,14 +46,14 @@ internal static class ChargerAdmission
         ChargerConfig? known = GatewayFile.Find(config, id);
         if (order.KeepPassword && (known is null || order.NoPassword))
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage, $"'{id}' has no password that could be kept.");
         }
 
         IReadOnlyList<Body> published = await control.PublishedAsync(stop);
         PutEvse[] own = [.. evses.Select(each => published.OfType<PutEvse>()
             .FirstOrDefault(one => one.Evse == each.Id)
-            ?? throw CommandException.Failed(
+            ?? throw UserException.Failed(
                 $"{each.Id} is not on the ledger. 'tomada ocpp --help' shows how to publish it "
                 + "with the charger's key."))];
         string folder = Gateway.FolderOf(
@@ -64,7 +65,7 @@ internal static class ChargerAdmission
                 await control.SubmitAsync(each with { StationKey = key.Public }, stop);
             if (answer.Outcome != nameof(OutcomeCode.Applied))
             {
-                throw CommandException.Failed($"{each.Evse}: {answer.Explanation}");
+                throw UserException.Failed($"{each.Evse}: {answer.Explanation}");
             }
         }
 
@@ -83,14 +84,14 @@ internal static class ChargerAdmission
     }
 
     /// <summary>Puts a charger out: its name as the gateway had it.</summary>
-    /// <exception cref="CommandException">There is none.</exception>
+    /// <exception cref="UserException">There is none.</exception>
     public static async Task<string> RemoveAsync(string data, string id, CancellationToken stop)
     {
         using ControlClient control = ControlClient.Open(data);
         using IDisposable turn = await GatewayFile.TakeTurnAsync(data, stop);
         GatewayConfig config = GatewayFile.Load(GatewayFile.PathOf(data));
         ChargerConfig known = GatewayFile.Find(config, id)
-            ?? throw CommandException.Failed(
+            ?? throw UserException.Failed(
                 $"no charger is called '{id}'; 'tomada ocpp list' shows them");
         GatewayFile.Save(data, config, GatewayFile.Without(config, id));
         await control.RevokeAsync("station", known.Station, stop);
@@ -105,7 +106,7 @@ internal static class ChargerAdmission
         {
             if (other.Station == station)
             {
-                throw CommandException.Failed(
+                throw UserException.Failed(
                     $"'{other.Id}' is as good as the same name. Give the charger another one, or "
                     + $"say 'tomada ocpp remove' for '{other.Id}'.");
             }
@@ -113,7 +114,7 @@ internal static class ChargerAdmission
             if (evses.FirstOrDefault(each => other.Evses.Any(one => one.Id == each.Id))
                 is { } taken)
             {
-                throw CommandException.Failed(
+                throw UserException.Failed(
                     $"{taken.Id} belongs to the charger '{other.Id}'. Say 'tomada ocpp remove' for "
                     + "that one first.");
             }
@@ -144,7 +145,7 @@ internal static class ChargerAdmission
         name = name.Length > IdRules.NameMax ? name[^IdRules.NameMax..].Trim('-') : name;
         return id.Length <= ChargerConfig.IdMax && IdRules.IsName(name)
             ? name
-            : throw new CommandException(
+            : throw new UserException(
                 ExitCodes.Usage,
                 $"'{id}' cannot name a charger: 1 to {ChargerConfig.IdMax} characters, with a "
                 + "letter or a digit among them.");

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Tomada.Common;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Cli.Ocpp;
@@ -44,11 +45,11 @@ internal static class ChargerControl
         try
         {
             return await JsonSerializer.DeserializeAsync(request.Body, type, stop)
-                ?? throw new CommandException(ExitCodes.Usage, "the body is null");
+                ?? throw new UserException(ExitCodes.Usage, "the body is null");
         }
         catch (Exception wrong) when (wrong is JsonException or BadHttpRequestException)
         {
-            throw new CommandException(ExitCodes.Usage, wrong.Message);
+            throw new UserException(ExitCodes.Usage, wrong.Message);
         }
     }
 
@@ -60,7 +61,7 @@ internal static class ChargerControl
         {
             return TypedResults.Json(await answer(), type);
         }
-        catch (CommandException refused)
+        catch (UserException refused)
         {
             return TypedResults.Problem(refused.Message, statusCode: refused.ExitCode switch
             {

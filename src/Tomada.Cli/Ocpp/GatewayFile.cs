@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Net;
+using Tomada.Api;
+using Tomada.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Ground;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -19,7 +20,7 @@ internal static class GatewayFile
         Path.Combine(dataDirectory, "ocpp", GatewayConfig.FileName);
 
     /// <summary>What is there, or a new one without chargers.</summary>
-    /// <exception cref="CommandException">It is wrong, or there is no company.</exception>
+    /// <exception cref="UserException">It is wrong, or there is no company.</exception>
     public static GatewayConfig LoadOrNew(string dataDirectory)
     {
         string path = PathOf(dataDirectory);
@@ -30,17 +31,17 @@ internal static class GatewayFile
 
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? node, out string? why))
         {
-            throw CommandException.Configuration(why);
+            throw UserException.Configuration(why);
         }
 
         string broker = NodeEndpoints.TryLoad(dataDirectory)?.Mqtt
-            ?? throw CommandException.Unreachable(
+            ?? throw UserException.Unreachable(
                 $"the node of {dataDirectory} does not run, or its network is not formed yet");
         return new GatewayConfig(
             node.Company, (node.Ocpp?.Listen ?? s_usual).ToString(), broker, null, null, []);
     }
 
-    /// <exception cref="CommandException">It cannot be used.</exception>
+    /// <exception cref="UserException">It cannot be used.</exception>
     public static GatewayConfig Load(string path)
     {
         try
@@ -49,14 +50,14 @@ internal static class GatewayFile
         }
         catch (GatewayConfigException wrong)
         {
-            throw CommandException.Configuration(wrong.Message);
+            throw UserException.Configuration(wrong.Message);
         }
     }
 
     /// <summary>
     /// Waits until nobody else changes the chargers, until the turn is given back.
     /// </summary>
-    /// <exception cref="CommandException">It takes too long.</exception>
+    /// <exception cref="UserException">It takes too long.</exception>
     public static async Task<IDisposable> TakeTurnAsync(
         string dataDirectory, CancellationToken stop)
     {
@@ -78,7 +79,7 @@ internal static class GatewayFile
             }
             catch (IOException taken)
             {
-                throw CommandException.Failed(
+                throw UserException.Failed(
                     $"somebody else changes the chargers of {dataDirectory}: {taken.Message}");
             }
         }
@@ -91,7 +92,7 @@ internal static class GatewayFile
         string path = PathOf(dataDirectory);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         // The chargers' secrets at the company are in it: it is for nobody else's eyes.
-        SafeFile.Replace(
+        AtomicFile.Replace(
             path, GatewayConfig.Codec.EncodeJson(config with { Chargers = chargers }));
     }
 
@@ -101,12 +102,12 @@ internal static class GatewayFile
             each => string.Equals(each.Id, charger, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The folder of a charger.</summary>
-    /// <exception cref="CommandException">There is none.</exception>
+    /// <exception cref="UserException">There is none.</exception>
     public static string FolderOf(string dataDirectory, string charger)
     {
         string path = PathOf(dataDirectory);
         ChargerConfig known = Find(Load(path), charger)
-            ?? throw CommandException.Failed(
+            ?? throw UserException.Failed(
                 $"no charger is called '{charger}'; 'tomada ocpp list' shows them");
         return Gateway.FolderOf(Path.GetDirectoryName(path)!, known.Station);
     }

@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Api;
 using Tomada.Node.Configuration;
 using Tomada.Ocpp;
 

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -15,7 +16,7 @@ internal sealed record KnownCharger(
     DateTimeOffset? HeardAt, string[] Cannot)
 {
     /// <summary>Every charger of a company; none before the first was let in.</summary>
-    /// <exception cref="CommandException">The gateway's file cannot be used.</exception>
+    /// <exception cref="UserException">The gateway's file cannot be used.</exception>
     public static KnownCharger[] All(string data)
     {
         string file = GatewayFile.PathOf(data);

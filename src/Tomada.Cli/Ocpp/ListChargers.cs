@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 
 namespace Tomada.Cli.Ocpp;
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -39,7 +40,7 @@ internal static class OcppCommand
             OrderCharger.CreateUnlock(), SimulateChargers.Create(),
         };
         command.SetAction((parsed, stop) => RunAsync(
-            parsed.GetValue(config) ?? throw new CommandException(
+            parsed.GetValue(config) ?? throw new UserException(
                 ExitCodes.Usage, "--config is needed. See 'tomada ocpp --help'."),
             parsed.GetValue(trace),
             stop));
@@ -61,7 +62,7 @@ internal static class OcppCommand
         }
         catch (GatewayConfigException wrong)
         {
-            throw CommandException.Configuration(wrong.Message);
+            throw UserException.Configuration(wrong.Message);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

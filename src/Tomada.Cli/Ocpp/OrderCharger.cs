@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Common;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -41,7 +42,7 @@ internal static class OrderCharger
                 parsed.GetValue(force));
             PersonAnswer answer = await PersonOrders.GiveAsync(
                 GatewayFile.FolderOf(parsed.GetRequiredValue(data).FullName, id), order, stop)
-                ?? throw CommandException.Unreachable(
+                ?? throw UserException.Unreachable(
                     "no gateway took the order: does the node run, or 'tomada ocpp'?");
             Console.WriteLine($"{id}: {answer.Why}");
             return answer.IsDone ? ExitCodes.Passed : ExitCodes.Failed;

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.Net;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -17,7 +19,7 @@ internal static class SimulateChargers
         Option<Uri?> gateway = new("--gateway")
         {
             Description = "Where it listens, ws://ADDRESS:PORT/; default: as its file says.",
-            CustomParser = result => Options.Parse(result, Parse),
+            CustomParser = result => OptionValue.Parse(result, Parse),
         };
         Option<DirectoryInfo> cables = new("--cables")
         {
@@ -55,7 +57,7 @@ internal static class SimulateChargers
         ];
         if (chargers.Length == 0)
         {
-            throw CommandException.Configuration(
+            throw UserException.Configuration(
                 "every charger there has a password. Let one in that has none: 'tomada ocpp add "
                 + "CHARGER … --no-password'");
         }

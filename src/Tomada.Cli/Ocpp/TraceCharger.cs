@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using Tomada.Common;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -13,7 +14,7 @@ internal sealed record WantedEvse(EvseId Id, ImmutableArray<int> Connectors)
     /// <summary>
     /// COMPANY/EVSE for each plug in turn, or COMPANY/EVSE=1,2 for plugs of which one can charge.
     /// </summary>
-    /// <exception cref="CommandException">One is written wrong, or named twice.</exception>
+    /// <exception cref="UserException">One is written wrong, or named twice.</exception>
     public static ImmutableArray<WantedEvse> Read(string[] given)
     {
         if (given.Length is 0 or > OcppLimits.EvsesMax)
@@ -56,5 +57,5 @@ internal sealed record WantedEvse(EvseId Id, ImmutableArray<int> Connectors)
         }
     }
 
-    private static CommandException Wrong(string why) => new(ExitCodes.Usage, $"--evse: {why}.");
+    private static UserException Wrong(string why) => new(ExitCodes.Usage, $"--evse: {why}.");
 }

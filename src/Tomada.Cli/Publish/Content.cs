@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
@@ -16,7 +18,7 @@ internal static class Content
         new("file") { Description = "A JSON file with the content, or - for standard input." };
 
     /// <summary>Reads a file, or standard input.</summary>
-    /// <exception cref="CommandException">It cannot be read.</exception>
+    /// <exception cref="UserException">It cannot be read.</exception>
     public static T Read<T>(string file, Func<byte[], T> read)
     {
         try
@@ -27,32 +29,32 @@ internal static class Content
             is IOException or UnauthorizedAccessException or JsonException
             or ArgumentException)
         {
-            throw new CommandException(ExitCodes.Usage, $"{file}: {unreadable.Message}");
+            throw new UserException(ExitCodes.Usage, $"{file}: {unreadable.Message}");
         }
     }
 
-    /// <exception cref="CommandException">A field is wrong.</exception>
+    /// <exception cref="UserException">A field is wrong.</exception>
     public static T Read<T>(byte[] content, string file, Codec<T> codec) =>
         SavedJson.TryRead(content, codec, out T? value, out string? why)
             ? value
-            : throw new CommandException(ExitCodes.Usage, $"{file}: {why}");
+            : throw new UserException(ExitCodes.Usage, $"{file}: {why}");
 
     /// <summary>
     /// Rejects a mistyped time zone or currency before it is submitted. Editions 1 and 2 would
     /// store it, and later ones cannot suggest the right name.
     /// </summary>
-    /// <exception cref="CommandException">The zone or the currency is unknown.</exception>
+    /// <exception cref="UserException">The zone or the currency is unknown.</exception>
     public static void RequireKnownNames(Body body, string file)
     {
         if (body is PutLocation { TimeZone: var zone } && !LocalClock.IsZone(zone))
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage, $"{file}: timeZone: {TimeZones.WhyNot(zone)}");
         }
 
         if (PriceUnits.Of(body) is [{ Currency.Code: var code }, ..] && !Currencies.Has(code))
         {
-            throw new CommandException(
+            throw new UserException(
                 ExitCodes.Usage, $"{file}: currency: {Currencies.WhyNot(code)}");
         }
     }
@@ -74,7 +76,7 @@ internal static class Content
     public static CompanyId CompanyOf(string folder) =>
         NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
             ? config.Company
-            : throw CommandException.Configuration(why);
+            : throw UserException.Configuration(why);
 
     private static byte[] ReadInput()
     {

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Routing;

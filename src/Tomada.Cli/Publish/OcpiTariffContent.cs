@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -21,7 +22,7 @@ internal static class OcpiTariffContent
     }
 
     /// <summary>The price list of a company under the id that OCPI gives it.</summary>
-    /// <exception cref="CommandException">It has none, is another company's, or cannot be priced
+    /// <exception cref="UserException">It has none, is another company's, or cannot be priced
     /// exactly.</exception>
     public static PutOcpiTariff Read(byte[] content, string name, CompanyId company)
     {
@@ -41,6 +42,6 @@ internal static class OcpiTariffContent
                 ? new PutOcpiTariff(new TariffId(company, id), prices)
                 : throw Wrong("id: is missing");
 
-        CommandException Wrong(string why) => new(ExitCodes.Usage, $"{name}: {why}");
+        UserException Wrong(string why) => new(ExitCodes.Usage, $"{name}: {why}");
     }
 }

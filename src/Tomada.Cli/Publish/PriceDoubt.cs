@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Control;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Text.Json;
-using Tomada.Cli.Cars;
-using Tomada.Cli.Import.Ocpi;
-using Tomada.Node.Configuration;
-using Tomada.Node.Control;
-using Tomada.Node.Ground;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
+using Tomada.Import.Ocpi;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -60,7 +60,7 @@ internal static class PublishCommand
     {
         Description = "Of that price.",
         DefaultValueFactory = _ => Currency.Brl,
-        CustomParser = result => Options.Parse(result, text => Currencies.Has(text)
+        CustomParser = result => OptionValue.Parse(result, text => Currencies.Has(text)
             ? Currency.Parse(text)
             : throw new FormatException(Currencies.WhyNot(text))),
     };
@@ -112,7 +112,7 @@ internal static class PublishCommand
         StationFolder stations = new(parsed.GetRequiredValue(s_stations).FullName, company);
         if (!await PriceDoubt.IsSettledAsync(folder.First, control, parsed.GetValue(s_yes), stop))
         {
-            throw CommandException.Failed("nothing was published");
+            throw UserException.Failed("nothing was published");
         }
 
         PublishRun run = new(control, Console.Error.WriteLine);
@@ -153,7 +153,7 @@ internal static class PublishCommand
         catch (Exception wrong) when (wrong
             is JsonException or FormatException or InvalidOperationException or ArgumentException)
         {
-            throw CommandException.Configuration($"{file}: {wrong.Message}");
+            throw UserException.Configuration($"{file}: {wrong.Message}");
         }
     }
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Publish;

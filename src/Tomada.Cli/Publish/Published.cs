@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Tomada.Common;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Publish;
@@ -19,12 +20,12 @@ internal sealed class Published(IReadOnlyList<Body> all)
     public SetEvseAvailability? OfferOf(PutEvse evse) =>
         all.OfType<SetEvseAvailability>().FirstOrDefault(each => each.Evse == evse.Evse);
 
-    /// <exception cref="CommandException">The company has none of that id.</exception>
+    /// <exception cref="UserException">The company has none of that id.</exception>
     public Body Find(string kind, string id)
     {
         Body[] those = [.. all.Where(each => KindOf(each) == kind)];
         return those.FirstOrDefault(each => IdOf(each) == id || IdOf(each).Split('/')[1] == id)
-            ?? throw CommandException.Failed(those.Length == 0
+            ?? throw UserException.Failed(those.Length == 0
                 ? $"the company has no {kind} on the ledger"
                 : $"the company has no {kind} '{id}'; there are "
                     + string.Join(", ", those.Select(IdOf)));

@@ -4,9 +4,10 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spectre.Console;
-using Tomada.Cli.Cars;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 
 namespace Tomada.Cli.Publish;
 
@@ -99,7 +100,7 @@ internal static class PublishedCommands
             {
                 if (edition is { } number && !new Edition(number).Reads(each))
                 {
-                    throw CommandException.Failed(
+                    throw UserException.Failed(
                         $"the network follows edition {number}, in which nothing is withdrawn: "
                         + "'tomada company set-availability' with INOPERATIVE takes an EVSE off "
                         + "the offer, and 'tomada network upgrade' votes for the next edition");

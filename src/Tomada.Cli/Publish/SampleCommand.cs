@@ -1,6 +1,8 @@
 using System.CommandLine;
+using Tomada.Api;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Node.Configuration;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Publish;
@@ -35,7 +37,7 @@ internal static class SampleCommand
             Description =
                 "Of an evse: its station's public key, which 'tomada station key' shows.",
             CustomParser = result =>
-                Options.Parse<PublicKey?>(result, text => new PublicKey(Digest.Parse(text))),
+                OptionValue.Parse<PublicKey?>(result, text => new PublicKey(Digest.Parse(text))),
         };
         Option<string?> secret = new("--secret")
         {
@@ -71,7 +73,7 @@ internal sealed record SampleValues(
     /// <summary>Is refused wherever a key or a secret is wanted, and says what to do.</summary>
     private const string Missing = "see above";
 
-    /// <exception cref="CommandException">The directory has no configuration.</exception>
+    /// <exception cref="UserException">The directory has no configuration.</exception>
     public static SampleValues Of(
         string? data, PublicKey? key, string? secret, TimeProvider wall)
     {
@@ -80,7 +82,7 @@ internal sealed record SampleValues(
         {
             if (!NodeConfig.TryLoad(data, out NodeConfig? config, out string? why))
             {
-                throw CommandException.Configuration(why);
+                throw UserException.Configuration(why);
             }
 
             company = config.Company.Value;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 using Tomada.Routing;
 
 namespace Tomada.Cli.Publish;

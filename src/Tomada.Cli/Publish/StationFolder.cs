@@ -1,4 +1,5 @@
 using System.Text;
+using Tomada.Api.Control;
 using Tomada.Devices;
 using Tomada.Primitives;
 

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -52,7 +54,7 @@ internal static class TariffCommands
 
             if (!await PriceDoubt.IsSettledAsync([body], control, parsed.GetValue(yes), stop))
             {
-                throw CommandException.Failed("nothing was published");
+                throw UserException.Failed("nothing was published");
             }
 
             int ended = Content.Tell(await control.SubmitAsync(body, stop));
@@ -79,9 +81,9 @@ internal static class TariffCommands
         {
             return OcpiTariffContent.Read(content, name, company());
         }
-        catch (CommandException wrong)
+        catch (UserException wrong)
         {
-            throw new CommandException(ExitCodes.Usage, wrong.Message);
+            throw new UserException(ExitCodes.Usage, wrong.Message);
         }
     }
 

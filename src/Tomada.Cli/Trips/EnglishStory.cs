@@ -1,4 +1,4 @@
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Trips;

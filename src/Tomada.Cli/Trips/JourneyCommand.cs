@@ -2,9 +2,11 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
-using Tomada.Cli.Cars;
-using Tomada.Cli.Demo;
-using Tomada.Node.Configuration;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Api.Public;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Trips;
@@ -48,17 +50,17 @@ internal static class JourneyCommand
             string[] trips = await control.TripsOfAsync(named, stop);
             if (trips.Length == 0)
             {
-                throw CommandException.Failed(
+                throw UserException.Failed(
                     $"{named} has reserved no trip here; 'tomada device list' shows the company's "
                     + "cars");
             }
 
             using PublicClient node = new(NodeEndpoints.TryLoad(folder)?.Http
-                ?? throw CommandException.Unreachable("the node has no public API yet"));
+                ?? throw UserException.Unreachable("the node has no public API yet"));
             foreach (string trip in trips.Take(parsed.GetRequiredValue(last)))
             {
                 Show(await node.GetAsync($"/v1/trips/{trip}", stop)
-                    ?? throw CommandException.Failed($"trip {trip} is in no block of this node"));
+                    ?? throw UserException.Failed($"trip {trip} is in no block of this node"));
             }
 
             return ExitCodes.Passed;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Tomada.Node.Configuration;
+using Tomada.Api;
+using Tomada.Common;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Trips;
@@ -25,11 +26,11 @@ internal sealed class PublicNode : IDisposable
     public static Uri Of(string folder, string advice = "") =>
         NodeEndpoints.TryLoad(folder)?.Http is { } http
             ? new Uri($"http://{http}")
-            : throw CommandException.Unreachable(
+            : throw UserException.Unreachable(
                 $"the node of {folder} is not running, or has no network yet{advice}");
 
     /// <summary>The answer; null when there is no such thing.</summary>
-    /// <exception cref="CommandException">The node does not answer, or cannot.</exception>
+    /// <exception cref="UserException">The node does not answer, or cannot.</exception>
     public async Task<JsonElement?> FindAsync(string path, CancellationToken stop)
     {
         (HttpStatusCode status, JsonElement answer) = await AskAsync(path, stop);
@@ -99,7 +100,7 @@ internal sealed class PublicNode : IDisposable
     public static T Read<T>(Codec<T> codec, JsonElement json) =>
         codec.TryReadJson(json, out T? value, out string? why)
             ? value
-            : throw CommandException.Failed($"the node is of another version: {why}");
+            : throw UserException.Failed($"the node is of another version: {why}");
 
     public void Dispose() => _http.Dispose();
 
@@ -116,17 +117,17 @@ internal sealed class PublicNode : IDisposable
         catch (Exception silent) when (silent is HttpRequestException or IOException
             || (silent is OperationCanceledException && !stop.IsCancellationRequested))
         {
-            throw CommandException.Unreachable(
+            throw UserException.Unreachable(
                 $"the node at {_http.BaseAddress} does not answer: {silent.Message}");
         }
         catch (JsonException)
         {
-            throw CommandException.Unreachable(
+            throw UserException.Unreachable(
                 $"what answers at {_http.BaseAddress} is not the public API of a node");
         }
     }
 
-    private CommandException Refused(HttpStatusCode status, JsonElement problem)
+    private UserException Refused(HttpStatusCode status, JsonElement problem)
     {
         string detail = problem.ValueKind == JsonValueKind.Object
             && problem.TryGetProperty("detail", out JsonElement said)
@@ -138,6 +139,6 @@ internal sealed class PublicNode : IDisposable
             HttpStatusCode.ServiceUnavailable => " Ask again later, or another with --node URL.",
             _ => "",
         };
-        return CommandException.Failed($"{_http.BaseAddress} says: {detail}{advice}");
+        return UserException.Failed($"{_http.BaseAddress} says: {detail}{advice}");
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -25,7 +26,7 @@ internal sealed class StoryParts(PublicNode node)
         where T : struct => System.Enum.TryParse(
             name.Replace("_", "", StringComparison.Ordinal), true, out T value)
             ? value
-            : throw CommandException.Failed($"the node is of another version: {name} is unknown");
+            : throw UserException.Failed($"the node is of another version: {name} is unknown");
 
     /// <summary>As it calls itself.</summary>
     public async Task<string> CompanyAsync(CompanyId id, CancellationToken stop)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -22,12 +23,12 @@ internal sealed class StoryReader(PublicNode node, Language language)
     private readonly StoryParts _parts = new(node);
 
     /// <summary>The chain, the oldest first.</summary>
-    /// <exception cref="CommandException">There is no such trip, or a part of it is not known to
+    /// <exception cref="UserException">There is no such trip, or a part of it is not known to
     /// the node.</exception>
     public async Task<ImmutableArray<TripFacts>> ReadAsync(TripId id, CancellationToken stop)
     {
         Asked asked = await AskedAsync(id, stop)
-            ?? throw CommandException.Failed(
+            ?? throw UserException.Failed(
                 $"there is no trip {id} on the ledger; its id has 64 digits, and a trip that was "
                 + "asked for just now may not be in a block yet");
         List<TripFacts> chain = [await TripAsync(asked, stop)];
@@ -104,10 +105,10 @@ internal sealed class StoryReader(PublicNode node, Language language)
         }
 
         return !found.TryGetProperty("kind", out JsonElement kind)
-            ? throw CommandException.Failed($"trip {id} waits for its block; ask again in a moment")
+            ? throw UserException.Failed($"trip {id} waits for its block; ask again in a moment")
             : kind.GetString() == nameof(ProposeTrip)
             ? Asked.Of(found)
-            : throw CommandException.Failed(
+            : throw UserException.Failed(
                 $"{id} is no trip but a transaction of another kind, {kind.GetString()}");
     }
 

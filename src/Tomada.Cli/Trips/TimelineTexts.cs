@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Tomada.Api.Control;
 using Tomada.Audit;
-using Tomada.Node.Control;
 
 namespace Tomada.Cli.Trips;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Audit;
-using Tomada.Cli.Cars;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Trips;

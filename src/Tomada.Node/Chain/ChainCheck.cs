@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
@@ -9,12 +10,6 @@ using Tomada.Replication;
 using Tomada.Transparency;
 
 namespace Tomada.Node.Chain;
-
-/// <summary>What is wrong with a stored block.</summary>
-/// <param name="Height">The block.</param>
-/// <param name="Entry">Log index of the entry, where it can be told; null for the block.</param>
-/// <param name="What">For people.</param>
-public sealed record ChainFault(long Height, long? Entry, string What);
 
 /// <summary>
 /// Validates everything that the store has of the chain: checksums, how blocks hang together,

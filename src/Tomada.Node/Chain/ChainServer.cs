@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Consensus;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Tomada.Consensus;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

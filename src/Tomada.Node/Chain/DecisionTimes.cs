@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Chain;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 using Tomada.Replication;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;

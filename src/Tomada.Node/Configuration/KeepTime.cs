@@ -1,5 +1,5 @@
 using System.Globalization;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Configuration;

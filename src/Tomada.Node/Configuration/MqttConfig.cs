@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 

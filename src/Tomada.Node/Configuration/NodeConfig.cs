@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Text.Json;
+using Tomada.Api;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -151,7 +153,7 @@ public sealed record NodeConfig(
 
         text.WriteByte((byte)'\n');
         // The code invites into the network, so the file is not for everybody's eyes.
-        SafeFile.Replace(Path.Combine(dataDirectory, FileName), text.ToArray());
+        AtomicFile.Replace(Path.Combine(dataDirectory, FileName), text.ToArray());
     }
 }
 

@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control.Staff;
@@ -34,7 +35,7 @@ internal static class ControlApi
             .Needs(StaffRole.Operate);
         control.MapGet("/chain/progress", () => TypedResults.Json(
             new ChainProgressAnswer(status.ChainChecked, status.Desk?.State.Height ?? 0),
-            NodeJson.Default.ChainProgressAnswer)).Needs(StaffRole.Look);
+            ControlJson.Default.ChainProgressAnswer)).Needs(StaffRole.Look);
         control.MapPost("/transactions", (HttpRequest request, CancellationToken stop) =>
             SubmitAsync(request, status, stop)).Needs(StaffRole.Operate | StaffRole.Money);
         control.MapPublished(status);
@@ -60,7 +61,7 @@ internal static class ControlApi
         IReadOnlyList<ChainFault> faults = await Task.Run(() => check(stop), stop);
         return TypedResults.Json(
             new ChainAnswer(height, [.. faults], status.KeptHeight()),
-            NodeJson.Default.ChainAnswer);
+            ControlJson.Default.ChainAnswer);
     }
 
     /// <summary>Reads every block since the proposal, on a thread of its own.</summary>
@@ -79,7 +80,7 @@ internal static class ControlApi
         }
 
         return await Task.Run(() => devices.Timeline(new TripId(digest), stop), stop) is { } found
-            ? TypedResults.Json(found, NodeJson.Default.TimelineAnswer)
+            ? TypedResults.Json(found, ControlJson.Default.TimelineAnswer)
             : Problem(StatusCodes.Status404NotFound, $"Trip {id} is in no block of this node.");
     }
 
@@ -116,7 +117,7 @@ internal static class ControlApi
                 result.Height,
                 result.Index,
                 result.Explain()),
-            NodeJson.Default.SubmitAnswer,
+            ControlJson.Default.SubmitAnswer,
             statusCode: result.IsApplied
                 ? StatusCodes.Status200OK
                 : StatusCodes.Status409Conflict);
@@ -173,10 +174,10 @@ internal static class ControlApi
     }
 
     private static JsonHttpResult<StatusAnswer> Json(StatusAnswer answer) =>
-        TypedResults.Json(answer, NodeJson.Default.StatusAnswer);
+        TypedResults.Json(answer, ControlJson.Default.StatusAnswer);
 
     private static JsonHttpResult<StationAnswer[]> Json(StationAnswer[] answer) =>
-        TypedResults.Json(answer, NodeJson.Default.StationAnswerArray);
+        TypedResults.Json(answer, ControlJson.Default.StationAnswerArray);
 
     internal static ProblemHttpResult NotFormed() => Problem(
         StatusCodes.Status503ServiceUnavailable, "The network is not formed yet.");

@@ -1,6 +1,6 @@
 using System.Net;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Ground;
 
 namespace Tomada.Node.Control;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Control.Staff;
@@ -14,16 +15,16 @@ internal static class DeviceControl
     {
         control.MapGet("/devices", IResult () => status.Registry is { } registry
             ? TypedResults.Json<DeviceAnswer[]>(
-                [.. registry.Credentials.Select(Describe)], NodeJson.Default.DeviceAnswerArray)
+                [.. registry.Credentials.Select(Describe)], ControlJson.Default.DeviceAnswerArray)
             : ControlApi.NotFormed()).Needs(StaffRole.Look);
         Map(control, status, "", (kind, id, registry) => TypedResults.Json(
             new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.Enroll(kind, id)),
-            NodeJson.Default.EnrolAnswer));
+            ControlJson.Default.EnrolAnswer));
         Map(control, status, "/tokens", (kind, id, registry) => TypedResults.Json(
             new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)),
-            NodeJson.Default.EnrolAnswer));
+            ControlJson.Default.EnrolAnswer));
         Map(control, status, "/revoked", (kind, id, registry) => registry.Revoke(kind, id)
-            ? TypedResults.Json(new TextAnswer("revoked"), NodeJson.Default.TextAnswer)
+            ? TypedResults.Json(new TextAnswer("revoked"), ControlJson.Default.TextAnswer)
             : ControlApi.Problem(
                 StatusCodes.Status404NotFound,
                 $"{DeviceAddress.KindName(kind)}/{id} has no credential."));
@@ -32,7 +33,7 @@ internal static class DeviceControl
             : status.BadInput("control", "kind is 'car': what a station said proves its bills"));
         control.MapGet("/devices/authority", IResult () => status.Registry is { } registry
             ? TypedResults.Json(
-                new TextAnswer(registry.Authority.Pem), NodeJson.Default.TextAnswer)
+                new TextAnswer(registry.Authority.Pem), ControlJson.Default.TextAnswer)
             : ControlApi.NotFormed()).Needs(StaffRole.Look);
     }
 
@@ -71,7 +72,7 @@ internal static class DeviceControl
 
     private static IResult Describe(string car, Erasure end) => end switch
     {
-        Erasure.Done => TypedResults.Json(new TextAnswer("erased"), NodeJson.Default.TextAnswer),
+        Erasure.Done => TypedResults.Json(new TextAnswer("erased"), ControlJson.Default.TextAnswer),
         Erasure.Unknown => ControlApi.Problem(
             StatusCodes.Status404NotFound, $"Nothing is kept of car/{car}."),
         Erasure.NotRevoked => ControlApi.Problem(

@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Node.Control;
 

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -121,7 +123,7 @@ internal sealed class NetworkActions(
 
     /// <summary>The edition of the rules, and who could follow the next.</summary>
     public UpgradeAnswer Upgrade(LedgerClient desk) =>
-        UpgradeAnswer.Of(desk.State, desk.EditionFrom, config.Company, peers.ProgramOf);
+        UpgradeStatus.Of(desk.State, desk.EditionFrom, config.Company, peers.ProgramOf);
 
     /// <summary>Everything about companies and changes.</summary>
     public NetworkAnswer Snapshot()

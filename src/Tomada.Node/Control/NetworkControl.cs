@@ -1,11 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -18,7 +19,7 @@ internal static class NetworkControl
     public static void MapNetwork(this IEndpointRouteBuilder control, NodeStatus status)
     {
         control.MapGet("/network", () => TypedResults.Json(
-            status.Network!.Snapshot(), NodeJson.Default.NetworkAnswer)).Needs(StaffRole.Look);
+            status.Network!.Snapshot(), ControlJson.Default.NetworkAnswer)).Needs(StaffRole.Look);
         control.MapGet("/network/invitation", IResult () => status.Desk is { } desk
             ? Text(status.Network!.Invite(desk).ToText())
             : ControlApi.NotFormed()).Needs(StaffRole.Operate);
@@ -80,7 +81,7 @@ internal static class NetworkControl
             && json.TryGetProperty("force", out JsonElement force)
             && force.ValueKind == JsonValueKind.True;
         string behind = string.Join(", ", upgrade.LeftBehind.Select(each => each.Company));
-        return UpgradeAnswer.NextRules(desk.State) is not { } next
+        return UpgradeStatus.NextRules(desk.State) is not { } next
             ? Conflict($"the network follows edition {upgrade.Edition}, and this program knows no "
                 + "later one")
             : behind.Length > 0 && !isForced
@@ -134,7 +135,7 @@ internal static class NetworkControl
         CompanyId.TryParse(ControlApi.Text(json, name), out CompanyId company) ? company : null;
 
     private static JsonHttpResult<TextAnswer> Text(string text) =>
-        TypedResults.Json(new TextAnswer(text), NodeJson.Default.TextAnswer);
+        TypedResults.Json(new TextAnswer(text), ControlJson.Default.TextAnswer);
 
     private static ProblemHttpResult Conflict(string why) =>
         ControlApi.Problem(StatusCodes.Status422UnprocessableEntity, why);

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using Tomada.Api.Control;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Devices;
-using Tomada.Node.Ground;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Tomada.Common;
 using Tomada.DeviceApi;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices;
@@ -59,7 +59,7 @@ public sealed class DeviceAuthority : IDisposable
             using X509Certificate2 made = request.CreateSelfSigned(
                 wall.GetUtcNow() - Backdated, wall.GetUtcNow() + AuthorityValidity);
             string pem = made.ExportCertificatePem() + "\n" + key.ExportPkcs8PrivateKeyPem();
-            SafeFile.Replace(path, System.Text.Encoding.ASCII.GetBytes(pem));
+            AtomicFile.Replace(path, System.Text.Encoding.ASCII.GetBytes(pem));
         }
 
         string text = File.ReadAllText(path);

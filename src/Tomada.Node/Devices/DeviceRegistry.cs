@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Tomada.Common;
 using Tomada.DeviceApi;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices;
@@ -278,7 +278,7 @@ public sealed class DeviceRegistry : IDisposable
         if (!File.Exists(path))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            SafeFile.Replace(path, RandomNumberGenerator.GetBytes(SecretSize));
+            AtomicFile.Replace(path, RandomNumberGenerator.GetBytes(SecretSize));
         }
 
         return File.ReadAllBytes(path);

@@ -1,3 +1,4 @@
+using Tomada.Api.Public;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -7,19 +8,19 @@ namespace Tomada.Node.Devices;
 public enum StatusSource
 {
     /// <summary>No station has ever said what this EVSE shows.</summary>
-    Nobody = 1,
+    Nobody = EvseStatusSource.Nobody,
 
     /// <summary>The station said so, and lives.</summary>
-    Station = 2,
+    Station = EvseStatusSource.Station,
 
     /// <summary>The station said goodbye, or its will was published.</summary>
-    Offline = 3,
+    Offline = EvseStatusSource.Offline,
 
     /// <summary>Nothing was heard of the station for three heartbeats.</summary>
-    Silence = 4,
+    Silence = EvseStatusSource.Silence,
 
     /// <summary>What the station said was good until a time that has passed.</summary>
-    Expired = 5,
+    Expired = EvseStatusSource.Expired,
 }
 
 /// <summary>What an EVSE says about itself, as far as it can be believed now.</summary>

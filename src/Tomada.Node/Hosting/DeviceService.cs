@@ -2,11 +2,11 @@ using System.Net;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common;
 using Tomada.Node.Control;
-using Tomada.Node.Desks;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Ground;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Routing;
 
@@ -15,9 +15,10 @@ namespace Tomada.Node.Hosting;
 /// <summary>The device side of the node, joined to the ledger's desk.</summary>
 internal sealed class DeviceService : IAsyncDisposable
 {
-    private readonly DeviceDesks _desks;
+    private readonly DeviceHandlers _desks;
 
-    private DeviceService(DeviceDesks desks, RoadGraph roads) => (_desks, Roads) = (desks, roads);
+    private DeviceService(DeviceHandlers desks, RoadGraph roads) =>
+        (_desks, Roads) = (desks, roads);
 
     /// <summary>What trips are planned on.</summary>
     public RoadGraph Roads { get; }
@@ -38,10 +39,10 @@ internal sealed class DeviceService : IAsyncDisposable
     {
         Configuration.MqttConfig mqtt = config.Mqtt;
         RoadGraph roads = ReadGraph(dataDirectory) ?? RegionData.BuildRoads();
-        DeviceDesks desks = await DeviceDesks.StartAsync(
-            new DeviceDesksOptions
+        DeviceHandlers desks = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
             {
-                Ledger = DeskLedger.Of(loop.Desk),
+                Ledger = HandlerLedger.Of(loop.Desk),
                 Store = store,
                 DataDirectory = dataDirectory,
                 Listen = mqtt.Listen ?? new(IPAddress.Loopback, 0),

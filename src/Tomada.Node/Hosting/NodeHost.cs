@@ -1,12 +1,16 @@
 using System.Net;
+using Tomada.Api;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
-using Tomada.Node.Ground;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 using Tomada.Replication;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using NSec.Cryptography;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Keys;

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using PublicKey = Tomada.Primitives.PublicKey;
 
@@ -84,12 +85,12 @@ public sealed class NodeKeys : IDisposable
         Directory.CreateDirectory(folder);
         using ECDsa tls = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using X509Certificate2 certificate = SelfSigned(tls, company, wall.GetUtcNow());
-        SafeFile.Replace(Path.Combine(folder, TlsKeyFile), tls.ExportPkcs8PrivateKey());
-        SafeFile.Replace(Path.Combine(folder, TlsCertificateFile), certificate.RawData);
-        SafeFile.Replace(
+        AtomicFile.Replace(Path.Combine(folder, TlsKeyFile), tls.ExportPkcs8PrivateKey());
+        AtomicFile.Replace(Path.Combine(folder, TlsCertificateFile), certificate.RawData);
+        AtomicFile.Replace(
             Path.Combine(folder, VotingFile), RandomNumberGenerator.GetBytes(SeedSize));
         // Last, because its presence means that the set is whole.
-        SafeFile.Replace(
+        AtomicFile.Replace(
             Path.Combine(folder, IdentityFile), RandomNumberGenerator.GetBytes(SeedSize));
         return Load(dataDirectory);
     }
@@ -251,7 +252,7 @@ public sealed class NodeKeys : IDisposable
     {
         string path = Path.Combine(folder, name);
         if (!OperatingSystem.IsWindows()
-            && (File.GetUnixFileMode(path) & ~SafeFile.OwnerOnly) is var open and not 0)
+            && (File.GetUnixFileMode(path) & ~AtomicFile.OwnerOnly) is var open and not 0)
         {
             throw new DataDirectoryException(
                 $"{path} is open to others ({open}); keys are for their owner alone: "
@@ -288,7 +289,7 @@ public sealed class NodeKeys : IDisposable
         string path = Path.Combine(_folder, file);
         if (!File.Exists(path))
         {
-            SafeFile.Replace(path, RandomNumberGenerator.GetBytes(SeedSize));
+            AtomicFile.Replace(path, RandomNumberGenerator.GetBytes(SeedSize));
         }
 
         return new Ed25519Key(Secret(_folder, file));
@@ -305,8 +306,8 @@ public sealed class NodeKeys : IDisposable
         using X509Certificate2 certificate = SelfSigned(tls, company, wall.GetUtcNow());
 
         // The key first: a certificate alone would be taken for the end of an adoption.
-        SafeFile.Replace(Path.Combine(_folder, TlsNextKeyFile), tls.ExportPkcs8PrivateKey());
-        SafeFile.Replace(Path.Combine(_folder, TlsNextCertificateFile), certificate.RawData);
+        AtomicFile.Replace(Path.Combine(_folder, TlsNextKeyFile), tls.ExportPkcs8PrivateKey());
+        AtomicFile.Replace(Path.Combine(_folder, TlsNextCertificateFile), certificate.RawData);
         return KeyHash(certificate);
     }
 

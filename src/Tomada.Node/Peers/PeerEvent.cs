@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Links;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Peers;

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Tomada.Node.Peers.Authentication;
 
 namespace Tomada.Node.Peers;
 

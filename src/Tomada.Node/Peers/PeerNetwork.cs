@@ -2,9 +2,13 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Threading.Channels;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Ground;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Peers.Links;
+using Tomada.Node.Peers.Transport;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -33,7 +37,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private readonly PeerDiscovery _discovery;
     private readonly PeerConnector _connector;
     private readonly LinkRunner _runner;
-    private readonly RefusalLog _refusals;
+    private readonly RejectionLog _refusals;
     private readonly PeerWatch _watch;
     private WebApplication? _server;
 
@@ -43,7 +47,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     {
         Self = keys.SignedMember(config.Company, config.Name);
         Invitation invitation = new(config.Network);
-        _refusals = new RefusalLog(log, wall);
+        _refusals = new RejectionLog(log, wall);
         _multicast = config.Multicast is null ? null : new MulticastSocket(config.Multicast);
         _links = new PeerLinks(config.Company, _incoming, wall);
         _watch = new PeerWatch(config, _links, wall, log);

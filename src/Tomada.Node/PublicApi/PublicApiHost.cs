@@ -3,9 +3,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
+using Tomada.Node.Common;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Ground;
 using Tomada.Node.Peers;
+using Tomada.Node.PublicApi.Blocks;
+using Tomada.Node.PublicApi.Export;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Network;
+using Tomada.Node.PublicApi.Proofs;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -75,14 +81,14 @@ public sealed class PublicApiHost : IAsyncDisposable
         WebApplication application = Build(listen, metrics);
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
-        RightOfWay way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
+        ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         application.Use((context, next) =>
         {
             if (context.Request.Path.Value is "/" or "/index.html")
             {
                 context.Response.Headers.ContentSecurityPolicy =
-                    PagePolicy.Reading(OtherPages.Of(desk.State.Of(Tables.Pages), desk.Self));
+                    PagePolicy.Reading(MemberOrigins.Of(desk.State.Of(Tables.Pages), desk.Self));
             }
 
             return next(context);
@@ -99,12 +105,12 @@ public sealed class PublicApiHost : IAsyncDisposable
             new EventStream(desk, chronicle, reads, wall, stopping),
             new Exports(chronicle, log, reads, stopping),
             reads,
-            new StatisticsPages(chronicle, reads, wall),
-            new StatePages(desk, store, log),
-            new LogPages(desk, log, store),
-            new WitnessPage(desk, log, metrics),
-            new PlacePages(desk, drivers?.Roads),
-            new ConsensusPages(desk, log, heardOf),
+            new StatisticsEndpoints(chronicle, reads, wall),
+            new StateEndpoints(desk, store, log),
+            new LogEndpoints(desk, log, store),
+            new WitnessEndpoint(desk, log, metrics),
+            new PlaceEndpoints(desk, drivers?.Roads),
+            new ConsensusEndpoints(desk, log, heardOf),
             live).Map(application);
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application);

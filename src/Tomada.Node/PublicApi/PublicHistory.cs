@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.PublicApi.Answers;
+using Tomada.Node.PublicApi.Blocks;
+using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

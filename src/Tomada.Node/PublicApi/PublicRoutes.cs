@@ -1,13 +1,21 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
+using Tomada.Node.PublicApi.Blocks;
+using Tomada.Node.PublicApi.Export;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Network;
+using Tomada.Node.PublicApi.Proofs;
+using Tomada.Node.PublicApi.Settlements;
+using Tomada.Node.PublicApi.Stations;
+using Tomada.Node.PublicApi.Trips;
 using Tomada.Primitives;
-using static Tomada.Node.PublicApi.ApiParameter;
+using static Tomada.Node.PublicApi.Http.ApiParameter;
 
 namespace Tomada.Node.PublicApi;
 
 /// <summary>
 /// What everybody may read of a node; it changes nothing. Each route stands here with what the
-/// OpenAPI document says of it, and answers with a record of <see cref="Answers"/>.
+/// OpenAPI document says of it, and answers with a record of <c>Tomada.Api.Public</c>.
 /// </summary>
 internal sealed class PublicRoutes(
     LedgerClient desk,
@@ -16,12 +24,12 @@ internal sealed class PublicRoutes(
     EventStream events,
     Exports exports,
     LongReads reads,
-    StatisticsPages statistics,
-    StatePages states,
-    LogPages log,
-    WitnessPage witness,
-    PlacePages places,
-    ConsensusPages consensus,
+    StatisticsEndpoints statistics,
+    StateEndpoints states,
+    LogEndpoints log,
+    WitnessEndpoint witness,
+    PlaceEndpoints places,
+    ConsensusEndpoints consensus,
     LiveSources? live)
 {
     private const string SessionName = "trip/number/attempt; its slashes may stand as they are.";
@@ -30,7 +38,7 @@ internal sealed class PublicRoutes(
     public void Map(IEndpointRouteBuilder builder)
     {
         ApiRoutes routes = new(
-            builder, metrics, new KeptAnswers(() => desk.State.Height));
+            builder, metrics, new ResponseCache(() => desk.State.Height));
         MapNetwork(routes);
         MapBlocks(routes);
         MapTrips(routes);
@@ -61,7 +69,7 @@ internal sealed class PublicRoutes(
 
     private void MapNetwork(ApiRoutes routes)
     {
-        NetworkPages network = new(desk, chronicle, log, live);
+        NetworkEndpoints network = new(desk, chronicle, log, live);
         routes.Json(
             new("/v1/network", "getNetwork", "The network and how much it withstands."),
             network.Network);
@@ -84,15 +92,15 @@ internal sealed class PublicRoutes(
                 new("id", typeof(string), "Ids with commas between them.")),
             places.Find);
         routes.Json(
-            new("/healthz", "getHealth", "Whether the process answers."), NetworkPages.Health);
+            new("/healthz", "getHealth", "Whether the process answers."), NetworkEndpoints.Health);
         routes.Json(
             new("/readyz", "getReadiness", "Whether the node has read its chain; 503 until then."),
             network.ReadinessAsync);
         routes.Text(
             new("/openapi/v1.json", "getOpenApi", "This document."),
             ApiJson.MediaType,
-            NetworkPages.OpenApiAsync);
-        GovernancePages governance = new(desk, chronicle);
+            NetworkEndpoints.OpenApiAsync);
+        GovernanceEndpoints governance = new(desk, chronicle);
         routes.JsonOfBlock(
             new("/v1/companies", "listCompanies", "Members by id, then who was one; not cut."),
             governance.CompaniesAsync);
@@ -111,7 +119,7 @@ internal sealed class PublicRoutes(
 
     private void MapBlocks(ApiRoutes routes)
     {
-        BlockPages blocks = new(desk, chronicle, reads);
+        BlockEndpoints blocks = new(desk, chronicle, reads);
         routes.JsonOfBlock(
             new("/v1/blocks", "listBlocks", "Blocks, newest first.", Limit, Before),
             blocks.ListAsync);
@@ -148,7 +156,7 @@ internal sealed class PublicRoutes(
 
     private void MapTrips(ApiRoutes routes)
     {
-        TripPages trips = new(chronicle);
+        TripEndpoints trips = new(chronicle);
         routes.Json(
             new("/v1/trips", "listTrips", "Trips, newest first.", Limit, Before), trips.ListAsync);
         routes.Json(
@@ -160,14 +168,14 @@ internal sealed class PublicRoutes(
                 Before,
                 new("evse", typeof(string),
                     "company/name: only trips that have this EVSE in one of their choices.")),
-            new WaitingPages(desk).List);
+            new WaitingEndpoints(desk).List);
         routes.Json(
             new("/v1/sessions/{**id}", "getSession", "One charging session.", Id(SessionName)),
             trips.SessionAsync);
         routes.Json(
             new("/v1/cdrs/{**id}", "getCdr", "What a session cost.", Id(SessionName)),
             trips.CdrAsync);
-        SettlementPages settlements = new(chronicle);
+        SettlementEndpoints settlements = new(chronicle);
         routes.Json(
             new("/v1/settlements", "listSettlements", "Settlement periods, newest first.",
                 Limit, Before),
@@ -183,14 +191,14 @@ internal sealed class PublicRoutes(
         routes.Text(
             new("/checkpoint", "getCheckpoint",
                 "The newest head that a quorum cosigned (C2SP tlog-checkpoint)."),
-            LogPages.TextType,
+            LogEndpoints.TextType,
             log.CheckpointAsync);
         routes.Text(
             new("/tile/{**path}", "getTile",
                 "A tile of hashes or a bundle of entries (C2SP tlog-tiles).",
                 InPath("path", typeof(string),
                     "Level or entries, and index, as 0/x001/234 or entries/001.p/7.")),
-            LogPages.BinaryType,
+            LogEndpoints.BinaryType,
             log.TileAsync);
         routes.Json(
             new("/v1/network/genesis", "getGenesis",
@@ -200,7 +208,7 @@ internal sealed class PublicRoutes(
         routes.Text(
             new("/v1/network/policy", "getPolicy",
                 "The quorum of companies that a head needs (C2SP tlog-policy)."),
-            LogPages.TextType,
+            LogEndpoints.TextType,
             log.PolicyAsync);
         routes.Json(
             new("/v1/proofs/consistency", "getConsistency",
@@ -209,22 +217,22 @@ internal sealed class PublicRoutes(
                 new("to", typeof(long), "Of the newer one; by default the newest cosigned.")),
             log.Consistency);
         routes.Post(
-            new(WitnessPage.Path, "addCheckpoint",
+            new(WitnessEndpoint.Path, "addCheckpoint",
                 "Cosigns a head of this log (C2SP tlog-witness)."),
-            LogPages.TextType,
+            LogEndpoints.TextType,
             witness.AddAsync);
     }
 
     private void MapProofs(ApiRoutes routes)
     {
-        ReceiptPages receipts = new(chronicle, log);
+        ReceiptEndpoints receipts = new(chronicle, log);
         routes.Text(
             new("/v1/transactions/{id}/receipt", "getTransactionReceipt",
                 "A receipt of a transaction (c2sp.org/tlog-proof@v1).", DigestId, Wait)
             {
                 MayBePending = true,
             },
-            LogPages.TextType,
+            LogEndpoints.TextType,
             receipts.TransactionAsync);
         routes.Text(
             new("/v1/trips/{id}/receipt", "getTripReceipt",
@@ -232,7 +240,7 @@ internal sealed class PublicRoutes(
             {
                 MayBePending = true,
             },
-            LogPages.TextType,
+            LogEndpoints.TextType,
             receipts.TripAsync);
         routes.Text(
             new("/v1/log/{index}/receipt", "getEntryReceipt", "A receipt of an entry of the log.",
@@ -240,7 +248,7 @@ internal sealed class PublicRoutes(
             {
                 MayBePending = true,
             },
-            LogPages.TextType,
+            LogEndpoints.TextType,
             log.EntryAsync);
         routes.Json(
             new("/v1/state", "getStateRow",
@@ -263,7 +271,7 @@ internal sealed class PublicRoutes(
                 AtHeight,
                 Wait),
             states.PathAsync);
-        EvidencePages evidence = new(chronicle);
+        EvidenceEndpoints evidence = new(chronicle);
         routes.Json(
             new("/v1/evidence", "listEvidence",
                 "Members proven to have contradicted themselves, by id; not cut."),

@@ -1,4 +1,4 @@
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 

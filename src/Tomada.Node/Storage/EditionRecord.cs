@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 

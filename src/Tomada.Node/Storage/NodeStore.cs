@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
 using Tomada.Primitives;

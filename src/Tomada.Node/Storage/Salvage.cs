@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 

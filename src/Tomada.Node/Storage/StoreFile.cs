@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 

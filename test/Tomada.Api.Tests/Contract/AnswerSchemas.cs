@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.OpenApi;
+using Tomada.Api.Public;
 using Tomada.Ledger;
-using Tomada.Node.PublicApi.Answers;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Api.Tests.Contract;

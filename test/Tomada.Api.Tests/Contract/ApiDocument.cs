@@ -9,8 +9,9 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.OpenApi;
-using Tomada.Node.PublicApi;
-using Tomada.Node.PublicApi.Answers;
+using Tomada.Api.Public;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Proofs;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Contract;
@@ -154,7 +155,7 @@ internal static class ApiDocument
     private static OpenApiSchema Text(string mediaType) => mediaType switch
     {
         ApiJson.MediaType => new() { Type = JsonSchemaType.Object },
-        LogPages.BinaryType => new() { Type = JsonSchemaType.String, Format = "binary" },
+        LogEndpoints.BinaryType => new() { Type = JsonSchemaType.String, Format = "binary" },
         _ => new() { Type = JsonSchemaType.String },
     };
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Tomada.Cli;
 using Tomada.Cli.Audit;
+using Tomada.Common;
 using Xunit;
 
 namespace Tomada.Audit.Tests.Commands;
@@ -109,7 +109,7 @@ public sealed class AuditCommandTests : IDisposable
     public void A_file_that_cannot_be_written_is_a_clear_error()
     {
         FileInfo file = new(Path.Combine(_out.Path, "nowhere", "story.json"));
-        CommandException refused = Assert.Throws<CommandException>(
+        UserException refused = Assert.Throws<UserException>(
             () => AuditOutput.End("audit fsck", new FindingList().ToReport(), file, "fine"));
         Assert.Equal(ExitCodes.Configuration, refused.ExitCode);
     }

@@ -1,4 +1,4 @@
-using Tomada.Cli.Fleet;
+using Tomada.Demo.Fleet;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;

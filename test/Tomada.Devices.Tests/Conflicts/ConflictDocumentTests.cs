@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Tomada.Node.Desks.Conflicts;
+using Tomada.Node.Handlers.Conflicts;
 
 namespace Tomada.Devices.Tests.Conflicts;
 

@@ -1,6 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Desks.Conflicts;
+using Tomada.Node.Handlers.Conflicts;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests.Conflicts;

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Tomada.Cli;
-using Tomada.Cli.Cars;
+using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -139,7 +139,7 @@ public partial class CarLibraryTests
             File.Delete(file);
         }
 
-        CommandException unknown = Assert.Throws<CommandException>(
+        UserException unknown = Assert.Throws<UserException>(
             () => CarLibrary.Find("--car", "tank"));
         Assert.Contains("vw-id4-pro", unknown.Message, StringComparison.Ordinal);
     }

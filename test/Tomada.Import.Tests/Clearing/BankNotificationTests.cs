@@ -1,9 +1,8 @@
 using System.Text;
-using Tomada.Cli.Clearing;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Import.Tests.Clearing;
 
@@ -70,7 +69,7 @@ public class BankNotificationTests
             PaymentMatching.Of(s_payee, booked, _ => PaymentIn(PaymentState.WrittenOff)));
 
         Assert.Equal((BankWord.WrittenOff, true), (found.Word, found.NeedsCare));
-        Assert.Null(PaymentsCommand.BodyOf(found));
+        Assert.Null(BankFindings.BodyOf(found));
     }
 
     [Fact]
@@ -153,7 +152,7 @@ public class BankNotificationTests
             _ => PaymentIn(PaymentState.Instructed)));
         Assert.Equal(
             new ReportPayment(3, 1, Digest.Of("TOMADA-0123abcd-3-1"u8)),
-            PaymentsCommand.BodyOf(found));
+            BankFindings.BodyOf(found));
     }
 
     private static BankWord[] WordsOf(PaymentState state, params BankEntry[] entries) =>

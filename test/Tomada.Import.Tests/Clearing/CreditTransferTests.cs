@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
-using Tomada.Cli;
-using Tomada.Cli.Clearing;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Import.Tests.Clearing;
 
@@ -83,7 +82,7 @@ public class CreditTransferTests
     [InlineData("\"accounts\"", "accounts", "accounts.json: ")]
     public void A_wrong_account_is_refused_by_name(string right, string wrong, string why)
     {
-        CommandException refused = Assert.Throws<CommandException>(
+        UserException refused = Assert.Throws<UserException>(
             () => Load(Accounts.Replace(right, wrong, StringComparison.Ordinal)));
         Assert.Equal(ExitCodes.Configuration, refused.ExitCode);
         Assert.Contains(why, refused.Message, StringComparison.Ordinal);
@@ -92,7 +91,7 @@ public class CreditTransferTests
     [Fact]
     public void A_company_without_an_account_is_named()
     {
-        CommandException refused = Assert.Throws<CommandException>(
+        UserException refused = Assert.Throws<UserException>(
             () => Load(Accounts).Of(CompanyId.Parse("br-zzz"), Currency.Brl));
         Assert.Contains("none of br-zzz for BRL", refused.Message, StringComparison.Ordinal);
     }

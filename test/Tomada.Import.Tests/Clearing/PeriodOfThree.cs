@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Tomada.Cli.Clearing;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Import.Tests.Clearing;
 

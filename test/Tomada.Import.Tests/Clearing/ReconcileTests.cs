@@ -1,6 +1,7 @@
 using System.Text;
 using Tomada.Cli.Clearing;
 using Tomada.Primitives;
+using Tomada.Settlement.Books;
 
 namespace Tomada.Import.Tests.Clearing;
 

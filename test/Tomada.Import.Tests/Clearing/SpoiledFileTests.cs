@@ -1,7 +1,10 @@
 using System.Text;
 using Tomada.Cli.Clearing;
-using Tomada.Cli.Demo;
+using Tomada.Demo.Scenario;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Books;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Import.Tests.Clearing;
 

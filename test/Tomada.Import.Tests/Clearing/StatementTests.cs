@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using Parquet;
-using Tomada.Cli;
-using Tomada.Cli.Clearing;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Import.Tests.Clearing;
 
@@ -113,8 +113,8 @@ public class StatementTests
     public async Task Lines_that_do_not_come_to_the_position_are_refused()
     {
         Statement statement = await PeriodOfThree.OpenAsync(ledgerBrl: -2_041);
-        CommandException refused = await Assert.ThrowsAsync<CommandException>(
-            () => StatementCommand.WriteAsync(
+        UserException refused = await Assert.ThrowsAsync<UserException>(
+            () => StatementWriter.WriteAsync(
                 statement, StatementFormat.Csv, new MemoryStream(), Stop));
         Assert.Equal(ExitCodes.Failed, refused.ExitCode);
         Assert.Contains("-20.40 BRL", refused.Message, StringComparison.Ordinal);
@@ -128,10 +128,10 @@ public class StatementTests
         try
         {
             await File.WriteAllTextAsync(file.FullName, "before", Stop);
-            await Assert.ThrowsAsync<CommandException>(() => WholeFile.WriteAsync(file, async to =>
+            await Assert.ThrowsAsync<UserException>(() => WholeFile.WriteAsync(file, async to =>
             {
                 await to.WriteAsync("half"u8.ToArray(), Stop);
-                throw CommandException.Failed("no more");
+                throw UserException.Failed("no more");
             }));
             Assert.Equal("before", await File.ReadAllTextAsync(file.FullName, Stop));
             Assert.False(File.Exists(file.FullName + ".new"));
@@ -145,7 +145,7 @@ public class StatementTests
     private static async Task<byte[]> WriteAsync(StatementFormat format)
     {
         using MemoryStream file = new();
-        await StatementCommand.WriteAsync(
+        await StatementWriter.WriteAsync(
             await PeriodOfThree.OpenAsync(), format, file, Stop);
         return file.ToArray();
     }

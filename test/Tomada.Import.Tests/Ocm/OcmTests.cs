@@ -1,9 +1,8 @@
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Ocm;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Import.Ocm;
+using Tomada.Import.Ocpi;
 using Tomada.Import.Tests.Ocpi;
 using Tomada.Primitives;
 

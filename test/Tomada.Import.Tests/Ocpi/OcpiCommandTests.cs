@@ -1,5 +1,6 @@
-using Tomada.Cli;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Cli.Import;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 
 namespace Tomada.Import.Tests.Ocpi;
 
@@ -38,7 +39,7 @@ public sealed class OcpiCommandTests : IDisposable
 
         Assert.Contains(
             "larger than 512 MiB",
-            Assert.Throws<CommandException>(() => OcpiFeed.ReadFile(file)).Message,
+            Assert.Throws<UserException>(() => OcpiFeed.ReadFile(file)).Message,
             StringComparison.Ordinal);
     }
 

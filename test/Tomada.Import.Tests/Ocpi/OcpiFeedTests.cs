@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using CsCheck;
-using Tomada.Cli;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -171,7 +170,7 @@ public class OcpiFeedTests
             Assert.Equal(report.Read, report.Written + report.Refused);
             Assert.All(locations, each => AssertClean(each!.AsObject()));
         }
-        catch (CommandException refused)
+        catch (UserException refused)
         {
             Assert.NotEmpty(refused.Message);
         }

@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text;
-using Tomada.Cli;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 
 namespace Tomada.Import.Tests.Ocpi;
 
@@ -26,7 +26,7 @@ public class OcpiFetchTests
         "OCPI status 2001: Invalid token")]
     public async Task What_is_not_a_feed_is_said(string status, string body, string words)
     {
-        CommandException refused = await Assert.ThrowsAsync<CommandException>(
+        UserException refused = await Assert.ThrowsAsync<UserException>(
             () => FetchAsync(status, body));
         Assert.Contains(words, refused.Message, StringComparison.Ordinal);
     }
@@ -67,7 +67,7 @@ public class OcpiFetchTests
     [Fact]
     public async Task Pages_in_a_circle_are_refused() => Assert.Contains(
         "do not end",
-        (await Assert.ThrowsAsync<CommandException>(
+        (await Assert.ThrowsAsync<UserException>(
             () => FetchAsync("200 OK\r\nLink: </ocpi>; rel=\"next\"", "[]"))).Message,
         StringComparison.Ordinal);
 
@@ -78,7 +78,7 @@ public class OcpiFetchTests
         held.Start();
         string address = $"http://{held.LocalEndpoint}/locations";
         held.Stop();
-        CommandException refused = await Assert.ThrowsAsync<CommandException>(
+        UserException refused = await Assert.ThrowsAsync<UserException>(
             () => OcpiFeed.ReadAsync(address, TestContext.Current.CancellationToken));
         Assert.Contains(address, refused.Message, StringComparison.Ordinal);
     }
@@ -86,7 +86,7 @@ public class OcpiFetchTests
     [Fact]
     public async Task A_file_that_is_not_there_is_named() => Assert.Contains(
         "nowhere.json",
-        (await Assert.ThrowsAsync<CommandException>(() => OcpiFeed.ReadAsync(
+        (await Assert.ThrowsAsync<UserException>(() => OcpiFeed.ReadAsync(
             "nowhere.json", TestContext.Current.CancellationToken))).Message,
         StringComparison.Ordinal);
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Cli;
-using Tomada.Cli.Import.Ocpi;
+using Tomada.Common;
+using Tomada.Import.Ocpi;
 using Tomada.Primitives;
 
 namespace Tomada.Import.Tests.Ocpi;
@@ -201,7 +201,7 @@ public class OcpiRuleTests
     [InlineData("{\"data\":7}")]
     [InlineData("{\"error\":\"no\"}")]
     [InlineData("[1,")]
-    public void What_is_no_feed_is_refused_whole(string text) => Assert.Throws<CommandException>(
+    public void What_is_no_feed_is_refused_whole(string text) => Assert.Throws<UserException>(
         () => OcpiFeed.Parse(Encoding.UTF8.GetBytes(text), "feed"));
 
     private static OcpiImport Import(string json)

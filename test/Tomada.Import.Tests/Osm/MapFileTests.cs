@@ -2,10 +2,9 @@ using System.Globalization;
 using CsCheck;
 using OsmSharp;
 using OsmSharp.Streams;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Osm;
+using Tomada.Import.Osm;
 using Tomada.Ledger;
-using Tomada.Node.Desks.Plans;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Routing;
 using Tomada.Routing.Tests;
 

@@ -1,4 +1,4 @@
-using Tomada.Cli.Import.Osm;
+using Tomada.Import.Osm;
 using Tomada.Routing;
 
 namespace Tomada.Import.Tests.Osm;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Osm;
+using Tomada.Import.Osm;
 using Tomada.Routing;
 
 namespace Tomada.Import.Tests.Osm;

@@ -1,8 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
-using Tomada.Cli.Import;
-using Tomada.Cli.Import.Osm;
+using Tomada.Import.Osm;
 using Tomada.Routing;
 
 namespace Tomada.Import.Tests.Osm;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Tomada.Cli;
-using Tomada.Cli.Cars;
+using Tomada.Cli.Commands;
+using Tomada.Common;
 
 namespace Tomada.Import.Tests.Plan;
 
@@ -50,7 +50,7 @@ public sealed class FilePlanTests : IDisposable
     {
         _stations.Priced(StationFolder.Tariff("A", 1), StationFolder.Tariff("B", 2))
             .EachEvse(Names("A", "B")).Save();
-        CommandException refused = Assert.Throws<CommandException>(() => Plan(Noon));
+        UserException refused = Assert.Throws<UserException>(() => Plan(Noon));
         Assert.Contains("two price lists hold at once", refused.Message, StringComparison.Ordinal);
     }
 
@@ -121,7 +121,7 @@ public sealed class FilePlanTests : IDisposable
         _stations.Each(location => location[field] = JsonNode.Parse(value)).Save();
         Assert.Contains(
             "nothing to plan with is left",
-            Assert.Throws<CommandException>(() => Plan(Noon)).Message,
+            Assert.Throws<UserException>(() => Plan(Noon)).Message,
             StringComparison.Ordinal);
     }
 
@@ -156,7 +156,7 @@ public sealed class FilePlanTests : IDisposable
         {
             return Plan(departure)["plans"]!.AsArray().Count > 0;
         }
-        catch (CommandException refused)
+        catch (UserException refused)
         {
             Assert.True(refused.ExitCode is ExitCodes.Failed or ExitCodes.Configuration);
             return false;

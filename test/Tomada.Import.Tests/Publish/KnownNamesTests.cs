@@ -1,5 +1,5 @@
-using Tomada.Cli;
 using Tomada.Cli.Publish;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -33,7 +33,7 @@ public class KnownNamesTests
         [Location("America/Bahia"), Location("UTC"), Location("UTC+05:30"), Tariff("JPY")],
         each => Content.RequireKnownNames(each, "file.json"));
 
-    private static string Rejection(Body body) => Assert.Throws<CommandException>(
+    private static string Rejection(Body body) => Assert.Throws<UserException>(
         () => Content.RequireKnownNames(body, "file.json")).Message;
 
     private static PutLocation Location(string zone) =>

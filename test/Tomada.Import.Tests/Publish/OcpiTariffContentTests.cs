@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Cli;
 using Tomada.Cli.Publish;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -37,7 +37,7 @@ public class OcpiTariffContentTests
         tariff[field] = value;
         Assert.Contains(
             reason,
-            Assert.Throws<CommandException>(
+            Assert.Throws<UserException>(
                 () => OcpiTariffContent.Read(Bytes(tariff), "t.json", s_company)).Message,
             StringComparison.OrdinalIgnoreCase);
     }

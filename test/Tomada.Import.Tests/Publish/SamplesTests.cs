@@ -1,6 +1,6 @@
 using System.Text;
-using Tomada.Cli;
 using Tomada.Cli.Publish;
+using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

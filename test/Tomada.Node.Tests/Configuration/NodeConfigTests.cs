@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Text;
+using Tomada.Common;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Configuration;
@@ -96,7 +97,7 @@ public sealed class NodeConfigTests
         Assert.True(NodeConfig.TryLoad(directory.Path, out NodeConfig? read, out string? why), why);
         Assert.Equal(Example, read);
         Assert.Equal(
-            SafeFile.OwnerOnly,
+            AtomicFile.OwnerOnly,
             File.GetUnixFileMode(System.IO.Path.Combine(directory.Path, NodeConfig.FileName)));
     }
 

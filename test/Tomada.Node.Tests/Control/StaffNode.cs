@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Node.Common;
 using Tomada.Node.Control;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Control;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 using Tomada.Primitives;
 using Tomada.Replication;
 

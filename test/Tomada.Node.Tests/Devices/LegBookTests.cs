@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
-using Tomada.Node.Desks;
-using Tomada.Node.Desks.Stations;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Devices;
@@ -12,11 +12,11 @@ public sealed class LegBookTests
     {
         FakeTimeProvider wall = new();
         LegBook legs = new(wall);
-        Assert.Equal(DeskLimits.HoldAnswer + DeskLimits.StationsReturn, PatienceOf(1));
-        wall.Advance(DeskLimits.StationsReturn / 2);
-        Assert.Equal(DeskLimits.HoldAnswer + (DeskLimits.StationsReturn / 2), PatienceOf(2));
-        wall.Advance(DeskLimits.StationsReturn);
-        Assert.Equal(DeskLimits.HoldAnswer, PatienceOf(3));
+        Assert.Equal(HandlerLimits.HoldAnswer + HandlerLimits.StationsReturn, PatienceOf(1));
+        wall.Advance(HandlerLimits.StationsReturn / 2);
+        Assert.Equal(HandlerLimits.HoldAnswer + (HandlerLimits.StationsReturn / 2), PatienceOf(2));
+        wall.Advance(HandlerLimits.StationsReturn);
+        Assert.Equal(HandlerLimits.HoldAnswer, PatienceOf(3));
 
         TimeSpan PatienceOf(int leg) => TimeSpan.FromMilliseconds(legs.GetOrAdd(
             new LegId(new TripId(Digest.Of([1])), leg),

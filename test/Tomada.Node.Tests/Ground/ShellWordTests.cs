@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Tomada.Node.Ground;
+using Tomada.Common;
 
 namespace Tomada.Node.Tests.Ground;
 

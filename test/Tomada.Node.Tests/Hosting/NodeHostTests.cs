@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
-using Tomada.Node.Ground;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;

@@ -1,7 +1,7 @@
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Keys;

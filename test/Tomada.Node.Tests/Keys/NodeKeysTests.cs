@@ -1,5 +1,6 @@
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using PublicKey = Tomada.Primitives.PublicKey;
@@ -32,9 +33,9 @@ public sealed class NodeKeysTests
         using TempDirectory directory = new();
         NodeKeys.Create(directory.Path, s_company, TimeProvider.System).Dispose();
         string[] files = Directory.GetFiles(System.IO.Path.Combine(directory.Path, "keys"));
-        Assert.All(files, file => Assert.Equal(SafeFile.OwnerOnly, File.GetUnixFileMode(file)));
+        Assert.All(files, file => Assert.Equal(AtomicFile.OwnerOnly, File.GetUnixFileMode(file)));
 
-        File.SetUnixFileMode(files[0], SafeFile.OwnerOnly | UnixFileMode.GroupRead);
+        File.SetUnixFileMode(files[0], AtomicFile.OwnerOnly | UnixFileMode.GroupRead);
         DataDirectoryException refused =
             Assert.Throws<DataDirectoryException>(() => NodeKeys.Load(directory.Path));
         Assert.Contains("chmod 600", refused.Message, StringComparison.Ordinal);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Peers;
 using Tomada.Primitives;

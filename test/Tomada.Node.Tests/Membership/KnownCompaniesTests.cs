@@ -1,6 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Membership;

@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Control;
 using Tomada.Node.Peers;
@@ -21,7 +22,7 @@ public sealed class UpgradeAnswerTests
         []));
 
     private static UpgradeAnswer Ask(int? edition, HeardProgram? other) =>
-        UpgradeAnswer.Of(Network(edition), null, s_self, company =>
+        UpgradeStatus.Of(Network(edition), null, s_self, company =>
             company == s_other ? other : throw new InvalidOperationException(company.Value));
 
     private static HeardProgram Heard(int edition, bool isConnected = true) =>
@@ -41,6 +42,6 @@ public sealed class UpgradeAnswerTests
     {
         Assert.Equal(2, Ask(null, null).Next);
         Assert.Null(Ask(Edition.Newest.Number, null).Next);
-        Assert.Null(UpgradeAnswer.NextRules(Network(Edition.Newest.Number)));
+        Assert.Null(UpgradeStatus.NextRules(Network(Edition.Newest.Number)));
     }
 }

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Peers;

@@ -1,13 +1,16 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using Tomada.Api;
+using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
+using Tomada.Node.Peers.Transport;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -2,6 +2,8 @@ using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Peers;

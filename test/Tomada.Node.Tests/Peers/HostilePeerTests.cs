@@ -3,6 +3,9 @@ using System.Net.Sockets;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Links;
+using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -291,7 +294,7 @@ public sealed class HostilePeerTests : IAsyncLifetime
 
     [Fact]
     public void Every_refusal_is_explained() => Assert.All(
-        Enum.GetValues<PeerRefusal>(), each => Assert.NotEmpty(RefusalLog.Explain(each)));
+        Enum.GetValues<PeerRefusal>(), each => Assert.NotEmpty(RejectionLog.Explain(each)));
 
     /// <summary>The two honest ones talk, in order, whatever else arrives in between.</summary>
     private async Task PingAsync()

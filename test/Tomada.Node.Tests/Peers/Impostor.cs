@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 using Grpc.Core;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Peers;
@@ -14,7 +15,7 @@ internal sealed class Impostor(
 {
     /// <summary>What the member itself would say.</summary>
     public Hello Hello() => new(
-        Node.Peers.Hello.CurrentVersion,
+        Node.Peers.Authentication.Hello.CurrentVersion,
         new Invitation(network).Tag,
         new NetworkId(networkId),
         keys.SignedMember(company, company.Value),

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Tomada.Node.Chain;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 using Tomada.Primitives;
 using Tomada.Replication;
 

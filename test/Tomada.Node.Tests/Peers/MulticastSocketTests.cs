@@ -1,7 +1,7 @@
 using System.Net;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Ground;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Discovery;
 
 namespace Tomada.Node.Tests.Peers;
 

@@ -7,6 +7,7 @@ using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -1,4 +1,4 @@
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 
 namespace Tomada.Node.Tests.Peers;
 

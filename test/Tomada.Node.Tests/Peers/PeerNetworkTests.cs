@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 using Tomada.Replication;
 

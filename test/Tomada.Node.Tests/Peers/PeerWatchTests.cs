@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 using Tomada.Node.Tests.Configuration;
 using Tomada.Primitives;
 

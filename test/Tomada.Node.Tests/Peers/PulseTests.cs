@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using Microsoft.Extensions.Time.Testing;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
 
 namespace Tomada.Node.Tests.Peers;
 

@@ -2,6 +2,7 @@ using System.Net;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
 
 namespace Tomada.Node.Tests.Peers;
 
@@ -34,7 +35,7 @@ public sealed class RateLimitTests
     public void Refusals_are_logged_until_they_are_many_and_the_rest_is_told_as_a_number()
     {
         Lines lines = new();
-        RefusalLog log = new(lines, _wall);
+        RejectionLog log = new(lines, _wall);
         for (int i = 0; i < PeerLimits.RefusalLogsMax + 7; i++)
         {
             log.Connection(IPAddress.Loopback, "tls");

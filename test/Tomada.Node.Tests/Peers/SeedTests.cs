@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Ledger;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Peers;

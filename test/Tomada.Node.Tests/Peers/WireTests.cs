@@ -4,6 +4,8 @@ using Google.Protobuf;
 using Microsoft.AspNetCore.Builder;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Links;
+using Tomada.Node.Peers.Transport;
 using Tomada.Node.Peers.Wire;
 using Tomada.Primitives;
 

@@ -1,6 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

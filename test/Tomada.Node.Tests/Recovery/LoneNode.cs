@@ -5,7 +5,7 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi;

@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi;

@@ -1,6 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Replication;
 
 namespace Tomada.Node.Tests.Recovery;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Node.Chain;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Hosting;
 using Tomada.Node.PublicApi;
 using Tomada.Node.Storage;

@@ -1,5 +1,5 @@
 using Tomada.Ledger;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

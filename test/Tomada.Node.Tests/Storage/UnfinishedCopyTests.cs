@@ -1,4 +1,4 @@
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Tests.Storage;

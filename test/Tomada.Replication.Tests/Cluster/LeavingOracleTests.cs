@@ -80,7 +80,7 @@ public class LeavingOracleTests
             }
 
             now = now.Plus(TimeSpan.FromSeconds(2));
-            DeskView view = new(state, s_company, plan, now, proposed, IsHealed: true)
+            HandlerView view = new(state, s_company, plan, now, proposed, IsHealed: true)
             {
                 PausedMs = pausedMs,
             };

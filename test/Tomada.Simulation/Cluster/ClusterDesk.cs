@@ -35,7 +35,7 @@ internal sealed class ClusterDesk(ClusterWorld world, ClusterNode node)
     /// <summary>Submits what the company owes and what is not waiting already.</summary>
     public void Work()
     {
-        DeskView view = new(
+        HandlerView view = new(
             node.State, node.Company, world.Plan, node.LedgerNow, _proposed, world.IsHealed,
             world.MembersSeenBy(node))
         {

@@ -14,10 +14,10 @@ internal abstract record ClusterHappening
         : ClusterHappening;
 
     /// <summary>The desks look at the ledger and the clock.</summary>
-    public sealed record DeskLooked(ClusterNode Node) : ClusterHappening;
+    public sealed record HandlerLooked(ClusterNode Node) : ClusterHappening;
 
     /// <summary>Time has passed for all desks.</summary>
-    public sealed record DesksWoke : ClusterHappening;
+    public sealed record HandlersWoke : ClusterHappening;
 
     /// <summary>Every company submits something that changes nothing.</summary>
     public sealed record LoadCame : ClusterHappening;

@@ -14,7 +14,7 @@ namespace Tomada.Simulation.Cluster;
 /// </summary>
 internal sealed class ClusterWorld
 {
-    private const int DeskPeriodMs = 400;
+    private const int HandlerPeriodMs = 400;
     private const int LoadPeriodMs = 100;
     private readonly PriorityQueue<ClusterHappening, (long Ms, long Order)> _queue = new();
     private readonly List<ClusterNode> _nodes = [];
@@ -101,10 +101,10 @@ internal sealed class ClusterWorld
     {
         Note($"plan {Plan}");
         At(Plan.FaultsUntilMs, new ClusterHappening.Healed());
-        At(DeskPeriodMs, new ClusterHappening.DesksWoke());
+        At(HandlerPeriodMs, new ClusterHappening.HandlersWoke());
         if (Plan.LoadUntilMs > 0)
         {
-            At(DeskPeriodMs, new ClusterHappening.LoadCame());
+            At(HandlerPeriodMs, new ClusterHappening.LoadCame());
         }
 
         if (Plan.CutNode >= 0)
@@ -248,7 +248,7 @@ internal sealed class ClusterWorld
             case ClusterHappening.Arrived arrived:
                 Links.Arrive(arrived);
                 break;
-            case ClusterHappening.DeskLooked { Node: var node }:
+            case ClusterHappening.HandlerLooked { Node: var node }:
                 node.WillLook = false;
                 if (node.IsUp)
                 {
@@ -256,10 +256,10 @@ internal sealed class ClusterWorld
                 }
 
                 break;
-            case ClusterHappening.DesksWoke:
-                WakeDesks();
+            case ClusterHappening.HandlersWoke:
+                WakeHandlers();
                 Story.PauseWhenDue();
-                At(NowMs + DeskPeriodMs, happening);
+                At(NowMs + HandlerPeriodMs, happening);
                 break;
             case ClusterHappening.LoadCame:
                 LoadAll();
@@ -294,7 +294,7 @@ internal sealed class ClusterWorld
         }
     }
 
-    private void WakeDesks()
+    private void WakeHandlers()
     {
         foreach (ClusterNode node in _nodes.Where(each => each.IsUp))
         {
@@ -316,7 +316,7 @@ internal sealed class ClusterWorld
         if (!node.WillLook)
         {
             node.WillLook = true;
-            At(NowMs, new ClusterHappening.DeskLooked(node));
+            At(NowMs, new ClusterHappening.HandlerLooked(node));
         }
     }
 

@@ -21,7 +21,7 @@ internal static class CrowdDuties
 
     private static readonly ConcurrentDictionary<(CompanyId, int), Digest> s_drivers = [];
 
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         int evses = view.Plan.N * view.Plan.EvsesEach;
         return view.State.Evses.Values.Count(evse => evse.IsOffered(view.Now)) < evses
@@ -30,7 +30,7 @@ internal static class CrowdDuties
     }
 
     /// <summary>Every other company accepts all that it can by one transaction.</summary>
-    private static IEnumerable<Duty> Together(DeskView view, IEnumerable<Duty> duties)
+    private static IEnumerable<Duty> Together(HandlerView view, IEnumerable<Duty> duties)
     {
         bool isBusy = view.State.Members.Keys.TakeWhile(each => each != view.Self).Count() % 2 == 0;
         ILookup<bool, Duty> accepts = duties.ToLookup(
@@ -41,7 +41,7 @@ internal static class CrowdDuties
                 new AcceptLegs([.. some.Select(each => ((AnswerLeg)each.Body).Leg)]))));
     }
 
-    private static IEnumerable<Duty> Answers(DeskView view)
+    private static IEnumerable<Duty> Answers(HandlerView view)
     {
         foreach (Trip trip in view.Booked)
         {
@@ -78,7 +78,7 @@ internal static class CrowdDuties
         }
     }
 
-    private static IEnumerable<Duty> Proposals(DeskView view) => Enumerable
+    private static IEnumerable<Duty> Proposals(HandlerView view) => Enumerable
         .Range(0, view.Proposed.Count < view.Plan.Crowd ? view.Plan.Crowd : 0)
         .Where(i => !view.Proposed.Contains(DriverOf(view.Self, i)))
         .Take(AskingMax)
@@ -88,7 +88,7 @@ internal static class CrowdDuties
         (company, number),
         who => Digest.Of(System.Text.Encoding.ASCII.GetBytes($"{who.Item1} {who.Item2}")));
 
-    private static ProposeTrip Propose(DeskView view, Digest driver)
+    private static ProposeTrip Propose(HandlerView view, Digest driver)
     {
         byte[] wish = driver.ToArray();
         long first = (view.Now.UnixMs / MinuteMs) + FirstInMinutes + (wish[1] % SpreadMinutes);

@@ -18,7 +18,7 @@ internal sealed record Duty(string Key, Body Body);
 /// them.</param>
 /// <param name="IsHealed">Whether faults are over.</param>
 /// <param name="Members">What it knows of the members; null where they stay as they are.</param>
-internal sealed record DeskView(
+internal sealed record HandlerView(
     LedgerState State, CompanyId Self, ClusterPlan Plan, Timestamp Now,
     IReadOnlySet<Digest> Proposed, bool IsHealed, MembershipView? Members = null)
 {
@@ -42,7 +42,7 @@ internal sealed record DeskView(
 /// </summary>
 internal static class Duties
 {
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         bool isMember = view.State.Members.ContainsKey(view.Self);
         IEnumerable<Duty> own = isMember ? StationDuties.Of(view) : [];
@@ -109,7 +109,7 @@ internal static class StationDuties
     /// <summary>Trips leave with the first renewal, and their period when they have left.</summary>
     private const long SecondAfterMs = 60_000;
 
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         LocationId location = ClusterCompanies.Location(view.Self);
         TariffId tariff = ClusterCompanies.TariffOf(view.Self);
@@ -160,7 +160,7 @@ internal static class StationDuties
     /// <summary>
     /// Offers are renewed long after all is over; with these blocks ended rows leave the state.
     /// </summary>
-    private static Timestamp OfferOf(DeskView view) => view.PausedMs == 0
+    private static Timestamp OfferOf(HandlerView view) => view.PausedMs == 0
         ? s_offeredUntil
         : new Timestamp(s_renewedUntil.UnixMs + view.PausedMs
             + (view.State.Trips.IsEmpty ? SecondAfterMs : 0));
@@ -180,7 +180,7 @@ internal static class TripDuties
     /// <summary>The driver for whom a company asks that never pays.</summary>
     private static Digest DebtorsDriver { get; } = Digest.Of("debtor's driver"u8);
 
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         IEnumerable<Duty> own = Answers(view).Concat(Proposals(view));
         return view.Self == view.Bankrupt && view.State.Of(Tables.LatePayments)
@@ -199,7 +199,7 @@ internal static class TripDuties
     public static byte[] SecretOf(Digest driver, int leg) =>
         Digest.Of([.. driver.ToArray(), (byte)leg]).ToArray();
 
-    private static IEnumerable<Duty> Answers(DeskView view)
+    private static IEnumerable<Duty> Answers(HandlerView view)
     {
         foreach (Trip trip in view.State.Trips.Values)
         {
@@ -228,7 +228,7 @@ internal static class TripDuties
         }
     }
 
-    private static IEnumerable<Duty> Proposals(DeskView view)
+    private static IEnumerable<Duty> Proposals(HandlerView view)
     {
         LedgerState state = view.State;
         int evses = view.Plan.N * view.Plan.EvsesEach;
@@ -258,7 +258,7 @@ internal static class TripDuties
     }
 
     private static ProposeTrip Propose(
-        DeskView view, Digest driver, IEnumerable<LegRequest> legs) =>
+        HandlerView view, Digest driver, IEnumerable<LegRequest> legs) =>
         new(driver, PriorityClass.Normal, view.Plan.DecideWithinMs, [.. legs]);
 
     private static Digest NextDriver(IReadOnlySet<Digest> proposed)
@@ -274,7 +274,7 @@ internal static class TripDuties
     }
 
     /// <summary>One stop at each company, far enough ahead for every owner to answer.</summary>
-    private static IEnumerable<LegRequest> FreshLegs(DeskView view, Digest driver)
+    private static IEnumerable<LegRequest> FreshLegs(HandlerView view, Digest driver)
     {
         long earliest = view.Now.UnixMs + (4L * view.Plan.DecideWithinMs);
         long from = ((earliest / GridMs) + 1) * GridMs;

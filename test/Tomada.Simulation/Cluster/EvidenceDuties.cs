@@ -8,7 +8,7 @@ namespace Tomada.Simulation.Cluster;
 /// <summary>What a company can convict others of is brought onto the ledger, once.</summary>
 internal static class EvidenceDuties
 {
-    public static IEnumerable<Duty> Of(DeskView view, VirtualDisk disk)
+    public static IEnumerable<Duty> Of(HandlerView view, VirtualDisk disk)
     {
         if (!view.State.Members.ContainsKey(view.Self))
         {

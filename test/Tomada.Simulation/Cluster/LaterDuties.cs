@@ -12,7 +12,7 @@ internal static class ChargingDuties
     private const int EndAfterMs = 90_000;
     private const long FirstMeterWh = 1_000_000;
 
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         foreach (Trip trip in view.State.Trips.Values)
         {
@@ -32,7 +32,7 @@ internal static class ChargingDuties
         }
     }
 
-    private static Duty? OfLeg(DeskView view, Trip trip, Leg leg, bool isMain)
+    private static Duty? OfLeg(HandlerView view, Trip trip, Leg leg, bool isMain)
     {
         SessionId id = new(new LegId(trip.Id, leg.Number), 1);
         Timestamp from = leg.Request.Window.From;
@@ -74,7 +74,7 @@ internal static class ChargingDuties
             said, signs ? Sign(leg, said.SignedMessage(network)) : null));
     }
 
-    private static Duty Start(DeskView view, Trip trip, Leg leg, SessionId id)
+    private static Duty Start(HandlerView view, Trip trip, Leg leg, SessionId id)
     {
         SessionStart start = new(
             id, leg.Request.Evse, TripDuties.SecretOf(trip.Driver, leg.Number),
@@ -83,14 +83,14 @@ internal static class ChargingDuties
             start, Sign(leg, start.SignedMessage(view.State.Network))));
     }
 
-    private static Duty Read(DeskView view, Leg leg, SessionId id)
+    private static Duty Read(HandlerView view, Leg leg, SessionId id)
     {
         MeterReading reading = new(id, 1, At(leg, ReadAfterMs), FirstMeterWh + 9_000);
         return new Duty($"read {id}", new ReportMeter(
             reading, Sign(leg, reading.SignedMessage(view.State.Network))));
     }
 
-    private static Duty End(DeskView view, Leg leg, SessionId id)
+    private static Duty End(HandlerView view, Leg leg, SessionId id)
     {
         SessionEnd end = new(
             id, 2, At(leg, EndAfterMs), FirstMeterWh + 17_000 + leg.Number, EndReason.Complete);
@@ -108,13 +108,13 @@ internal static class ChargingDuties
 /// <summary>CDRs, the period and its payments.</summary>
 internal static class ClearingDuties
 {
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         IEnumerable<Duty> own = Cdrs(view).Concat(Closing(view)).Concat(PaymentDuties.Of(view));
         return view.Plan.Money is { } money ? DisputeDuties.Of(view, money).Concat(own) : own;
     }
 
-    private static IEnumerable<Duty> Cdrs(DeskView view)
+    private static IEnumerable<Duty> Cdrs(HandlerView view)
     {
         foreach (Cdr cdr in view.State.Cdrs.Values)
         {
@@ -136,7 +136,7 @@ internal static class ClearingDuties
         }
     }
 
-    private static IEnumerable<Duty> Closing(DeskView view)
+    private static IEnumerable<Duty> Closing(HandlerView view)
     {
         if (!view.State.Periods.TryGetValue(1, out Period? period))
         {
@@ -159,7 +159,7 @@ internal static class ClearingDuties
 /// <summary>In a simulated network the members speed the clock up while a trip is driven.</summary>
 internal static class RulesDuties
 {
-    public static IEnumerable<Duty> Of(DeskView view)
+    public static IEnumerable<Duty> Of(HandlerView view)
     {
         bool drives = view.State.Trips.Values.Any(trip => trip.State == TripState.Confirmed);
         int wanted = drives && view.Plan.IsSimulated ? view.Plan.FastFactor : 1;

@@ -19,7 +19,7 @@ internal sealed record MembershipView(
 /// <summary>Changes of the members: wanted, voted for, made ready, and seen to work.</summary>
 internal static class MembershipDuties
 {
-    public static IEnumerable<Duty> Of(DeskView view, MembershipView members)
+    public static IEnumerable<Duty> Of(HandlerView view, MembershipView members)
     {
         LedgerState state = view.State;
         if (state.Members.TryGetValue(view.Self, out MemberRecord? own))
@@ -70,7 +70,7 @@ internal static class MembershipDuties
 
     private static LocationId EndOf(CompanyId company) => LocationId.Parse($"{company}/end");
 
-    private static Body? Wish(DeskView view, MembershipView members, WantedChange wanted)
+    private static Body? Wish(HandlerView view, MembershipView members, WantedChange wanted)
     {
         MemberProposal? open = view.State.Proposals.GetValueOrDefault(wanted.Id);
         switch (wanted.Change)

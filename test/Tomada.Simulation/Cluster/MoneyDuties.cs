@@ -8,7 +8,7 @@ internal static class DisputeDuties
 {
     private static readonly Digest s_shown = Digest.Of("what they show each other"u8);
 
-    public static IEnumerable<Duty> Of(DeskView view, MoneyPlan money) => view.State.Cdrs.Values
+    public static IEnumerable<Duty> Of(HandlerView view, MoneyPlan money) => view.State.Cdrs.Values
         .Select(view.State.Standing)
         .Select(cdr => view.State.Of(Tables.Disputes).TryGetValue(cdr.Session, out Dispute? known)
             ? Answer(view, money, known)
@@ -27,7 +27,7 @@ internal static class DisputeDuties
             _ => false,
         };
 
-    private static bool IsInTime(DeskView view, Cdr cdr) => cdr.SettledIn is not { } period
+    private static bool IsInTime(HandlerView view, Cdr cdr) => cdr.SettledIn is not { } period
         || view.Now.UnixMs
             < view.State.Periods[period].Until!.Value.UnixMs + LedgerLimits.EndedStaysMs;
 
@@ -35,7 +35,7 @@ internal static class DisputeDuties
     private static Money Admitted(Cdr cdr) =>
         cdr.Total with { Amount = cdr.Session.Leg.Number % 2 == 1 ? 0 : cdr.Total.Amount / 2 };
 
-    private static Duty? Answer(DeskView view, MoneyPlan money, Dispute dispute)
+    private static Duty? Answer(HandlerView view, MoneyPlan money, Dispute dispute)
     {
         ChargeId id = dispute.Session;
         return dispute.State switch
@@ -56,7 +56,7 @@ internal static class DisputeDuties
         };
     }
 
-    private static Duty? Vote(DeskView view, MoneyPlan money, ChargeId id)
+    private static Duty? Vote(HandlerView view, MoneyPlan money, ChargeId id)
     {
         int side = (money.Voting + ClusterCompanies.NumberOf(view.Self)) % 3;
         return side == 2 ? null : new Duty($"vote {id}", new VoteDispute(id, side == 0));
@@ -68,7 +68,7 @@ internal static class PaymentDuties
 {
     private static readonly Digest s_wrong = Digest.Of("another reference"u8);
 
-    public static IEnumerable<Duty> Of(DeskView view) =>
+    public static IEnumerable<Duty> Of(HandlerView view) =>
         view.State.Periods.Values.Where(period => period.State == PeriodState.Closed)
             .SelectMany(period => period.Payments.SelectMany(
                 payment => Of(view, period.Number, payment)));
@@ -79,7 +79,7 @@ internal static class PaymentDuties
         || (payment.From == bankrupt
             && payment.State is not (PaymentState.Instructed or PaymentState.Reported));
 
-    private static IEnumerable<Duty> Of(DeskView view, int period, Payment payment)
+    private static IEnumerable<Duty> Of(HandlerView view, int period, Payment payment)
     {
         string name = $"{period}-{payment.Number}";
         bool contradicts = view.Plan.Money?.Contradicts == true;

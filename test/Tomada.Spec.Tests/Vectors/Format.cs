@@ -1,6 +1,7 @@
 using Tomada.Consensus;
 using Tomada.Ledger;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;

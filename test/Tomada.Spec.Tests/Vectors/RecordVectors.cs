@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
 using Tomada.Primitives;
 
 namespace Tomada.Spec.Tests;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Devices;
-using Tomada.Node.Ground;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Primitives;

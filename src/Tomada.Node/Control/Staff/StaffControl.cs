@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Api.Control;
 using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Control.Staff;
@@ -26,8 +27,8 @@ internal static partial class StaffControl
                 (json, all) => Task.FromResult(Redeem(request.HttpContext, json, all, logger)),
                 stop)).Needs(StaffRole.None);
         control.MapGet("/sign-in", (HttpContext context) => TypedResults.Json(
-            SignInAnswer.Of(status, StaffGuard.SignInOf(context)),
-            NodeJson.Default.SignInAnswer)).Needs(StaffRole.Look);
+            Describe(status, StaffGuard.SignInOf(context)),
+            ControlJson.Default.SignInAnswer)).Needs(StaffRole.Look);
         control.MapDelete("/sign-in", (HttpContext context) =>
         {
             string cookie = StaffGuard.CookieOf(context);
@@ -61,7 +62,7 @@ internal static partial class StaffControl
                 context.Connection.LocalPort)),
             $"{Page}#code={code}");
         return TypedResults.Json(
-            new LinkAnswer(page.AbsoluteUri, roles.Names(), until), NodeJson.Default.LinkAnswer);
+            new LinkAnswer(page.AbsoluteUri, roles.Names(), until), ControlJson.Default.LinkAnswer);
     }
 
     private static IResult Redeem(
@@ -96,4 +97,10 @@ internal static partial class StaffControl
         Message = "{SignIn} signed in until {Until:u}")]
     private static partial void LogSignIn(
         ILogger logger, SignIn signIn, DateTimeOffset until);
+
+    private static SignInAnswer Describe(NodeStatus status, SignIn? signIn) => new(
+        status.Company.Value,
+        (signIn?.Roles ?? StaffRoles.All).Names(),
+        signIn?.Until,
+        status.Explorer);
 }

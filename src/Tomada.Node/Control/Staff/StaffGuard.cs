@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Tomada.Node.Ground;
+using Tomada.Api.Control;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Control.Staff;
 

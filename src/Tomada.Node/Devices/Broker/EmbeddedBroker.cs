@@ -6,7 +6,7 @@ using MQTTnet.Packets;
 using MQTTnet.Protocol;
 using MQTTnet.Server;
 using Tomada.DeviceApi;
-using Tomada.Node.Ground;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Devices.Broker;
 

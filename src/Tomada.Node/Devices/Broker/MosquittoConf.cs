@@ -2,8 +2,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Tomada.Common;
 using Tomada.DeviceApi;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Broker;
@@ -186,7 +186,7 @@ public static class MosquittoConf
     }
 
     private static void Write(string folder, string name, string text) =>
-        SafeFile.Replace(Path.Combine(folder, name), Encoding.ASCII.GetBytes(text));
+        AtomicFile.Replace(Path.Combine(folder, name), Encoding.ASCII.GetBytes(text));
 
     /// <summary>What the node keeps there later is left alone.</summary>
     private static void WriteEmpty(string folder, string name, string text)

@@ -2,7 +2,8 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
-using Tomada.Node.Ground;
+using Tomada.Common;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Devices.Broker;
 
@@ -179,7 +180,7 @@ public sealed class MosquittoFiles
 
         Replace(Passwords, _passwords.Select(each => $"{each.Key}:{each.Value}"));
         Replace(Certificates, _certificates.Values.Select(each => each.ToString()));
-        SafeFile.Replace(
+        AtomicFile.Replace(
             Path.Combine(_folder, RevokedList),
             Encoding.ASCII.GetBytes(_authority.RevokedPem(
                 _certificates.Values.Where(each => each.State == Revoked)
@@ -187,7 +188,7 @@ public sealed class MosquittoFiles
                 _wall)));
     }
 
-    private void Replace(string name, IEnumerable<string> lines) => SafeFile.Replace(
+    private void Replace(string name, IEnumerable<string> lines) => AtomicFile.Replace(
         Path.Combine(_folder, name),
         Encoding.ASCII.GetBytes(string.Concat(lines.Select(each => each + "\n"))));
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Ground;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -162,7 +162,7 @@ internal sealed class StateHistoryFiles : IDisposable
             last.Sync();
         }
 
-        SafeFile.Replace(
+        AtomicFile.Replace(
             Path.Combine(_directory, SyncedName),
             Encoding.ASCII.GetBytes(
                 string.Create(CultureInfo.InvariantCulture, $"{Newest} {_periods.Count}\n")));

@@ -1,0 +1,39 @@
+using System.Globalization;
+using Tomada.Primitives;
+
+namespace Tomada.Common;
+
+/// <summary>
+/// Formats values for people. Times are in this machine's time zone, which <c>TZ</c> overrides.
+/// Files and JSON for programs do not use these forms.
+/// </summary>
+public static class Display
+{
+    /// <summary>Formats a date and time, such as "2026-12-26 12:25".</summary>
+    public static string Time(Timestamp time) => Time(time.ToDateTimeOffset());
+
+    /// <inheritdoc cref="Time(Timestamp)"/>
+    public static string Time(DateTimeOffset time) => Local(time, "yyyy-MM-dd HH:mm");
+
+    /// <summary>Formats a time of day, such as "12:25".</summary>
+    public static string Clock(Timestamp time) => Local(time.ToDateTimeOffset(), "HH:mm");
+
+    /// <summary>Formats a window, such as "2026-12-26 12:25 to 13:10".</summary>
+    public static string Window(TimeWindow window)
+    {
+        bool isSameDay = Day(window.From) == Day(window.Until);
+        return $"{Time(window.From)} to {(isSameDay ? Clock(window.Until) : Time(window.Until))}";
+    }
+
+    /// <summary>Formats a date, such as "2026-12-26".</summary>
+    public static string Day(Timestamp time) => Local(time.ToDateTimeOffset(), "yyyy-MM-dd");
+
+    /// <summary>Formats a count with its noun, such as "1 payment" or "2 payments".</summary>
+    public static string Count(long count, string singular, string? plural = null) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{count:N0} {(count == 1 ? singular : plural ?? singular + "s")}");
+
+    private static string Local(DateTimeOffset time, string format) =>
+        time.ToLocalTime().ToString(format, CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,57 @@
+using NodaTime.TimeZones;
+using Tomada.Ledger;
+using Tomada.Routing;
+
+namespace Tomada.Import.Ocpi;
+
+/// <summary>The time zone of a place, by what is said of it, by its country, by where it is.
+/// </summary>
+public static class TimeZones
+{
+    private static readonly ILookup<string, TzdbZoneLocation> s_ofCountry =
+        ZoneData.Places(LocalClock.Version).ToLookup(each => each.CountryCode);
+
+    private static readonly ILookup<string, string> s_ofCity =
+        ZoneData.Of(LocalClock.Version).Ids.Where(IsOfPlace)
+            .ToLookup(each => each[(each.LastIndexOf('/') + 1)..], StringComparer.Ordinal);
+
+    /// <summary>
+    /// Whether a name is the zone of a place. UTC is none: no clock of a station's town shows it.
+    /// </summary>
+    public static bool IsOfPlace(string name) =>
+        LocalClock.IsZone(name) && name.Contains('/')
+        && !name.StartsWith("Etc/", StringComparison.Ordinal);
+
+    /// <summary>Of a text that ends with a city that names a zone, that zone.</summary>
+    public static string? OfCity(string text) =>
+        s_ofCity[text[(text.LastIndexOf('/') + 1)..].Replace(' ', '_')].FirstOrDefault();
+
+    /// <summary>Returns the country's zone that a text misspells; null if there is none.</summary>
+    public static string? Misspelled(string text, string? country) =>
+        Spelling.Nearest(text, s_ofCountry[country ?? ""].Select(each => each.ZoneId));
+
+    /// <summary>Explains that a name is unknown, and suggests the likely zone.</summary>
+    public static string WhyNot(string name)
+    {
+        string typed = name.Trim().Replace(' ', '_');
+        string city = typed[(typed.LastIndexOf('/') + 1)..];
+        string? likelyCity = Spelling.Nearest(city, s_ofCity.Select(each => each.Key));
+        string? likely = s_ofCity[likelyCity ?? ""].FirstOrDefault()
+            ?? Spelling.Nearest(typed, ZoneData.Of(LocalClock.Version).Ids);
+        return $"'{name}' is not an IANA time zone; "
+            + (likely is null ? "use a name such as America/Bahia" : $"did you mean {likely}?");
+    }
+
+    /// <summary>Whether all of a country has one time.</summary>
+    public static bool HasOne(string? country) => s_ofCountry[country ?? ""].Count() == 1;
+
+    /// <summary>
+    /// The country's zone; of several the one whose city, as IANA lists them, is the nearest.
+    /// </summary>
+    /// <param name="country">Two letters.</param>
+    /// <param name="at">Where.</param>
+    public static string? Of(string? country, GeoPoint at) => s_ofCountry[country ?? ""]
+        .MinBy(each => new GeoPoint(
+            (int)(each.Latitude * 1_000_000), (int)(each.Longitude * 1_000_000)).DistanceM(at))
+        ?.ZoneId;
+}

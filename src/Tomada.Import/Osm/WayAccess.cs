@@ -1,0 +1,121 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using OsmSharp.Tags;
+
+namespace Tomada.Import.Osm;
+
+/// <summary>
+/// In which directions a car may use a way, by its access tags (wiki.openstreetmap.org: Key:access,
+/// Conditional restrictions, Forward &amp; backward, Key:oneway).
+/// </summary>
+/// <param name="report">Where tags that have a say and are not applied are counted.</param>
+internal sealed class WayAccess(ImportReport report)
+{
+    /// <summary>Below it a limit of height or width, in m, may keep a car out.</summary>
+    private const double CarSizeM = 2.2;
+
+    // From the most special to the most general: the first that is stated decides.
+    private static readonly string[] s_keys = ["motorcar", "motor_vehicle", "vehicle", "access"];
+
+    private static readonly FrozenSet<string> s_closed = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "no", "private", "agricultural", "forestry", "military", "emergency", "bus", "psv", "taxi",
+        "official", "employees", "residents", "permit", "hov", "hgv", "goods", "bicycle", "foot",
+        "use_sidepath");
+
+    // What stands in the way unless its own access tag opens it.
+    private static readonly FrozenSet<string> s_closedBarriers = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "bollard", "block", "jersey_barrier", "debris", "log", "cycle_barrier", "kissing_gate",
+        "stile", "turnstile", "chain", "sump_buster", "bus_trap", "planter");
+
+    private static readonly string[] s_sizes = ["maxheight", "maxwidth"];
+
+    /// <summary>The directions; none where the way is closed to cars.</summary>
+    public static (bool Forward, bool Backward) Of(TagsCollectionBase tags)
+    {
+        bool isForAll = Value(tags, "4wd_only") != "yes";
+        return (
+            isForAll && !IsClosed(tags, s_keys, ":forward"),
+            isForAll && !IsClosed(tags, s_keys, ":backward"));
+    }
+
+    /// <summary>Whether cars are named at all, by a tag more special than 'access'.</summary>
+    public static bool NamesCars(TagsCollectionBase tags) =>
+        s_keys.Take(3).Any(key => tags.ContainsKey(key));
+
+    /// <summary>Whether no car passes a node with these tags.</summary>
+    public static bool IsClosedNode(TagsCollectionBase tags)
+    {
+        if (Value(tags, "barrier") is not { } barrier)
+        {
+            return false;
+        }
+
+        return s_keys.Any(tags.ContainsKey)
+            ? IsClosed(tags, s_keys, ":forward") && IsClosed(tags, s_keys, ":backward")
+            : s_closedBarriers.Contains(barrier) || Value(tags, "locked") == "yes";
+    }
+
+    /// <summary>A roundabout and a motorway run one way unless they say otherwise.</summary>
+    public static (bool Forward, bool Backward) Directions(
+        string highway, TagsCollectionBase tags) =>
+        (Value(tags, "oneway:motorcar") ?? Value(tags, "oneway:motor_vehicle")
+            ?? Value(tags, "oneway:vehicle") ?? Value(tags, "oneway")) switch
+        {
+            "yes" or "true" or "1" => (true, false),
+            "-1" or "reverse" => (false, true),
+            "reversible" => (false, false),
+            "no" or "false" or "0" or "alternating" => (true, true),
+            _ => Value(tags, "junction") is "roundabout" or "circular" || highway == "motorway"
+                ? (true, false)
+                : (true, true),
+        };
+
+    /// <summary>Counts what may close the way, or slow it, at times or for some cars.</summary>
+    public void CountOthers(long id, TagsCollectionBase tags)
+    {
+        foreach (Tag tag in tags)
+        {
+            string key = tag.Key;
+            int colon = key.IndexOf(':', StringComparison.Ordinal);
+            string first = colon < 0 ? key : key[..colon];
+            bool isOfCars = s_keys.Contains(first) || first is "oneway" or "maxspeed";
+            if (isOfCars && key.EndsWith(":conditional", StringComparison.Ordinal))
+            {
+                report.Correct($"{key}: by hour or weather, not applied", "way", id, tag.Value);
+            }
+            else if (isOfCars && key.Contains(":lanes", StringComparison.Ordinal))
+            {
+                report.Correct($"{key}: by lane, not applied", "way", id, tag.Value);
+            }
+            else if (s_sizes.Contains(key) && double.TryParse(
+                tag.Value, NumberStyles.Float, CultureInfo.InvariantCulture, out double metres)
+                && metres < CarSizeM)
+            {
+                report.Correct($"{key}: too little for some cars, not applied", "way", id,
+                    tag.Value);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Of each key the word for one direction goes before that for both. Of several words, as
+    /// 'agricultural;forestry', one that lets cars in is enough.
+    /// </summary>
+    private static bool IsClosed(TagsCollectionBase tags, string[] keys, string direction)
+    {
+        foreach (string key in keys)
+        {
+            if ((Value(tags, key + direction) ?? Value(tags, key)) is { } value)
+            {
+                return value.Split([';', ',']).All(each => s_closed.Contains(each.Trim()));
+            }
+        }
+
+        return false;
+    }
+
+    private static string? Value(TagsCollectionBase tags, string key) =>
+        tags.TryGetValue(key, out string value) ? value : null;
+}

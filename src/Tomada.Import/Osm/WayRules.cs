@@ -1,0 +1,201 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using System.Text;
+using OsmSharp.Tags;
+using Tomada.Routing;
+
+namespace Tomada.Import.Osm;
+
+/// <summary>
+/// Whether and how cars use a way, by its tags (wiki.openstreetmap.org: Key:highway, Key:oneway,
+/// Key:access, Key:maxspeed, Tag:route=ferry). Every decision not to is counted.
+/// </summary>
+/// <param name="isBrazil">Which limits hold where none is stated.</param>
+/// <param name="report">Where what is left aside is counted.</param>
+internal sealed class WayRules(bool isBrazil, ImportReport report)
+{
+    private const int FerryKmh = 20;
+
+    /// <summary>Only on roads with such a limit does "none" mean that there is none.</summary>
+    private const int FastRoadKmh = 100;
+
+    private static readonly FrozenSet<string> s_closedServices = FrozenSet.Create(
+        StringComparer.Ordinal, "driveway", "emergency_access", "drive-through", "bus");
+
+    // Where a street's limit may stand when 'maxspeed' does not say it.
+    private static readonly string[] s_limits =
+        ["maxspeed:type", "source:maxspeed", "zone:maxspeed", "zone:traffic"];
+
+    private readonly WayAccess _access = new(report);
+
+    /// <summary>How cars use the way; null where they do not, and that is counted.</summary>
+    public WayUse? Use(long id, TagsCollectionBase tags)
+    {
+        if (Value(tags, "route") == "ferry")
+        {
+            return Ferry(id, tags);
+        }
+
+        if (Value(tags, "highway") is not { } highway)
+        {
+            report.Refuse("way that is no road", "way", id);
+            return null;
+        }
+
+        if (!RoadClasses.TryFind(highway, out RoadClass found))
+        {
+            report.Refuse("road of a class that cars do not use", "way", id, highway);
+            return null;
+        }
+
+        (bool isOpen, bool isOpenBack) = WayAccess.Of(tags);
+        if (!(isOpen || isOpenBack) || Value(tags, "area") == "yes")
+        {
+            report.Refuse("road closed to cars", "way", id);
+            return null;
+        }
+
+        if (Value(tags, "service") is { } service && s_closedServices.Contains(service))
+        {
+            report.Refuse("driveway or other way of service to one place", "way", id, service);
+            return null;
+        }
+
+        (bool forward, bool backward) = WayAccess.Directions(highway, tags);
+        if (!forward && !backward)
+        {
+            report.Refuse("road that changes its direction by the hour", "way", id);
+            return null;
+        }
+
+        (forward, backward) = (forward && isOpen, backward && isOpenBack);
+        if (!forward && !backward)
+        {
+            report.Refuse("one-way road closed to cars in its direction", "way", id);
+            return null;
+        }
+
+        _access.CountOthers(id, tags);
+
+        return new WayUse(
+            forward ? Kmh(id, found, tags, "maxspeed:forward") : 0,
+            backward ? Kmh(id, found, tags, "maxspeed:backward") : 0,
+            Label(tags, highway),
+            Value(tags, "toll") == "yes" ? RoadTraits.Toll : RoadTraits.None,
+            Incline: Value(tags, "incline") is { } text ? Inclines.Read(id, text, report) : null,
+            IsOffGround: Value(tags, "bridge") is not (null or "no")
+                || Value(tags, "tunnel") is not (null or "no"));
+    }
+
+    private WayUse? Ferry(long id, TagsCollectionBase tags)
+    {
+        (bool isOpen, bool isOpenBack) = WayAccess.Of(tags);
+        (bool forward, bool backward) = WayAccess.Directions("ferry", tags);
+        (forward, backward) = (forward && isOpen, backward && isOpenBack);
+        bool isForPeople = !WayAccess.NamesCars(tags)
+            && (tags.ContainsKey("foot") || tags.ContainsKey("bicycle"));
+        if (!(forward || backward) || isForPeople)
+        {
+            report.Refuse("ferry that carries no cars", "way", id);
+            return null;
+        }
+
+        TimeSpan? time = Duration(Value(tags, "duration"));
+        if (time is null)
+        {
+            report.Correct(
+                $"ferry without a duration: taken as {FerryKmh} km/h", "way", id);
+        }
+
+        RoadTraits toll = Value(tags, "toll") == "yes" ? RoadTraits.Toll : RoadTraits.None;
+        return new WayUse(
+            forward ? FerryKmh : 0,
+            backward ? FerryKmh : 0,
+            Label(tags, "ferry"),
+            RoadTraits.Ferry | toll,
+            time);
+    }
+
+    private int Kmh(long id, RoadClass of, TagsCollectionBase tags, string directed)
+    {
+        double? limit = null;
+        string? said = Value(tags, directed) ?? Value(tags, "maxspeed:motorcar")
+            ?? Value(tags, "maxspeed");
+        if (said is null)
+        {
+            limit = s_limits.Select(key => Value(tags, key)).OfType<string>()
+                .Select(each => SpeedLimits.Parse(each, out _)).FirstOrDefault(each => each > 0);
+        }
+        else if (said.Trim() == "none" && of.LimitKmh < FastRoadKmh)
+        {
+            report.Correct(
+                "maxspeed=none on a small road: the class's own taken", "way", id);
+        }
+        else
+        {
+            limit = SpeedLimits.Parse(said, out bool isUnderstood);
+            if (!isUnderstood)
+            {
+                report.Correct(
+                    "maxspeed not understood: the class's own taken", "way", id, said);
+            }
+        }
+
+        return RoadClasses.TypicalKmh(of, limit, Value(tags, "surface"), isBrazil);
+    }
+
+    /// <summary>hh:mm, hh:mm:ss, minutes, or PT1H30M.</summary>
+    private static TimeSpan? Duration(string? text)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        if (text.StartsWith("PT", StringComparison.Ordinal))
+        {
+            try
+            {
+                return Positive(System.Xml.XmlConvert.ToTimeSpan(text));
+            }
+            catch (Exception unknown) when (unknown is FormatException or OverflowException)
+            {
+                return null;
+            }
+        }
+
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int minutes))
+        {
+            return Positive(TimeSpan.FromMinutes(Math.Min(minutes, 100_000)));
+        }
+
+        return TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out TimeSpan time)
+            ? Positive(time)
+            : null;
+    }
+
+    private static TimeSpan? Positive(TimeSpan time) => time > TimeSpan.Zero ? time : null;
+
+    private static string Label(TagsCollectionBase tags, string otherwise)
+    {
+        string sign = Value(tags, "ref")?.Split(';')[0] ?? Value(tags, "name") ?? otherwise;
+        StringBuilder label = new();
+        int bytes = 0;
+        foreach (Rune rune in sign.Trim().EnumerateRunes())
+        {
+            bytes += rune.Utf8SequenceLength;
+            if (bytes > RoutingLimits.HighwayBytesMax)
+            {
+                break;
+            }
+
+            label.Append(Rune.IsControl(rune) ? " " : rune.ToString());
+        }
+
+        string text = label.ToString().Trim();
+        return text.Length == 0 ? otherwise : text;
+    }
+
+    private static string? Value(TagsCollectionBase tags, string key) =>
+        tags.TryGetValue(key, out string value) ? value : null;
+}

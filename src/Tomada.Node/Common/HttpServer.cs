@@ -1,0 +1,85 @@
+using System.IO.Compression;
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.ResponseCompression;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+
+namespace Tomada.Node.Common;
+
+/// <summary>How every HTTP listener of the node is built: slim, quiet, quick to stop.</summary>
+internal static class HttpServer
+{
+    private static readonly TimeSpan s_shutdown = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// No listener reads configuration files, so none watches the working directory for them:
+    /// every write of a store below it would wake the watcher.
+    /// </summary>
+    public static string[] NoReload { get; } = ["--hostBuilder:reloadConfigOnChange=false"];
+
+    /// <param name="listen">Where.</param>
+    /// <param name="configure">What holds for each connection; default: nothing.</param>
+    public static WebApplicationBuilder CreateBuilder(
+        IPEndPoint listen, Action<ListenOptions>? configure = null)
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
+        {
+            ApplicationName = "Tomada.Node",
+            EnvironmentName = Environments.Production,
+            Args = NoReload,
+        });
+        builder.Logging.ClearProviders();
+        builder.Configuration.Sources.Clear();
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.AddServerHeader = false;
+            kestrel.Listen(listen, configure ?? (_ => { }));
+        });
+        builder.Services.AddResponseCompression(pages => pages.MimeTypes =
+        [
+            .. ResponseCompressionDefaults.MimeTypes, "image/svg+xml", "application/manifest+json",
+        ]);
+        builder.Services.Configure<BrotliCompressionProviderOptions>(
+            brotli => brotli.Level = CompressionLevel.Optimal);
+        // All that browsers take over plain HTTP.
+        builder.Services.Configure<GzipCompressionProviderOptions>(
+            gzip => gzip.Level = CompressionLevel.Optimal);
+        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = s_shutdown);
+        return builder;
+    }
+
+    /// <summary>
+    /// For connections that say much: each keeps a buffer of 4 KiB, so that a message is one call
+    /// to the system, and is sent by the thread that has it.
+    /// </summary>
+    public static void ExpectBusyConnections(this WebApplicationBuilder builder) =>
+        builder.WebHost.UseSockets(sockets =>
+        {
+            sockets.WaitForDataBeforeAllocatingBuffer = false;
+            sockets.UnsafePreferInlineScheduling = true;
+        });
+
+    /// <summary>Starts to listen.</summary>
+    /// <param name="app">With its addresses configured.</param>
+    /// <param name="setting">Which part of tomada.json names them.</param>
+    /// <param name="stop">Gives up starting.</param>
+    /// <exception cref="DataDirectoryException">An address is in use, is not this machine's, or is
+    /// not allowed to this user.</exception>
+    public static async Task ListenAsync(
+        this WebApplication app, string setting, CancellationToken stop)
+    {
+        try
+        {
+            await app.StartAsync(stop).ConfigureAwait(false);
+        }
+        catch (Exception refused) when (refused is IOException or SocketException)
+        {
+            throw new DataDirectoryException(
+                $"{setting}: cannot listen there: {refused.Message}", refused);
+        }
+    }
+
+    /// <summary>The address that was bound when the port was 0.</summary>
+    public static IPEndPoint EndPointOf(WebApplication app, IPEndPoint listen) =>
+        new(listen.Address, new Uri(app.Urls.First()).Port);
+}

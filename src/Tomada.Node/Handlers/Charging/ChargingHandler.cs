@@ -1,0 +1,266 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Charging;
+
+/// <summary>
+/// Brings what stations signed to the ledger, in the order of txSeq, one after another per session;
+/// a gap is asked for again. What the ledger has is read from its state, never remembered.
+/// </summary>
+internal sealed class ChargingHandler(
+    HandlerLedger ledger, Submitter submitter, StationHandler stations, TimeProvider wall)
+{
+    private readonly SortedDictionary<SessionId, Waiting> _sessions = [];
+    private readonly MissingSessions _lost = new(ledger, stations, wall);
+
+    /// <summary>Sessions that the ledger still has to hear of.</summary>
+    public int Count => _sessions.Count;
+
+    /// <summary>
+    /// Takes up sessions whose messages are on disk and not all on the ledger, however long ago
+    /// they came; first those of trips that the ledger has.
+    /// </summary>
+    public void Recover(DeviceStore store)
+    {
+        LedgerState state = ledger.State();
+        Start(store.ReadSessions()
+            .Where(each => !IsOver(state, each.Id) && !HasLeft(state, each.Id, each.Last))
+            .Select(each => each.Id)
+            .OrderBy(each => state.Trips.ContainsKey(each.Leg.Trip) ? 0 : 1)
+            .Take(HandlerLimits.SessionsMax)
+            .SelectMany(each => store.ReadLog(new UpTopic.Session(each).Path)));
+    }
+
+    public void Start(IEnumerable<LoggedMessage> logged)
+    {
+        foreach (LoggedMessage each in logged)
+        {
+            if (Envelope.TryDecode(each.Payload, out Envelope? envelope, out _)
+                && envelope.TryRead(out SessionBody? body, out _))
+            {
+                Keep(body);
+            }
+        }
+    }
+
+    public void On(Received message)
+    {
+        if (message.Topic is UpTopic.Session
+            && message.TryRead(out SessionBody? body))
+        {
+            Keep(body);
+        }
+    }
+
+    /// <summary>Asks for what should have come; called once in a while.</summary>
+    public void Tick() => _lost.Work(_sessions.ContainsKey);
+
+    /// <summary>Submits what is next of each session.</summary>
+    public void Work(CancellationToken ct)
+    {
+        LedgerState state = ledger.State();
+        foreach ((SessionId id, Waiting waiting) in _sessions.ToArray())
+        {
+            if (IsOver(state, id) || waiting.IsEmpty || HasLeft(state, id, waiting.Last))
+            {
+                _sessions.Remove(id);
+            }
+        }
+
+        SortedDictionary<EvseId, SessionBody> earliest = EarliestStarts(state);
+        foreach ((SessionId id, Waiting waiting) in _sessions)
+        {
+            Session? known = state.Sessions.GetValueOrDefault(id);
+            int next = known is null ? 0 : known.LastSequence + 1;
+            waiting.DropBelow(next);
+            if (known is null && IsCharging(state, waiting.Evse))
+            {
+                // The end of the session before is on its way. Both could come into one block in
+                // the wrong order, and a start that the rules refuse rests before it is tried
+                // again.
+                continue;
+            }
+
+            if (waiting.Next(next) is { } body)
+            {
+                if (body.At.Since(ledger.Now()) > HandlerLimits.StationAhead * state.Clock.Factor)
+                {
+                    // The rules would refuse the future, for all to see; it comes by itself.
+                    continue;
+                }
+
+                if (known is null && earliest.TryGetValue(body.Evse, out SessionBody? first)
+                    && first.Session != id)
+                {
+                    continue;
+                }
+
+                submitter.Submit(KeyOf(id, next), BodyOf(body), ct);
+            }
+            else if (!waiting.IsEmpty && waiting.MayAsk(wall))
+            {
+                stations.Resend(waiting.Evse, id, next);
+            }
+        }
+    }
+
+    private static string KeyOf(SessionId session, int sequence) => string.Create(
+        CultureInfo.InvariantCulture, $"session {session} {sequence}");
+
+    /// <summary>
+    /// Where several sessions of one EVSE have not begun on the ledger, the one to begin with:
+    /// after a later one the rules refuse it for ever. One that was refused keeps no other waiting.
+    /// </summary>
+    private SortedDictionary<EvseId, SessionBody> EarliestStarts(LedgerState state)
+    {
+        SortedDictionary<EvseId, SessionBody> earliest = [];
+        foreach ((SessionId id, Waiting waiting) in _sessions)
+        {
+            if (waiting.Next(0) is { } start && !state.Sessions.ContainsKey(id)
+                && (!earliest.TryGetValue(start.Evse, out SessionBody? other)
+                    || start.At < other.At)
+                && !submitter.WasRefused(KeyOf(id, 0)))
+            {
+                earliest[start.Evse] = start;
+            }
+        }
+
+        return earliest;
+    }
+
+    /// <summary>
+    /// Whether the ledger takes nothing more of a session: it has ended there, or can never begin,
+    /// because its leg has had its one session or has another end. Submitting it
+    /// would bring a refusal each time.
+    /// </summary>
+    private static bool IsOver(LedgerState state, SessionId id) =>
+        state.Sessions.TryGetValue(id, out Session? known)
+            ? known.State == SessionState.Completed
+            : state.Trips.TryGetValue(id.Leg.Trip, out Trip? trip)
+                && id.Leg.Number <= trip.Legs.Length
+                && trip.Legs[id.Leg.Number - 1] is var leg
+                && (id.Attempt != leg.Attempt + 1
+                    || leg.State is not (LegState.Held or LegState.Accepted or LegState.Confirmed));
+
+    /// <summary>
+    /// Whether the trip of what a station said at that ledger time has ended and left the state. A
+    /// trip that is not there so long after may not be awaited any more.
+    /// </summary>
+    private static bool HasLeft(LedgerState state, SessionId id, Timestamp? said) =>
+        !state.Trips.ContainsKey(id.Leg.Trip)
+        && said?.Plus(HandlerLimits.TripAwaited) <= state.Time;
+
+    // A charging leg keeps its booking until its session has ended.
+    private static bool IsCharging(LedgerState state, EvseId evse) =>
+        state.Calendar.TryGetValue(evse, out ImmutableArray<Booking> row)
+        && row.Any(each =>
+            state.Trips[each.Leg.Trip].Legs[each.Leg.Number - 1].State == LegState.Charging);
+
+    internal static Body BodyOf(SessionBody body) => body.Event switch
+    {
+        SessionEvent.Started => new StartSession(
+            new SessionStart(body.Session, body.Evse, body.Secret!, body.At, body.MeterWh),
+            body.Signature),
+        SessionEvent.Updated => new ReportMeter(
+            new MeterReading(body.Session, body.TxSeq, body.At, body.MeterWh), body.Signature),
+        SessionEvent.Ended => new EndSession(
+            new SessionEnd(
+                body.Session, body.TxSeq, body.At, body.MeterWh, (EndReason)body.Reason!.Value),
+            body.Signature),
+        _ => throw new System.Diagnostics.UnreachableException(body.Event.ToString()),
+    };
+
+    /// <summary>
+    /// Whether the EVSE's own key signed it: the first message of a number is kept, so nobody else
+    /// may bring one.
+    /// </summary>
+    private bool IsSigned(SessionBody body)
+    {
+        LedgerState state = ledger.State();
+        return body.Evse.Company == ledger.Self
+            && state.Evses.TryGetValue(body.Evse, out Evse? evse)
+            && Ed25519.Verify(
+                evse.Published.StationKey, MessageOf(BodyOf(body), state.Network), body.Signature);
+    }
+
+    private static byte[] MessageOf(Body body, Digest network) => body switch
+    {
+        StartSession start => start.Start.SignedMessage(network),
+        ReportMeter meter => meter.Reading.SignedMessage(network),
+        EndSession end => end.End.SignedMessage(network),
+        _ => throw new System.Diagnostics.UnreachableException(body.Kind),
+    };
+
+    private void Keep(SessionBody body)
+    {
+        if (!IsSigned(body))
+        {
+            BrokerMetrics.Refused("session-signature");
+            return;
+        }
+
+        LedgerState state = ledger.State();
+        if (_sessions.Count >= HandlerLimits.SessionsMax || IsOver(state, body.Session)
+            || HasLeft(state, body.Session, body.At))
+        {
+            return;
+        }
+
+        if (!_sessions.TryGetValue(body.Session, out Waiting? waiting))
+        {
+            _sessions[body.Session] = waiting = new Waiting(body.Evse);
+        }
+
+        waiting.Keep(body);
+    }
+
+    private sealed class Waiting(EvseId evse)
+    {
+        private readonly SortedDictionary<int, SessionBody> _messages = [];
+        private long? _askedAt;
+
+        public EvseId Evse => evse;
+
+        public bool IsEmpty => _messages.Count == 0;
+
+        /// <summary>When the last of what waits was said; null when nothing does.</summary>
+        public Timestamp? Last => IsEmpty ? null : _messages.Values.Last().At;
+
+        public void Keep(SessionBody body)
+        {
+            if (_messages.Count < HandlerLimits.SessionGapMax)
+            {
+                _messages.TryAdd(body.TxSeq, body);
+            }
+        }
+
+        public SessionBody? Next(int sequence) => _messages.GetValueOrDefault(sequence);
+
+        public void DropBelow(int sequence)
+        {
+            foreach (int old in _messages.Keys.TakeWhile(each => each < sequence).ToArray())
+            {
+                _messages.Remove(old);
+            }
+        }
+
+        /// <summary>A gap is asked for once per retry interval.</summary>
+        public bool MayAsk(TimeProvider wall)
+        {
+            if (_askedAt is { } asked && wall.GetElapsedTime(asked) < HandlerLimits.CommandRetry)
+            {
+                return false;
+            }
+
+            _askedAt = wall.GetTimestamp();
+            return true;
+        }
+    }
+}

@@ -1,0 +1,380 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text;
+using System.Threading.Channels;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Charging;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Handlers;
+
+/// <summary>
+/// Everything between a company's devices and the ledger. One task takes inputs one after another:
+/// what devices say, applied blocks, ends of submissions, and time.
+/// </summary>
+public sealed class DeviceHandlers : IAsyncDisposable
+{
+    private const string EpochKey = "devices.epoch";
+
+    private readonly DeviceHandlersOptions _options;
+    private readonly HandlerLedger _ledger;
+    private readonly Channel<HandlerInput> _inputs = Channel.CreateBounded<HandlerInput>(
+        HandlerLimits.InboxMax);
+    private readonly DeviceLog _log;
+    private readonly DeviceStore _store;
+    private readonly Submitter _submitter;
+    private readonly StationHandler _stations;
+    private readonly AvailabilityHandler _availability;
+    private readonly ConflictHandler _conflicts;
+    private readonly ChargingHandler _charging;
+    private readonly ClearingHandler _clearing;
+    private readonly OwnTrips _own;
+    private readonly TripHandler _trips;
+    private readonly RequestHandler _requests;
+    private readonly ChangeHandler _changes;
+    private readonly StationOrders _orders;
+    private readonly CarNews _news;
+    private readonly DeviceOrder _order;
+    private readonly MissingMessages _missing;
+
+    private DeviceHandlers(
+        DeviceHandlersOptions options, DeviceStore store, DeviceRegistry registry, DeviceLog log,
+        DeviceBroker broker)
+    {
+        _options = options;
+        _ledger = options.Ledger;
+        _store = store;
+        _log = log;
+        Registry = registry;
+        Broker = broker;
+        _order = new DeviceOrder(
+            broker.KeepsOrder ? TimeSpan.Zero : BrokerLimits.HeldFor, HandlerLimits.CommandRetry);
+        _missing = new MissingMessages(broker, _order);
+        _submitter = new Submitter(_ledger, _inputs.Writer.WriteAsync);
+        _stations = new StationHandler(_ledger, broker, _submitter, options.Wall);
+        _availability = new AvailabilityHandler(
+            _ledger, _submitter, () => _stations.Evses, evse => _stations.Shown(evse).Status,
+            options.Wall);
+        _conflicts = new ConflictHandler(
+            _ledger, broker, store, _submitter, _stations, options.Wall);
+        _charging = new ChargingHandler(_ledger, _submitter, _stations, options.Wall);
+        _clearing = new ClearingHandler(_ledger, _submitter, options.Logger);
+        ReceiptHandler receipts = new(broker, store, options.Receipts);
+        PlanHandler plans = new(
+            _ledger,
+            () => _stations.Evses.ToImmutableSortedDictionary(
+                evse => evse, evse => _stations.Shown(evse).Status),
+            options.Roads,
+            options.Owners,
+            options.Logger);
+        _own = new OwnTrips(
+            _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
+        _trips = new TripHandler(
+            _ledger, broker, store, _submitter, options.Wall, receipts,
+            new ReplanHandler(plans, _inputs.Writer.WriteAsync), _own,
+            options.Owners?.Silent ?? (() => []));
+        _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
+        _orders = new StationOrders(
+            _ledger, broker, store, _stations, _conflicts, options.Wall, _own);
+        _news = new CarNews(_ledger, broker, store, _trips);
+        _requests =
+            new RequestHandler(
+                _ledger, broker, store, registry, _stations, _trips, plans, options.Wall,
+                receipts, _conflicts, _orders, _changes, _own, _order.BootOf);
+    }
+
+    /// <summary>Enrols and revokes devices.</summary>
+    public DeviceRegistry Registry { get; }
+
+    /// <summary>Everything that is known of one trip, in one order.</summary>
+    internal TripTimeline Timeline => new(_ledger, _options.Store, _store);
+
+    /// <summary>How devices are heard and spoken to.</summary>
+    public DeviceBroker Broker { get; }
+
+    /// <summary>The broker of this process.</summary>
+    /// <exception cref="InvalidCastException">It is run elsewhere.</exception>
+    public EmbeddedBroker Embedded => (EmbeddedBroker)Broker;
+
+    /// <summary>Starts the broker; <see cref="RunAsync"/> then does the work.</summary>
+    /// <exception cref="DataDirectoryException">The address is in use.</exception>
+    public static async Task<DeviceHandlers> StartAsync(
+        DeviceHandlersOptions options, CancellationToken ct)
+    {
+        HandlerLedger ledger = options.Ledger;
+        DeviceStore store = new(options.Store)
+        {
+            Moment = () => new LogMoment(ledger.State().Height, ledger.Now()),
+        };
+        DeviceRegistry registry = new(
+            ledger.Self, store, options.DataDirectory, options.Wall);
+        DeviceLog log = new(store);
+        long epoch = NextEpoch(options.Store);
+        NodeBody Describe()
+        {
+            LedgerState state = ledger.State();
+            return new NodeBody(
+                true, epoch, ledger.Now(), state.Clock.Factor, [DeviceAddress.Major],
+                state.Network);
+        }
+
+        try
+        {
+            DeviceBroker broker = options.External is { } external
+                ? ExternalBroker.Start(
+                    external, options.DataDirectory, registry, log, Describe, options.Wall,
+                    options.Logger)
+                : await EmbeddedBroker.StartAsync(
+                    new(options.Listen, options.ListenTls, options.ListenWebSocket, options.Names),
+                    registry, log, Describe, options.Wall, ct).ConfigureAwait(false);
+            return new DeviceHandlers(options, store, registry, log, broker);
+        }
+        catch
+        {
+            await log.DisposeAsync().ConfigureAwait(false);
+            registry.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Works until cancelled; a failure is a defect or a failed disk, and stops the node.
+    /// </summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        LedgerState state = _ledger.State();
+        Start(state, ct);
+        _charging.Recover(_store);
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task[] work =
+        [
+            WorkAsync(stop.Token),
+            FollowDevicesAsync(stop.Token),
+            FollowBlocksAsync(state.Height, stop.Token),
+            TickAsync(stop.Token),
+        ];
+        try
+        {
+            await await Task.WhenAny(work).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            // Stopping is how the desks end.
+        }
+        finally
+        {
+            await stop.CancelAsync().ConfigureAwait(false);
+            await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>The company's stations as the desks see them now.</summary>
+    public async Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken ct)
+    {
+        TaskCompletionSource<IReadOnlyList<StationShown>> answer =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _inputs.Writer.WriteAsync(new HandlerInput.Asked(answer), ct).ConfigureAwait(false);
+        return await answer.Task.WaitAsync(ct).ConfigureAwait(false);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Broker.DisposeAsync().ConfigureAwait(false);
+        await _log.DisposeAsync().ConfigureAwait(false);
+        Registry.Dispose();
+    }
+
+    /// <summary>Counts the starts of this node, so that devices see a restart.</summary>
+    private static long NextEpoch(NodeStore store)
+    {
+        long last = store.ReadMeta(EpochKey) is { } bytes
+            ? long.Parse(Encoding.ASCII.GetString(bytes), CultureInfo.InvariantCulture)
+            : 0;
+        byte[] next = Encoding.ASCII.GetBytes((last + 1).ToString(CultureInfo.InvariantCulture));
+        store.Write(new StoreBatch { Meta = [new MetaRecord(EpochKey, next)] });
+        return last + 1;
+    }
+
+    private async Task FollowDevicesAsync(CancellationToken ct)
+    {
+        await foreach (Received message in Broker.Inbox.ReadAllAsync(ct).ConfigureAwait(false))
+        {
+            await _inputs.Writer.WriteAsync(
+                new HandlerInput.Device(message), ct).ConfigureAwait(false);
+        }
+    }
+
+    private async Task FollowBlocksAsync(long height, CancellationToken ct)
+    {
+        long known = height;
+        while (true)
+        {
+            try
+            {
+                await foreach (AppliedBlock block in
+                    _ledger.Follow(known, ct).ConfigureAwait(false))
+                {
+                    known = block.Seal.Height;
+                    await _inputs.Writer.WriteAsync(new HandlerInput.Block(block), ct)
+                        .ConfigureAwait(false);
+                }
+            }
+            catch (FollowerTooSlowException)
+            {
+                // As after an outage, when thousands come at once. The state has what is owed.
+                LedgerState state = _ledger.State();
+                known = state.Height;
+                await _inputs.Writer.WriteAsync(new HandlerInput.Skipped(state), ct)
+                    .ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async Task TickAsync(CancellationToken ct)
+    {
+        using PeriodicTimer timer = new(HandlerLimits.Tick, _options.Wall);
+        while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
+        {
+            await _inputs.Writer.WriteAsync(new HandlerInput.Tick(), ct).ConfigureAwait(false);
+        }
+    }
+
+    private async Task WorkAsync(CancellationToken ct)
+    {
+        int taken = 0;
+        await foreach (HandlerInput input in _inputs.Reader.ReadAllAsync(ct).ConfigureAwait(false))
+        {
+            switch (input)
+            {
+                case HandlerInput.Device device:
+                    Take(_order.Take(device.Message, WallMs), ct);
+                    break;
+                case HandlerInput.Block block:
+                    Take(block.Applied);
+                    break;
+                case HandlerInput.Replanned replanned:
+                    _trips.On(replanned);
+                    break;
+                case HandlerInput.Skipped skipped:
+                    Start(skipped.State, ct);
+                    _trips.OnSkipped();
+                    Broker.AnnounceNode();
+                    break;
+                case HandlerInput.EndsFound found:
+                    _own.On(found);
+                    _trips.OnEndsFound();
+                    break;
+                case HandlerInput.Submitted ended:
+                    _submitter.Ended(ended);
+                    _stations.On(ended);
+                    _trips.On(ended);
+                    _changes.On(ended);
+                    break;
+                case HandlerInput.Asked asked:
+                    asked.Answer.SetResult(_stations.Describe());
+                    break;
+                case HandlerInput.Failed failed:
+                    throw new InvalidOperationException("A desk could not submit.", failed.Why);
+                case HandlerInput.Tick:
+                    Tick(ct);
+                    break;
+                default:
+                    throw new System.Diagnostics.UnreachableException(input.GetType().Name);
+            }
+
+            // To look at what is owed costs as much as there is of it: under a flood of inputs that
+            // is not done for each of them.
+            taken++;
+            if (taken >= HandlerLimits.InputsPerLook || !_inputs.Reader.TryPeek(out _))
+            {
+                taken = 0;
+                _stations.Work(ct);
+                _charging.Work(ct);
+                _clearing.Work(ct);
+            }
+        }
+    }
+
+    private void Tick(CancellationToken ct)
+    {
+        Take(_order.Overdue(WallMs), ct);
+        _missing.Ask(WallMs);
+        _submitter.Tick();
+        _stations.Tick();
+        _own.Tick(ct);
+        _availability.Work(ct);
+        _conflicts.Work(ct);
+        _orders.Work();
+        _charging.Tick();
+        _news.Work();
+    }
+
+    private long WallMs => _options.Wall.GetUtcNow().ToUnixTimeMilliseconds();
+
+    private void Take(IReadOnlyList<Received> messages, CancellationToken ct)
+    {
+        foreach (Received each in messages)
+        {
+            Take(each, ct);
+        }
+    }
+
+    private void Take(Received message, CancellationToken ct)
+    {
+        _missing.On(message);
+        if (message.From.Kind == DeviceKind.Station)
+        {
+            _stations.On(message);
+            _conflicts.On(message);
+            _orders.On(message);
+            _charging.On(message);
+        }
+
+        if (message.Topic is UpTopic.Request request)
+        {
+            _requests.On(message, request, ct);
+        }
+    }
+
+    /// <summary>
+    /// Takes up a state whose blocks were not seen one by one: the only time that all of its rows
+    /// are looked at.
+    /// </summary>
+    private void Start(LedgerState state, CancellationToken ct)
+    {
+        _own.Start(state, ct);
+        _stations.Start(state);
+        _conflicts.Start(state);
+        _clearing.Start(state);
+    }
+
+    private void Take(AppliedBlock block)
+    {
+        _own.On(block);
+        _trips.Look(block.After);
+        foreach (Effect effect in HandlerLedger.EffectsOf(block))
+        {
+            _stations.On(effect);
+            _conflicts.On(effect);
+            _clearing.On(effect, block.After);
+            _trips.On(effect);
+            _news.On(effect);
+            if (effect is RulesChanged)
+            {
+                Broker.AnnounceNode();
+            }
+        }
+
+        _trips.On(block.Retired);
+        _stations.On(block.Retired);
+    }
+}

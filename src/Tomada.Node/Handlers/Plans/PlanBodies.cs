@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Routing;
+
+namespace Tomada.Node.Handlers.Plans;
+
+/// <summary>Plans as devices and programs read them.</summary>
+public static class PlanBodies
+{
+    /// <summary>What a reply needs beside its plans, in bytes of its message.</summary>
+    private const int EnvelopeBytes = 4_096;
+
+    /// <summary>
+    /// A reply that fits into one message: stretches of one highway at one speed are joined where
+    /// there are very many, and alternatives that are too much are left out.
+    /// </summary>
+    /// <param name="plans">The best first.</param>
+    /// <param name="plugOf">The number of a stop's plug, where that must be named; default: none
+    /// must.</param>
+    public static PlanReply Fit(
+        ImmutableArray<TripPlan> plans, Func<PlanStop, int?>? plugOf = null)
+    {
+        ImmutableArray<PlanBody> bodies = [.. plans.Select(plan => Of(plan, plugOf))];
+        if (!Fits(bodies))
+        {
+            bodies = [.. bodies.Select(Joined)];
+        }
+
+        while (bodies.Length > 1 && !Fits(bodies))
+        {
+            bodies = bodies[..^1];
+        }
+
+        return new PlanReply(bodies);
+    }
+
+    /// <summary>One plan with every edge of its roads.</summary>
+    public static PlanBody Of(TripPlan plan) => Of(plan, null);
+
+    private static PlanBody Of(TripPlan plan, Func<PlanStop, int?>? plugOf) => new(
+        plan.Departure,
+        plan.Arrival,
+        plan.ArrivalSocPermille,
+        plan.Price,
+        [.. plan.Legs.Select(leg => new DriveBody(leg.From.Value, leg.To.Value,
+            [.. leg.Edges.Select(Of)]))],
+        [.. plan.Stops.Select(stop => Of(stop) with { Connector = plugOf?.Invoke(stop) })],
+        plan.DrivenWh,
+        plan.ConfidencePermille,
+        plan.Vias.IsEmpty
+            ? null
+            : [.. plan.Vias.Select(via => new PassedBody(
+                via.Place.Value, via.Arrival, via.Departure, via.SocPermille))]);
+
+    private static EdgeBody Of(RouteEdge edge) => new(
+        edge.To.Value,
+        edge.Highway,
+        edge.LengthM,
+        edge.SpeedKmh,
+        edge.Traits.HasFlag(RoadTraits.Toll) ? true : null,
+        edge.Traits.HasFlag(RoadTraits.Ferry) ? true : null,
+        AboveZero(edge.Slope.RiseM),
+        AboveZero(edge.Slope.FallM));
+
+    private static int? AboveZero(int metres) => metres > 0 ? metres : null;
+
+    private static StopBody Of(PlanStop stop) => new(
+        stop.Evse,
+        stop.Location,
+        stop.Place.Value,
+        ConnectorStandards.OcpiName(stop.Connector.Standard),
+        ConnectorStandards.OcpiName(stop.Connector.PowerType),
+        stop.Connector.PowerMaxW,
+        stop.Window,
+        stop.Arrival,
+        stop.ArrivalSocPermille,
+        stop.ChargeUntil,
+        stop.Departure,
+        stop.DepartureSocPermille,
+        stop.EnergyWh,
+        stop.Price,
+        stop.ChargeFrom,
+        (long)stop.Waiting.TotalMilliseconds,
+        stop.ConfidencePermille,
+        [.. stop.Others.Select(other => new OtherStopBody(
+            other.Evse,
+            other.Location,
+            other.Window,
+            other.EnergyWh,
+            other.Price,
+            (long)other.Later.TotalMilliseconds))]);
+
+    private static bool Fits(ImmutableArray<PlanBody> bodies) =>
+        JsonSerializer.SerializeToUtf8Bytes(new PlanReply(bodies), PlanReply.Json).Length
+            <= DeviceLimits.PayloadBytesMax - EnvelopeBytes;
+
+    private static PlanBody Joined(PlanBody plan) => plan with
+    {
+        Drives = [.. plan.Drives.Select(drive =>
+            drive.Edges.Length <= TripPlanLimits.EdgesShownMax
+                ? drive
+                : drive with { Edges = Joined(drive.Edges) })],
+    };
+
+    private static ImmutableArray<EdgeBody> Joined(ImmutableArray<EdgeBody> edges)
+    {
+        List<EdgeBody> joined = [];
+        foreach (EdgeBody edge in edges)
+        {
+            if (joined.Count > 0 && joined[^1] is var last
+                && edge == last with
+                {
+                    To = edge.To,
+                    LengthM = edge.LengthM,
+                    RiseM = edge.RiseM,
+                    FallM = edge.FallM,
+                })
+            {
+                joined[^1] = edge with
+                {
+                    LengthM = last.LengthM + edge.LengthM,
+                    RiseM = AboveZero((last.RiseM ?? 0) + (edge.RiseM ?? 0)),
+                    FallM = AboveZero((last.FallM ?? 0) + (edge.FallM ?? 0)),
+                };
+            }
+            else
+            {
+                joined.Add(edge);
+            }
+        }
+
+        return [.. joined];
+    }
+}

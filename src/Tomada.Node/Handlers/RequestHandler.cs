@@ -1,0 +1,193 @@
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers;
+
+/// <summary>
+/// Answers what devices ask. A request is known by (device, id): asked again it gets the same
+/// reply, and the same id with another body is a conflict.
+/// </summary>
+internal sealed class RequestHandler(
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, DeviceRegistry registry,
+    StationHandler stations, TripHandler trips, PlanHandler plans, TimeProvider wall,
+    ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
+    OwnTrips own,
+    Func<DeviceAddress, long>? bootOf = null)
+{
+    public void On(Received message, UpTopic.Request request, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        Timestamp now = new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+        if (message.Invalid is { } why)
+        {
+            BrokerMetrics.Refused("request");
+            Send(message, request.Op, Reply.Refused(id, ReplyCode.Invalid, why));
+        }
+        else if (store.FindReply(message.From.User, id) is { } kept)
+        {
+            Repeat(message, request.Op, kept, ct);
+        }
+        else if (request.Op is RequestOp.Reserve or RequestOp.Replace or RequestOp.Charge
+            && store.FindReservation(message.From.User, id) is not null)
+        {
+            // Replies are forgotten after a day, reservations are not: never a second one by one
+            // id.
+            trips.OnRepeated(message, ct);
+        }
+        else if (message.Envelope.Exp is { } exp && now >= exp)
+        {
+            // Last: what was taken in time is answered as it ended, however late it is asked again.
+            Send(message, request.Op, Reply.Refused(
+                id, ReplyCode.Expired, $"exp: {exp} has passed"));
+        }
+        else
+        {
+            Take(message, request.Op, ct);
+        }
+    }
+
+    private void Repeat(Received message, RequestOp op, KeptReply kept, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        if (kept.BodyHash != message.Envelope.BodyHash)
+        {
+            BrokerMetrics.Refused("conflict");
+            Send(message, op, Reply.Refused(
+                id, ReplyCode.Conflict, "id: used before with another body"));
+        }
+        else if (kept.Reply is { } bytes)
+        {
+            Send(message, op, JsonSerializer.Deserialize(bytes, Reply.Json)!);
+        }
+        else if (op is RequestOp.Cancel or RequestOp.Snooze or RequestOp.Extend)
+        {
+            // What is done already is found done: it can be asked again.
+            Take(message, op, ct);
+        }
+        else
+        {
+            trips.OnRepeated(message, ct);
+        }
+    }
+
+    private void Take(Received message, RequestOp op, CancellationToken ct)
+    {
+        Envelope envelope = message.Envelope;
+        switch (op)
+        {
+            case RequestOp.Boot when message.TryRead(out BootRequest? boot):
+                stations.OnBoot(message.From, boot);
+                orders.OnBoot(boot);
+                Send(message, op, Reply.Done(envelope.Id, new BootReply(
+                    (long)DeviceLimits.HeartbeatInterval.TotalMilliseconds,
+                    broker.DescribeNode(),
+                    bootOf?.Invoke(message.From))));
+                break;
+            case RequestOp.Enroll when message.TryRead(out EnrollRequest? enroll):
+                Send(message, op, Enroll(message, enroll));
+                break;
+            case RequestOp.Plan when message.TryRead(out PlanRequest? plan):
+                Plan(message, plan, ct);
+                break;
+            case RequestOp.Reserve when message.TryRead(out ReserveRequest? reserve):
+                trips.OnReserve(message, reserve, ct);
+                break;
+            case RequestOp.Replace when message.TryRead(out ReplaceRequest? replace):
+                trips.OnReserve(message, replace.ToReserve(), ct, (replace.Trip, replace.Leg));
+                break;
+            case RequestOp.Charge when message.TryRead(out ChargeRequest? charge):
+                ChargeNow(message, charge, ct);
+                break;
+            case RequestOp.Cancel when message.TryRead(out CancelRequest? cancel):
+                changes.On(message, cancel, ct);
+                break;
+            case RequestOp.Snooze when message.TryRead(out SnoozeRequest? snooze):
+                changes.On(message, snooze, ct);
+                break;
+            case RequestOp.Extend when message.TryRead(out ExtendRequest? extend):
+                changes.On(message, extend, ct);
+                break;
+            case RequestOp.Costs when message.TryRead(out CostsRequest? costs):
+                changes.On(message, costs);
+                break;
+            case RequestOp.History when message.TryRead(out HistoryRequest? history):
+                Send(message, op, Reply.Done(envelope.Id, own.ReadHistory(
+                    message.From.User, history.Limit ?? 20)));
+                break;
+            case RequestOp.Receipt when message.TryRead(out ReceiptRequest? asked):
+                receipts.Answer(message.From, envelope.Id, asked.Trip, ct);
+                break;
+            case RequestOp.Start when message.TryRead(out StartRequest? start):
+                Send(message, op, message.From.Kind == DeviceKind.Station
+                    ? conflicts.Answer(message.From, envelope.Id, start)
+                    : orders.Start(envelope.Id, start));
+                break;
+            case RequestOp.Stop when message.TryRead(out StopRequest? stop):
+                Send(message, op, orders.Stop(message.From, envelope.Id, stop));
+                break;
+            default:
+                throw new System.Diagnostics.UnreachableException(op.ToString());
+        }
+    }
+
+    private void ChargeNow(Received message, ChargeRequest charge, CancellationToken ct)
+    {
+        if (ChargingNow.Make(ledger.State(), ledger.Now(), charge, out var no) is { } now)
+        {
+            trips.OnReserve(message, now, ct);
+        }
+        else
+        {
+            Send(message, RequestOp.Charge, Reply.Refused(message.Envelope.Id, no.Code, no.Why));
+        }
+    }
+
+    /// <summary>
+    /// Not kept as other replies are: a secret must not lie on disk, and a device that lost the
+    /// reply asks again and gets another one.
+    /// </summary>
+    private Reply Enroll(Received message, EnrollRequest request)
+    {
+        MessageId id = message.Envelope.Id;
+        DeviceAddress device = message.From;
+        if (request.Csr is null)
+        {
+            string secret = registry.Enroll(device.Kind, device.Id);
+            return Reply.Done(id, new EnrollReply(secret, Authority: registry.Authority.Pem));
+        }
+
+        return registry.Certify(device, request.Csr, out string? why) is { } certificate
+            ? Reply.Done(id, new EnrollReply(null, certificate, registry.Authority.Pem))
+            : Reply.Refused(id, ReplyCode.Invalid, $"body.{why}");
+    }
+
+    private void Plan(Received message, PlanRequest request, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        Reply? refusal = plans.TryBegin(
+            id,
+            request,
+            [],
+            reply =>
+            {
+                Send(message, RequestOp.Plan, reply);
+                return Task.CompletedTask;
+            },
+            ct,
+            begun: () => Send(message, RequestOp.Plan, Reply.Pending(id)));
+        if (refusal is not null)
+        {
+            Send(message, RequestOp.Plan, refusal);
+        }
+    }
+
+    private void Send(Received message, RequestOp op, Reply reply) =>
+        broker.TrySend(message.From, new DownTopic.Reply(op), broker.NewId(), reply);
+}

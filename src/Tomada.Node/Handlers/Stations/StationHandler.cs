@@ -1,0 +1,349 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Stations;
+
+/// <summary>
+/// The owner's side of trips: asks its stations about held legs, answers the ledger for them, and
+/// tells stations what was confirmed or released. What is owed is read from the ledger's state, so
+/// a restart forgets nothing; only trips are looked at that changed, or whose station owes a word.
+/// </summary>
+internal sealed class StationHandler(
+    HandlerLedger ledger, DeviceBroker broker, Submitter submitter, TimeProvider wall)
+{
+    private readonly StationBook _stations = new(ledger, wall);
+    private readonly LegBook _legs = new(wall);
+    private readonly LegAnswers _answers = new(submitter);
+
+    // To be looked at now.
+    private readonly SortedSet<TripId> _trips = [];
+
+    // Whose owners must answer, or free a leg: time alone can end it.
+    private readonly HashSet<TripId> _held = [];
+
+    // EVSEs with legs whose station has yet to acknowledge something.
+    private readonly HashSet<EvseId> _unanswered = [];
+
+    /// <summary>Trips that were looked at since the node started.</summary>
+    public long Looks { get; private set; }
+
+    private long WallMs => wall.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>
+    /// Finds every trip that may still need something of this company's stations: open ones, and
+    /// those that ended before their time. A station may have been asked to hold such a leg by the
+    /// process before this one, so it is told of the release again.
+    /// </summary>
+    public void Start(LedgerState state)
+    {
+        _trips.UnionWith(_legs.Trips);
+        foreach (Trip trip in state.Trips.Values.Where(IsMine))
+        {
+            if (IsOpen(trip))
+            {
+                _trips.Add(trip.Id);
+                continue;
+            }
+
+            foreach (Leg leg in trip.Legs.Where(each => each.Owner == ledger.Self && IsAhead(each)))
+            {
+                _trips.Add(trip.Id);
+                _legs.GetOrAdd(new LegId(trip.Id, leg.Number), leg.Request.Evse, WallMs)
+                    .WasAsked = true;
+            }
+        }
+    }
+
+    public void On(Effect effect)
+    {
+        if (TripFold.TripOf(effect) is { } id
+            && ledger.State().Trips.TryGetValue(id, out Trip? trip) && IsMine(trip))
+        {
+            _trips.Add(id);
+        }
+    }
+
+    public void On(HandlerInput.Submitted ended) => _answers.On(ended);
+
+    public void On(RetiredRows retired)
+    {
+        foreach (RetiredTrip each in retired.Trips)
+        {
+            Close(each.Trip.Id);
+        }
+    }
+
+    /// <summary>Anything a station says shows that it lives.</summary>
+    public void On(Received message)
+    {
+        if (message.From.Kind != DeviceKind.Station)
+        {
+            return;
+        }
+
+        StationRecord station = _stations.Record(message.From);
+        station.HeardMs = WallMs;
+        switch (message.Topic)
+        {
+            case UpTopic.State when message.TryRead(out StateBody? state):
+                station.Take(message.Envelope, state.Online);
+                break;
+            case UpTopic.EvseState at when message.TryRead(out EvseStateBody? shown):
+                station.Take(message.Envelope, new EvseId(ledger.Self, at.Evse), shown);
+                break;
+            case UpTopic.Ack ack when message.TryRead(out Reply? reply):
+                OnAck(ack.Op, reply);
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// <summary>
+    /// A station that starts knows nothing: everything is said again. A car that starts is none,
+    /// whatever EVSEs it claims.
+    /// </summary>
+    public void OnBoot(DeviceAddress from, BootRequest boot)
+    {
+        if (from.Kind != DeviceKind.Station)
+        {
+            return;
+        }
+
+        foreach (EvseId evse in _stations.Claim(from, boot.Evses ?? []))
+        {
+            foreach ((LegId id, LegWork work) in _legs.At(evse))
+            {
+                _legs.Forget(work);
+                _trips.Add(id.Trip);
+            }
+        }
+    }
+
+    /// <summary>
+    /// What an EVSE shows; UNKNOWN when its station is silent or has not said so lately.
+    /// </summary>
+    public EvseShown Shown(EvseId evse) => _stations.Shown(evse);
+
+    /// <summary>The station that has said that the EVSE is its own; null when none has.</summary>
+    public DeviceAddress? StationOf(EvseId evse) => _stations.Of(evse)?.Address;
+
+    /// <summary>Every EVSE that a station has said is its own.</summary>
+    public IEnumerable<EvseId> Evses => _stations.Evses;
+
+    /// <summary>
+    /// Every station that ever spoke since the node started, in the order of their names.
+    /// </summary>
+    public IReadOnlyList<StationShown> Describe() => _stations.Describe(AcknowledgedOn);
+
+    private List<LegId> AcknowledgedOn(EvseId evse) => [.. _legs.At(evse)
+        .Where(leg => leg.Work.Acknowledged.GetValueOrDefault(CommandOp.Reserve) == ReplyCode.Ok)
+        .Select(leg => leg.Id)];
+
+    /// <summary>Asks a station for session messages from a sequence on.</summary>
+    public void Resend(EvseId evse, SessionId session, int fromTxSeq)
+    {
+        if (_stations.Of(evse) is { } station)
+        {
+            broker.TrySend(
+                station.Address, new DownTopic.Command(CommandOp.Resend), broker.NewId(),
+                new ResendCommand(session, fromTxSeq));
+        }
+    }
+
+    /// <summary>
+    /// Time passed: trips that wait for an answer are looked at again, and what a station that
+    /// lives has not acknowledged is said again.
+    /// </summary>
+    public void Tick()
+    {
+        _trips.UnionWith(_held);
+        foreach (EvseId evse in _unanswered.ToArray())
+        {
+            if (_stations.Of(evse) is { } station && _stations.IsAlive(station))
+            {
+                _unanswered.Remove(evse);
+                _trips.UnionWith(_legs.At(evse)
+                    .Where(leg => leg.Work.Command is not null).Select(leg => leg.Id.Trip));
+            }
+        }
+    }
+
+    /// <summary>Does what is owed now.</summary>
+    public void Work(CancellationToken ct)
+    {
+        LedgerState state = ledger.State();
+
+        // What is given back first: a station takes no other car for a time that it keeps for one.
+        foreach (TripId id in _trips.OrderBy(each => !GivesBack(state, each)))
+        {
+            Looks++;
+            _held.Remove(id);
+            if (!state.Trips.TryGetValue(id, out Trip? trip))
+            {
+                _legs.Remove(id);
+                continue;
+            }
+
+            bool isOwed = false;
+            foreach (Leg leg in trip.Legs.Where(leg => leg.Owner == ledger.Self))
+            {
+                isOwed |= Work(state, trip, leg, ct);
+            }
+
+            if (trip.State == TripState.Held || trip.Legs.Any(IsGivenUp))
+            {
+                _held.Add(id);
+            }
+            else if (!isOwed && !IsOpen(trip))
+            {
+                _legs.Remove(id);
+            }
+        }
+
+        _trips.Clear();
+        _answers.Send(state, ct);
+    }
+
+    private static bool GivesBack(LedgerState state, TripId id) =>
+        state.Trips.TryGetValue(id, out Trip? trip) && trip.Legs.Any(leg => leg.State
+            is LegState.Released or LegState.Canceled or LegState.Replaced or LegState.Broken);
+
+    private bool IsGivenUp(Leg leg) =>
+        leg is { State: LegState.Confirmed, GivenUpAt: not null } && leg.Owner == ledger.Self;
+
+    private static bool IsOpen(Trip trip) => trip.State is TripState.Held or TripState.Confirmed;
+
+    private bool IsAhead(Leg leg) => leg.Request.Window.Until > ledger.Now();
+
+    private bool IsMine(Trip trip) => trip.Legs.Any(leg => leg.Owner == ledger.Self);
+
+    private void OnAck(CommandOp op, Reply reply)
+    {
+        if (_legs.TryAnswer(reply.Re, op, reply.Code, out LegId? leg))
+        {
+            _trips.Add(leg.Value.Trip);
+        }
+    }
+
+    /// <summary>True while its station has yet to acknowledge something.</summary>
+    private bool Work(LedgerState state, Trip trip, Leg leg, CancellationToken ct)
+    {
+        LegId id = new(trip.Id, leg.Number);
+        LegWork work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
+        switch (leg.State)
+        {
+            case LegState.Held:
+                Ask(state, trip, leg, id, work, ct);
+                return true;
+            case LegState.Accepted:
+                return true;
+            case LegState.Confirmed when leg.GivenUpAt is { } givenUp:
+                // Who leaves a plug that is out owes nothing: if that lasts, the leg is broken.
+                return Shown(work.Evse).IsOut || Free(id, work, givenUp, ct);
+            case LegState.Confirmed or LegState.Charging:
+                ReserveCommand reserve = new(
+                    id, leg.Request.Evse, leg.Request.Window, state.Rules.LeadMs,
+                    leg.Request.SecretHash, leg.Request.EnergyWh);
+                if (work.Reserved != reserve)
+                {
+                    // Its driver has more time now than the station was told.
+                    _legs.Forget(work);
+                    work.Reserved = reserve;
+                }
+
+                return Tell(id, work, CommandOp.Reserve, reserve);
+            default:
+                // Released, fulfilled or unused: a station that was asked is told so once, unless
+                // the window is over, when it has forgotten by itself.
+                return work.WasAsked && IsAhead(leg)
+                    && Tell(id, work, CommandOp.Release, new ReleaseCommand(
+                        id, leg.Request.Evse, leg.State.ToString().ToUpperInvariant()));
+        }
+    }
+
+    /// <summary>
+    /// Nobody comes: once the station lets nobody in for it, the time is somebody else's. A car
+    /// that came all the same has its session, whose start is on its way.
+    /// </summary>
+    private bool Free(LegId id, LegWork work, Timestamp givenUp, CancellationToken ct)
+    {
+        bool isOwed = Tell(id, work, CommandOp.Release, new ReleaseCommand(
+            id, work.Evse, "GIVEN_UP"));
+        if (work.Acknowledged.GetValueOrDefault(CommandOp.Release) == ReplyCode.Ok
+            && Shown(work.Evse).Status is not (EvseStatus.Charging or EvseStatus.Blocked))
+        {
+            LegBreak nobody = new(id, work.Evse, BreakReason.NotUsed, givenUp);
+            submitter.Submit($"free {id}", new BreakLeg(nobody, null), ct);
+        }
+
+        return isOwed;
+    }
+
+    private void Ask(
+        LedgerState state, Trip trip, Leg leg, LegId id, LegWork work, CancellationToken ct)
+    {
+        HoldCommand hold = new(id, leg.Request.Evse, leg.Request.Window, leg.Request.EnergyWh);
+        bool waiting = Tell(id, work, CommandOp.Hold, hold);
+        if (work.Acknowledged.TryGetValue(CommandOp.Hold, out ReplyCode code))
+        {
+            _answers.Add(state, id, ReasonOf(code), ct);
+            return;
+        }
+
+        long leftMs = (trip.DecideBy.UnixMs - ledger.Now().UnixMs) / state.Clock.Factor;
+        long waitMs = Math.Min(work.PatienceMs, leftMs / 2);
+        if (waiting && WallMs - work.SinceMs > waitMs)
+        {
+            _answers.Add(state, id, RefusalReason.StationUnreachable, ct);
+        }
+    }
+
+    private static RefusalReason? ReasonOf(ReplyCode code) => code switch
+    {
+        ReplyCode.Ok => null,
+        ReplyCode.Occupied => RefusalReason.Occupied,
+        ReplyCode.Unavailable => RefusalReason.Faulted,
+        ReplyCode.NotFound => RefusalReason.Inoperative,
+        _ => RefusalReason.StationRefused,
+    };
+
+    /// <summary>Sends a command until it is acknowledged; true while it is not.</summary>
+    private bool Tell<T>(LegId id, LegWork work, CommandOp op, T body)
+        where T : class, IDeviceBody<T>
+    {
+        if (work.Acknowledged.ContainsKey(op))
+        {
+            return false;
+        }
+
+        if (work.Command is not { } command || command.Op != op)
+        {
+            command = new PendingCommand(op, broker.NewId()) { SentMs = long.MinValue / 2 };
+            _legs.Expect(id, work, command);
+        }
+
+        _unanswered.Add(work.Evse);
+
+        if (WallMs - command.SentMs >= (long)HandlerLimits.CommandRetry.TotalMilliseconds
+            && _stations.Of(work.Evse) is { } station
+            && broker.TrySend(station.Address, new DownTopic.Command(op), command.Id, body))
+        {
+            command.SentMs = WallMs;
+            work.WasAsked = true;
+        }
+
+        return true;
+    }
+
+    private void Close(TripId trip)
+    {
+        _trips.Remove(trip);
+        _held.Remove(trip);
+        _legs.Remove(trip);
+    }
+}

@@ -1,0 +1,138 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Stations;
+
+/// <summary>
+/// What a company orders of its stations beside reservations: an EVSE is off while the ledger says
+/// INOPERATIVE of it, and drivers start and stop from afar.
+/// </summary>
+internal sealed class StationOrders(
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, StationHandler stations,
+    ConflictHandler conflicts, TimeProvider wall, OwnTrips own)
+{
+    private readonly SortedDictionary<EvseId, Switch> _switches = [];
+
+    /// <summary>A station that starts anew knows of no switch.</summary>
+    public void OnBoot(BootRequest boot)
+    {
+        foreach (EvseId evse in boot.Evses ?? [])
+        {
+            _switches.Remove(evse);
+        }
+    }
+
+    public void On(Received message)
+    {
+        if (message.Topic is UpTopic.Ack { Op: CommandOp.Availability }
+            && message.TryRead(out Reply? reply)
+            && _switches.Values.FirstOrDefault(each => each.Id == reply.Re) is { } told)
+        {
+            told.IsDone = true;
+        }
+    }
+
+    /// <summary>Says what has changed until it is acknowledged; called once in a while.</summary>
+    public void Work()
+    {
+        LedgerState state = ledger.State();
+        foreach (EvseId evse in stations.Evses)
+        {
+            bool isOff = state.Evses.TryGetValue(evse, out Evse? known)
+                && known.Availability == Availability.Inoperative;
+            if (!_switches.TryGetValue(evse, out Switch? last) || last.IsOff != isOff)
+            {
+                bool isSo = last is null
+                    && isOff == (stations.Shown(evse).Status == EvseStatus.Inoperative);
+                _switches[evse] = last = new Switch(isOff, broker.NewId()) { IsDone = isSo };
+            }
+
+            if (!last.IsDone
+                && (last.SentAt is not { } sent
+                    || wall.GetElapsedTime(sent) >= HandlerLimits.CommandRetry)
+                && Tell(
+                    evse, CommandOp.Availability, last.Id, new AvailabilityCommand(evse, !isOff)))
+            {
+                last.SentAt = wall.GetTimestamp();
+            }
+        }
+    }
+
+    /// <summary>A car's driver wants to charge without a reservation.</summary>
+    public Reply Start(MessageId id, StartRequest request)
+    {
+        if (request.Evse.Company != ledger.Self)
+        {
+            return Reply.Refused(
+                id, ReplyCode.Unavailable,
+                $"body.evse: {request.Evse} is of another company; reserve it");
+        }
+
+        Reply decided = conflicts.Decide(id, request.Evse);
+        return !decided.Ok || !decided.TryRead(out StartReply? start, out _)
+            || Tell(
+                request.Evse, CommandOp.Start, broker.NewId(),
+                new StartCommand(request.Evse, start.LeaveBy))
+            ? decided
+            : Silent(id, request.Evse);
+    }
+
+    /// <summary>A car's driver ends his session.</summary>
+    public Reply Stop(DeviceAddress car, MessageId id, StopRequest request)
+    {
+        LegId at = request.Leg;
+        KeptReservation? kept = store.FindReservation(at.Trip);
+        if (kept?.Device == car.User && own.FindEnd(kept) is { } end)
+        {
+            return Reply.Refused(
+                id, ReplyCode.Conflict, $"body.leg: its trip has ended: {end.State}");
+        }
+
+        if (kept?.Device != car.User
+            || !ledger.State().Trips.TryGetValue(at.Trip, out Trip? trip)
+            || at.Number > trip.Legs.Length)
+        {
+            return Reply.Refused(id, ReplyCode.NotFound, $"body.leg: {at} is not of this car");
+        }
+
+        Leg leg = trip.Legs[at.Number - 1];
+        if (leg.Owner != ledger.Self)
+        {
+            return Reply.Refused(
+                id, ReplyCode.Unavailable,
+                $"body.leg: its station is of {leg.Owner}; pull the plug");
+        }
+
+        return leg.State != LegState.Charging
+            ? Reply.Refused(id, ReplyCode.Conflict, $"body.leg: it is {leg.State}")
+            : Tell(
+                leg.Request.Evse, CommandOp.Stop, broker.NewId(),
+                new StopCommand(leg.Request.Evse, "the driver stopped it"))
+                ? Reply.Done(id, ReservationMaking.Body(trip))
+                : Silent(id, leg.Request.Evse);
+    }
+
+    private static Reply Silent(MessageId id, EvseId evse) => Reply.Refused(
+        id, ReplyCode.Unavailable, $"the station of {evse} is not connected");
+
+    private bool Tell<T>(EvseId evse, CommandOp op, MessageId id, T body)
+        where T : class, IDeviceBody<T> =>
+        stations.StationOf(evse) is { } station
+        && broker.TrySend(station, new DownTopic.Command(op), id, body);
+
+    private sealed class Switch(bool isOff, MessageId id)
+    {
+        public bool IsOff => isOff;
+
+        public MessageId Id => id;
+
+        public bool IsDone { get; set; }
+
+        public long? SentAt { get; set; }
+    }
+}

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>
+/// Tells cars what they would want to know without asking: who keeps them waiting, what a stop
+/// cost, and that a stop ahead does not work. A car that is away when it is priced finds the CDR on
+/// the ledger.
+/// </summary>
+internal sealed class CarNews(
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripHandler trips)
+{
+    private readonly AwaitedOwners _awaited = new(ledger, broker, trips.FindWaiting);
+    private ImmutableSortedSet<LegId> _advised = [];
+    private object? _seen;
+
+    public void On(Effect effect)
+    {
+        _awaited.On(effect);
+        if (effect is CdrIssued { Cdr: var cdr } && cdr.Home == ledger.Self
+            && CarOf(cdr.Session.Leg.Trip) is { } car)
+        {
+            broker.TrySend(
+                car, new DownTopic.PriceEvent(), broker.NewId(),
+                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.Total));
+        }
+    }
+
+    /// <summary>
+    /// Looks when an EVSE of anybody has changed; each car is told once while a stop is down.
+    /// </summary>
+    public void Work()
+    {
+        _awaited.Work();
+        LedgerState state = ledger.State();
+        if (ReferenceEquals(_seen, state.Evses))
+        {
+            return;
+        }
+
+        Timestamp now = ledger.Now();
+        (Evse Evse, LegId Leg)[] down =
+        [
+            .. from evse in state.Evses.Values
+               where evse.Availability != Availability.Available
+               from booking in state.Calendar.GetValueOrDefault(evse.Published.Evse, [])
+               where booking.Window.Until > now && IsOurs(state, booking.Leg)
+               select (evse, booking.Leg),
+        ];
+        _advised = _advised.Intersect(down.Select(each => each.Leg));
+        bool areAllTold = true;
+        foreach ((Evse evse, LegId leg) in down.Where(each => !_advised.Contains(each.Leg)))
+        {
+            if (Advise(state, evse, leg, now))
+            {
+                _advised = _advised.Add(leg);
+            }
+            else
+            {
+                areAllTold = false;
+            }
+        }
+
+        _seen = areAllTold ? state.Evses : null;
+    }
+
+    private bool IsOurs(LedgerState state, LegId leg)
+    {
+        Trip trip = state.Trips[leg.Trip];
+        return trip.Home == ledger.Self && trip.Legs[leg.Number - 1].State == LegState.Confirmed;
+    }
+
+    private bool Advise(LedgerState state, Evse evse, LegId leg, Timestamp now) =>
+        CarOf(leg.Trip) is not { } car || broker.TrySend(
+            car, new DownTopic.PlanAdviceEvent(), broker.NewId(),
+            new PlanAdviceBody(
+                leg,
+                evse.Published.Evse,
+                EnumNames.UpperSnake(evse.Availability.ToString()),
+                Offers.Of(state, leg, now)));
+
+    /// <summary>Null when the trip came from no device of this node.</summary>
+    private DeviceAddress? CarOf(TripId trip) =>
+        store.FindReservation(trip) is { } kept
+        && DeviceAddress.TryParseUser(ledger.Self, kept.Device, out DeviceAddress? car)
+            ? car
+            : null;
+}

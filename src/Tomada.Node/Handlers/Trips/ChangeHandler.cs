@@ -1,0 +1,220 @@
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>
+/// Changes trips for cars, or says what that would cost: one transaction for a request, and one
+/// final reply. What the ledger has done already is answered as done, so that a request may be
+/// asked again at any time.
+/// </summary>
+internal sealed class ChangeHandler(
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
+    TimeProvider wall,
+    OwnTrips own)
+{
+    private readonly SortedDictionary<string, Received> _open = new(StringComparer.Ordinal);
+
+    public void On(Received message, CancelRequest request, CancellationToken ct)
+    {
+        string key = KeyOf(message);
+        if (_open.ContainsKey(key))
+        {
+            Send(message, Reply.Pending(message.Envelope.Id));
+            return;
+        }
+
+        if (Find(message, request.Trip, end => Ended(message, end, request.Leg)) is not { } trip)
+        {
+            return;
+        }
+
+        if (IsTakenBack(trip, request.Leg))
+        {
+            Finish(message, Done(message, trip));
+            return;
+        }
+
+        Submit(key, message, new CancelTrip(request.Trip, request.Leg), ct);
+    }
+
+    /// <summary>Snoozing again by one id is the same snooze: its end is counted once.</summary>
+    public void On(Received message, SnoozeRequest request, CancellationToken ct)
+    {
+        string key = KeyOf(message);
+        if (!_open.ContainsKey(key)
+            && Find(message, request.Trip, end => Ended(message, end, null)) is not null)
+        {
+            Submit(
+                key,
+                message,
+                new SnoozeTrip(
+                    request.Trip, new Timestamp(ledger.Now().UnixMs + request.ForMs)),
+                ct);
+        }
+    }
+
+    /// <summary>More time or energy at a stop.</summary>
+    public void On(Received message, ExtendRequest request, CancellationToken ct)
+    {
+        LedgerState state = ledger.State();
+        string key = KeyOf(message);
+        if (_open.ContainsKey(key)
+            || Find(message, request.Leg.Trip, end => TooLate(message, end)) is not { } trip)
+        {
+            return;
+        }
+
+        if (Extending.Refuse(state, trip, request) is var (code, why))
+        {
+            Finish(message, Reply.Refused(message.Envelope.Id, code, why));
+            return;
+        }
+
+        Leg leg = trip.Legs[request.Leg.Number - 1];
+        if (Extending.Make(state, request.Leg, leg, request.Until, request.EnergyWh) is { } more)
+        {
+            Submit(key, message, more, ct);
+        }
+        else
+        {
+            Finish(message, Extended(message, request.Leg));
+        }
+    }
+
+    /// <summary>Nothing is done, and so nothing is kept.</summary>
+    public void On(Received message, CostsRequest request)
+    {
+        if (Find(message, request.Trip, end => TooLate(message, end)) is { } trip)
+        {
+            Send(message, Reply.Done(
+                message.Envelope.Id, TripCosts.Of(ledger.State(), ledger.Now(), trip)));
+        }
+    }
+
+    private static string KeyOf(Received message) =>
+        $"change {message.From.User} {message.Envelope.Id}";
+
+    /// <summary>The car's trip in the state; null when the car was told why there is none.
+    /// </summary>
+    private Trip? Find(Received message, TripId id, Func<ReservationBody, Reply> ended)
+    {
+        if (store.FindReservation(id) is not { } kept || kept.Device != message.From.User)
+        {
+            Finish(message, Reply.Refused(
+                message.Envelope.Id, ReplyCode.NotFound, $"body.trip: {id} is not of this car"));
+            return null;
+        }
+
+        if (own.FindEnd(kept) is { } end)
+        {
+            Finish(message, ended(end));
+            return null;
+        }
+
+        if (!ledger.State().Trips.TryGetValue(id, out Trip? trip))
+        {
+            // An earlier process saw it on the ledger; this one has not caught up.
+            Send(message, Reply.Refused(
+                message.Envelope.Id, ReplyCode.Busy, "the node is behind the ledger",
+                (long)HandlerLimits.BehindRetry.TotalMilliseconds));
+        }
+
+        return trip;
+    }
+
+    private void Submit(string key, Received message, Body body, CancellationToken ct)
+    {
+        Keep(message, null);
+        Send(message, Reply.Pending(message.Envelope.Id));
+        _open[key] = message;
+        submitter.Submit(key, body, ct);
+    }
+
+    public void On(HandlerInput.Submitted ended)
+    {
+        if (!_open.Remove(ended.Key, out Received? message))
+        {
+            return;
+        }
+
+        Finish(message, ended.End.Outcome switch
+        {
+            null => Reply.Refused(
+                message.Envelope.Id, ReplyCode.Expired,
+                ended.End.Why ?? "the ledger did not take it in time"),
+            { IsApplied: true } => ended.Body switch
+            {
+                ExtendLeg extended => Extended(message, extended.Leg),
+                SnoozeTrip snooze => Done(message, snooze.Trip),
+                _ => Done(message, ((CancelTrip)ended.Body).Trip),
+            },
+            var refused => Reply.Refused(
+                message.Envelope.Id, ReservationMaking.CodeOf(refused.Code),
+                refused.Detail ?? refused.Code.ToString()),
+        });
+    }
+
+    /// <summary>The ledger took it; if that is long ago the trip may have left the state.</summary>
+    private Reply Done(Received message, TripId id) =>
+        ledger.State().Trips.TryGetValue(id, out Trip? trip)
+            ? Done(message, trip)
+            : store.FindReservation(id) is { } kept && own.FindEnd(kept) is { } end
+            ? Reply.Done(message.Envelope.Id, end)
+            : Reply.Done(message.Envelope.Id);
+
+    /// <summary>Of a trip that has left the state; it is answered as it was before that.</summary>
+    private static Reply Ended(Received message, ReservationBody end, int? leg)
+    {
+        bool isTakenBack = leg is { } number
+            ? number <= end.Legs.Length && end.Legs[number - 1] is "CANCELED" or "REPLACED"
+            : end.State == ReservationState.Canceled;
+        return isTakenBack
+            ? Reply.Done(message.Envelope.Id, end)
+            : TooLate(message, end);
+    }
+
+    private static Reply TooLate(Received message, ReservationBody end) => Reply.Refused(
+        message.Envelope.Id, ReplyCode.Conflict, $"body.trip: {end.Trip} has ended: {end.State}");
+
+    /// <summary>The stop as the ledger has it now; whatever asked first made it so.</summary>
+    private Reply Extended(Received message, LegId id) =>
+        ledger.State().Trips.TryGetValue(id.Trip, out Trip? trip)
+            ? Reply.Done(message.Envelope.Id, Extending.Body(id, trip.Legs[id.Number - 1]))
+            : Reply.Done(message.Envelope.Id);
+
+    private static bool IsTakenBack(Trip trip, int? leg) => leg is { } number
+        ? number <= trip.Legs.Length && IsTakenBack(trip.Legs[number - 1])
+        : trip.State == TripState.Canceled
+            || (trip.State == TripState.Confirmed && trip.Legs.All(IsTakenBack));
+
+    // What was given up ends as soon as its owner has freed it.
+    private static bool IsTakenBack(Leg leg) =>
+        leg.State is LegState.Canceled or LegState.Replaced
+        || leg is { State: LegState.Confirmed, GivenUpAt: not null };
+
+    private static Reply Done(Received message, Trip trip) =>
+        Reply.Done(message.Envelope.Id, ReservationMaking.Body(trip));
+
+    private void Finish(Received message, Reply reply)
+    {
+        Keep(message, JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json));
+        Send(message, reply);
+    }
+
+    private void Keep(Received message, byte[]? reply) => store.PutReply(
+        message.From.User,
+        message.Envelope.Id,
+        new KeptReply(message.Envelope.BodyHash, reply),
+        new Timestamp(wall.GetUtcNow().ToUnixTimeMilliseconds()));
+
+    private void Send(Received message, Reply reply) => broker.TrySend(
+        message.From,
+        new DownTopic.Reply(((UpTopic.Request)message.Topic).Op),
+        broker.NewId(),
+        reply);
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>How a driver's wish for more becomes the ledger's.</summary>
+internal static class Extending
+{
+    /// <summary>What must hold before more can be priced; the rest is for the rules to judge.
+    /// </summary>
+    public static (ReplyCode Code, string Why)? Refuse(
+        LedgerState state, Trip trip, ExtendRequest request) =>
+        !state.Edition.LetsTripsExtend
+            ? (ReplyCode.Unavailable, "the members have not voted yet for rules that let a stop be "
+                + "extended ('tomada network upgrade')")
+            : request.Leg.Number > trip.Legs.Length
+            ? (ReplyCode.Invalid, $"body.leg: the trip has {trip.Legs.Length} legs")
+            : trip.State != TripState.Confirmed
+            ? (ReplyCode.Conflict, $"body.leg: its trip is {trip.State}, not confirmed")
+            : request.Until.UnixMs - trip.Legs[request.Leg.Number - 1].Request.Window.From.UnixMs
+                > state.Rules.WindowMaxMs
+            ? (ReplyCode.Invalid,
+                $"body.until: a stop lasts at most {state.Rules.WindowMaxMs / 3_600_000} hours")
+            : null;
+
+    /// <summary>Null when the leg has as much already.</summary>
+    public static ExtendLeg? Make(
+        LedgerState state, LegId id, Leg leg, Timestamp until, long? energyWh)
+    {
+        LegRequest before = leg.Request;
+        long untilMs = Math.Max(
+            before.Window.Until.UnixMs, Ceiling(until.UnixMs, state.Rules.GridMs));
+        TimeWindow window = before.Window with { Until = new Timestamp(untilMs) };
+        long wantedWh = Math.Max(before.EnergyWh, energyWh ?? Math.Min(
+            LedgerLimits.EnergyWhMax,
+            (long)((Int128)before.EnergyWh * LengthOf(window) / LengthOf(before.Window))));
+        Money most = TariffBook.Most(state, before.Tariff, window, wantedWh);
+        return window == before.Window && wantedWh == before.EnergyWh ? null : new ExtendLeg(
+            id, window.Until, wantedWh,
+            most with { Amount = Math.Max(most.Amount, before.PriceCap.Amount) });
+    }
+
+    public static ExtendReply Body(LegId id, Leg leg) => new(
+        id, leg.Request.Window, leg.Request.EnergyWh, leg.Request.PriceCap);
+
+    /// <summary>Longer stays that the ledger would give now, the shortest first.</summary>
+    public static ImmutableArray<MoreBody> Offers(
+        LedgerState state, Timestamp now, Trip trip, Leg leg)
+    {
+        LegRequest before = leg.Request;
+        Evse evse = state.Evses[before.Evse];
+        Connector? plug = evse.Published.Connectors.FirstOrDefault(
+            each => each.Number == before.Connector);
+        if (!state.Edition.LetsTripsExtend || now >= before.Window.Until || !evse.IsOffered(now)
+            || leg is { State: LegState.Confirmed, GivenUpAt: not null }
+            || state.TariffHashes[plug?.Tariff ?? evse.Published.Tariff] != before.Tariff)
+        {
+            return [];
+        }
+
+        Timestamp latest = ChargingNow.FreeUntil(state, evse, now, before.Window.Until);
+        Leg? next = trip.Legs.FirstOrDefault(each => each.Number > leg.Number);
+        return
+        [
+            .. (from more in HandlerLimits.MoreOffered
+               let until = before.Window.Until.Plus(more)
+               where until.UnixMs - before.Window.From.UnixMs <= state.Rules.WindowMaxMs
+               where until <= latest && (next is null || until <= next.Request.Window.From)
+               let longer = Make(state, new LegId(trip.Id, leg.Number), leg, until, null)
+               where longer is not null
+               select new MoreBody(
+                   longer.Until, longer.EnergyWh, longer.PriceCap - before.PriceCap))
+                .DistinctBy(each => each.Until),
+        ];
+    }
+
+    private static long LengthOf(TimeWindow window) => window.Until.UnixMs - window.From.UnixMs;
+
+    private static long Ceiling(long ms, long gridMs) => (ms + gridMs - 1) / gridMs * gridMs;
+}

@@ -1,0 +1,400 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Plans;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>
+/// The home company's side of trips: makes one ProposeTrip of a car's request, waits for the
+/// ledger's word, and gives the car exactly one final reply.
+/// </summary>
+internal sealed class TripHandler(
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
+    TimeProvider wall, ReceiptHandler receipts, ReplanHandler replans, OwnTrips own,
+    Func<ImmutableSortedSet<CompanyId>> silent)
+{
+    private readonly SortedDictionary<string, WaitingRequest> _proposing =
+        new(StringComparer.Ordinal);
+    private readonly SortedDictionary<TripId, WaitingRequest> _waiting = [];
+    private readonly SortedDictionary<string, WaitingRequest> _replanning =
+        new(StringComparer.Ordinal);
+    private readonly SortedDictionary<TripId, TripRefused> _refusals = [];
+
+    private Timestamp WallNow => new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+
+    /// <summary>Takes a reserve request whose id is not known yet.</summary>
+    /// <param name="message">The request.</param>
+    /// <param name="request">Its body.</param>
+    /// <param name="ct">Stops it.</param>
+    /// <param name="replaced">The trip whose place the new one takes, or one leg of it.</param>
+    public void OnReserve(
+        Received message, ReserveRequest request, CancellationToken ct,
+        (TripId Trip, int? Leg)? replaced = null)
+    {
+        WaitingRequest asked = WaitingRequest.Of(message) with { Request = request, Stop = ct };
+        LedgerState state = ledger.State();
+        if (replaced is { Trip: var old } && RefuseReplacing(asked, old) is { } refusal)
+        {
+            Finish(asked, refusal);
+            return;
+        }
+
+        if ((ReservationMaking.Refuse(state, request) ?? WaitMaking.Refuse(state, request))
+            is var (code, why))
+        {
+            Finish(asked, Reply.Refused(asked.Id, code, why));
+            return;
+        }
+
+        ImmutableArray<string> codes = [.. request.Legs.Select(
+            _ => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length)))];
+        ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
+        replaced = ReservationMaking.Replaced(state, replaced);
+        ProposeTrip proposal = new(
+            ReservationMaking.Pseudonym(),
+            ReservationMaking.PriorityOf(state, ledger.Self, request),
+            ReservationMaking.DecideWithinMs(state, request, silent()),
+            [.. request.Legs.Select((leg, i) => ReservationMaking.Pin(state, leg, secrets[i]))],
+            replaced?.Trip,
+            WaitMaking.Make(state, ledger.Now(), request, secrets),
+            replaced?.Leg);
+
+        // The secrets first: a trip whose secrets are lost could never be used.
+        store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);
+        store.PutReservation(asked.User, asked.Id, ReservationMaking.EncodeCodes(codes));
+        Send(asked, Reply.Pending(asked.Id));
+        _proposing[asked.Key] = asked;
+        submitter.Submit(asked.Key, proposal, ct);
+    }
+
+    /// <summary>
+    /// A request came again while it was being worked on, perhaps by an earlier process.
+    /// </summary>
+    public void OnRepeated(Received message, CancellationToken ct)
+    {
+        WaitingRequest asked = WaitingRequest.Of(message);
+        if (_proposing.ContainsKey(asked.Key)
+            || _replanning.ContainsKey(asked.Key)
+            || _waiting.Values.Any(each => each.User == asked.User && each.Id == asked.Id))
+        {
+            Send(asked, Reply.Pending(asked.Id));
+            return;
+        }
+
+        // One state for both questions: the block that brings the trip must not come in between. It
+        // is that of the last block which the desks took, as what they found by a secret is.
+        LedgerState state = own.State;
+        KeptReservation? kept = store.FindReservation(asked.User, asked.Id);
+        if (kept is not null && FindTrip(kept) is { } trip)
+        {
+            store.SetTrip(asked.User, asked.Id, trip.Id);
+            _waiting[trip.Id] = asked;
+            Send(asked, Reply.Pending(asked.Id));
+            Settle(trip);
+        }
+        else if (kept is not null && own.FindEnd(kept) is { } end)
+        {
+            Finish(asked, Ended(asked, end));
+        }
+        else if (kept is not null && OpenForMs(asked, kept, state, ct) is > 0 and var openMs)
+        {
+            Send(asked, Reply.Refused(
+                asked.Id, ReplyCode.Busy, "the request is being worked on", openMs));
+        }
+        else
+        {
+            // The process before ended between taking the request and its end on the ledger. No
+            // block can take the proposal any more, and no trip came of it: nothing is held.
+            Finish(asked, Reply.Refused(
+                asked.Id, ReplyCode.Expired, "the node was restarted and nothing came of it; ask "
+                + "again with another id"));
+        }
+    }
+
+    /// <summary>
+    /// In how many ms to look again whether anything came of a proposal of an earlier process; 0
+    /// when nothing did or will.
+    /// </summary>
+    private long OpenForMs(
+        WaitingRequest asked, KeptReservation kept, LedgerState state, CancellationToken ct)
+    {
+        // When it is not known any more, it was longer ago than replies are kept.
+        long takenMs = store.FindReplyTime(asked.User, asked.Id)?.UnixMs
+            ?? WallNow.UnixMs - (long)DeviceLimits.ReplyKept.TotalMilliseconds;
+        long openMs = takenMs + HandlerLimits.ProposalForgottenMs - WallNow.UnixMs;
+        if (openMs > 0)
+        {
+            return Math.Min(openMs, HandlerLimits.ProposalForgottenMs);
+        }
+
+        if (state.Clock.ToWall(state.Time).UnixMs >= takenMs + HandlerLimits.ProposalTakenMs)
+        {
+            return 0;
+        }
+
+        // This node may be behind, and on an idle chain no block comes by itself that would tell.
+        // Cancelling what the ledger does not have brings one and changes nothing.
+        submitter.Submit("look", new CancelTrip(new TripId(FirstSecretHash(kept))), ct);
+        return (long)HandlerLimits.BehindRetry.TotalMilliseconds;
+    }
+
+    public void On(HandlerInput.Submitted ended)
+    {
+        if (!_proposing.Remove(ended.Key, out WaitingRequest? asked))
+        {
+            return;
+        }
+
+        TripId trip = new(ended.End.Id.Digest);
+        switch (ended.End.Outcome)
+        {
+            case null:
+                Finish(asked, Reply.Refused(
+                    asked.Id, ReplyCode.Expired,
+                    ended.End.Why ?? "the ledger did not take it in time"));
+                break;
+            case { IsApplied: false } refused:
+                End(
+                    asked,
+                    ReservationMaking.CodeOf(refused.Code),
+                    refused.Detail ?? refused.Code.ToString(),
+                    new ReserveReply(trip, Outcome: Primitives.Encoding.EnumNames.UpperSnake(
+                        refused.Code.ToString())),
+                    Taken(asked),
+                    asked.Request?.Journey);
+                break;
+            default:
+                store.SetTrip(asked.User, asked.Id, trip);
+                _waiting[trip] = asked;
+                Look(ledger.State());
+                if (ledger.State().Trips.TryGetValue(trip, out Trip? held))
+                {
+                    Settle(held);
+                }
+
+                break;
+        }
+    }
+
+    public void On(HandlerInput.Replanned replanned)
+    {
+        if (_replanning.Remove(replanned.Key, out WaitingRequest? asked))
+        {
+            Finish(asked, replanned.Reply);
+        }
+    }
+
+    /// <summary>The request whose car waits for a trip; null when none does.</summary>
+    public WaitingRequest? FindWaiting(TripId trip) => _waiting.GetValueOrDefault(trip);
+
+    /// <summary>
+    /// Remembers who has answered, for an expired trip does not say it, and lets the car know.
+    /// </summary>
+    public void Look(LedgerState after)
+    {
+        foreach ((TripId id, WaitingRequest asked) in _waiting)
+        {
+            Trip? trip = after.Trips.GetValueOrDefault(id);
+            asked.Look(trip);
+            if (trip is { State: TripState.Held or TripState.Waiting })
+            {
+                Tell(trip);
+            }
+        }
+    }
+
+    public void On(Effect effect)
+    {
+        if (effect is TripRefused refused)
+        {
+            if (_refusals.Count >= HandlerLimits.RefusedKept)
+            {
+                _refusals.Clear();
+            }
+
+            _refusals[refused.Leg.Trip] = refused;
+        }
+
+        if (effect is not TripHeld && TripFold.TripOf(effect) is { } id
+            && ledger.State().Trips.TryGetValue(id, out Trip? trip) && trip.Home == ledger.Self)
+        {
+            Settle(trip);
+            Tell(trip);
+        }
+    }
+
+    /// <summary>
+    /// After a pause of the chain a trip can end and leave the state in one block.
+    /// </summary>
+    public void On(RetiredRows retired)
+    {
+        foreach (Trip trip in retired.Trips.Select(each => each.Trip))
+        {
+            Settle(trip);
+            _refusals.Remove(trip.Id);
+        }
+    }
+
+    /// <summary>
+    /// Blocks passed unseen: what they brought to trips stands in the state. For those that have
+    /// left it, see <see cref="OnEndsFound"/>.
+    /// </summary>
+    public void OnSkipped()
+    {
+        LedgerState state = ledger.State();
+        foreach (TripId id in _waiting.Keys.ToArray())
+        {
+            if (state.Trips.TryGetValue(id, out Trip? trip))
+            {
+                Settle(trip);
+                Tell(trip);
+            }
+        }
+    }
+
+    /// <summary>Ends that nobody here saw were looked up.</summary>
+    public void OnEndsFound()
+    {
+        foreach ((TripId id, WaitingRequest asked) in _waiting.ToArray())
+        {
+            if (store.FindReservation(id) is { } kept && own.FindEnd(kept) is { } end)
+            {
+                _waiting.Remove(id);
+                Finish(asked, Ended(asked, end));
+            }
+        }
+    }
+
+    private Trip? FindTrip(KeptReservation kept) => kept.Trip is { } known
+        ? ledger.State().Trips.GetValueOrDefault(known)
+        : own.FindBySecret(FirstSecretHash(kept));
+
+    private Reply? RefuseReplacing(WaitingRequest asked, TripId old) =>
+        store.FindReservation(old) is not { } kept || kept.Device != asked.User
+            ? Reply.Refused(asked.Id, ReplyCode.NotFound, $"body.trip: {old} is not of this car")
+            : own.FindEnd(kept) is { } end ? Reply.Refused(
+                asked.Id, ReplyCode.Conflict, $"body.trip: {old} has ended: {end.State}")
+            : null;
+
+    private static Digest FirstSecretHash(KeptReservation kept) =>
+        LegRequest.HashSecret(ReservationMaking.DecodeCodes(kept.Legs)[0].Secret);
+
+    private static Reply Ended(WaitingRequest asked, ReservationBody end) => Reply.Refused(
+        asked.Id, ReplyCode.Expired, $"its trip {end.Trip} has ended already",
+        new ReserveReply(end.Trip, end.State));
+
+    /// <summary>Gives the final reply once the trip is decided.</summary>
+    private void Settle(Trip trip)
+    {
+        if (trip.State == TripState.Waiting
+            && _waiting.TryGetValue(trip.Id, out WaitingRequest? waits)
+            && WaitMaking.Why(ledger.State(), trip) is var why && waits.Told != why)
+        {
+            waits.Told = why;
+            Send(waits, Reply.Pending(waits.Id) with { Why = why });
+        }
+
+        if (trip.State is TripState.Held or TripState.Waiting
+            || !_waiting.Remove(trip.Id, out WaitingRequest? asked))
+        {
+            return;
+        }
+
+        switch (trip.State)
+        {
+            case TripState.Refused:
+                EndRefused(asked, trip);
+                break;
+            case TripState.Expired:
+                End(
+                    asked,
+                    ReplyCode.Expired,
+                    asked.WhyExpired,
+                    new ReserveReply(trip.Id, ReservationState.Expired),
+                    asked.Unanswered,
+                    asked.WithoutSilent(ledger.Self));
+                break;
+            case TripState.Canceled when trip.Legs[0].State == LegState.Released:
+                Finish(asked, Reply.Refused(
+                    asked.Id, ReplyCode.Conflict, "it was canceled before every owner answered",
+                    new ReserveReply(trip.Id, ReservationState.Canceled)));
+                break;
+            default:
+                Finish(asked, Reply.Done(asked.Id, TripReplies.Confirmed(
+                    trip, store.FindReservation(asked.User, asked.Id)!)));
+                break;
+        }
+
+        if (trip.State == TripState.Confirmed)
+        {
+            receipts.Follow(asked.From, trip.Id);
+        }
+    }
+
+    private void EndRefused(WaitingRequest asked, Trip trip)
+    {
+        TripRefused? refusal = _refusals.GetValueOrDefault(trip.Id);
+        (ReplyCode code, string why, ReserveReply body) = TripReplies.Refused(trip.Id, refusal);
+        End(
+            asked,
+            code,
+            why,
+            body,
+            refusal is null
+                ? []
+                : [ReservationMaking.Body(trip.Legs[refusal.Leg.Number - 1].Request)],
+            asked.Request?.Journey);
+    }
+
+    /// <summary>The legs whose time somebody has, as the calendar stands now.</summary>
+    private IEnumerable<LegBody> Taken(WaitingRequest asked)
+    {
+        LedgerState state = ledger.State();
+        return (asked.Request?.Legs ?? []).Where(leg =>
+            state.Calendar.TryGetValue(leg.Evse, out ImmutableArray<Booking> booked)
+            && booked.Any(each => each.Window.Overlaps(leg.Window)));
+    }
+
+    /// <summary>A reservation came to nothing: the reply may say what could be had instead.
+    /// </summary>
+    private void End(
+        WaitingRequest asked, ReplyCode code, string why, ReserveReply body,
+        IEnumerable<LegBody> lost, JourneyBody? journey)
+    {
+        _replanning[asked.Key] = asked;
+        Reply refusal = Reply.Refused(asked.Id, code, why, body);
+        if (replans.TryBegin(
+            asked.Key, refusal, body, journey, lost, asked.Stop) is { } final)
+        {
+            _replanning.Remove(asked.Key);
+            Finish(asked, final);
+        }
+    }
+
+    private void Tell(Trip trip)
+    {
+        if ((!_waiting.TryGetValue(trip.Id, out WaitingRequest? asked) || asked.IsNews(trip))
+            && store.FindReservation(trip.Id) is { } kept
+            && DeviceAddress.TryParseUser(ledger.Self, kept.Device, out DeviceAddress? device))
+        {
+            broker.TrySend(device!, new DownTopic.ReservationEvent(), broker.NewId(),
+                ReservationMaking.Body(trip));
+        }
+    }
+
+    private void Finish(WaitingRequest asked, Reply reply)
+    {
+        byte[] bytes = JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json);
+        store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, bytes), WallNow);
+        Send(asked, reply);
+    }
+
+    private void Send(WaitingRequest asked, Reply reply) => broker.TrySend(
+        asked.From, new DownTopic.Reply(asked.Op), broker.NewId(), reply);
+}

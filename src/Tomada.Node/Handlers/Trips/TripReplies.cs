@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>How a car reads the end of its reservation.</summary>
+internal static class TripReplies
+{
+    /// <summary>With the secrets that open the plugs.</summary>
+    public static ReserveReply Confirmed(Trip trip, KeptReservation kept)
+    {
+        ImmutableArray<(byte[] Secret, string? Code)> shown =
+            ReservationMaking.DecodeCodes(kept.Legs);
+        return new ReserveReply(trip.Id, (ReservationState)trip.State,
+        [
+            .. trip.Legs.Select((leg, i) => new ReservedLegBody(
+                new LegId(trip.Id, leg.Number), leg.Request.Evse, leg.Request.Window,
+                leg.Request.EnergyWh,
+                leg.Request.Tariff, leg.Request.PriceCap, shown[i].Secret, shown[i].Code)),
+        ]);
+    }
+
+    /// <summary>An owner refused a leg; which one is not known after a restart.</summary>
+    public static (ReplyCode Code, string Why, ReserveReply Body) Refused(
+        TripId trip, TripRefused? refusal) => refusal is null
+        ? (
+            ReplyCode.Unavailable,
+            "an owner refused; no leg is held",
+            new ReserveReply(trip, ReservationState.Refused))
+        : (
+            refusal.Reason == RefusalReason.Occupied ? ReplyCode.Occupied : ReplyCode.Unavailable,
+            $"leg {refusal.Leg.Number}: its owner refused: {refusal.Reason}; no leg is held",
+            new ReserveReply(
+                trip,
+                ReservationState.Refused,
+                RefusedLeg: refusal.Leg,
+                Reason: EnumNames.UpperSnake(refusal.Reason.ToString())));
+}

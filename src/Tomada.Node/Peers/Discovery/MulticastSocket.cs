@@ -1,0 +1,137 @@
+using System.Net;
+using System.Net.Sockets;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+
+namespace Tomada.Node.Peers.Discovery;
+
+/// <summary>Sends and receives announcements on one interface only.</summary>
+internal sealed class MulticastSocket : IDisposable
+{
+    private readonly MulticastConfig _config;
+    private readonly Lock _gate = new();
+    private volatile Pair _pair;
+    private bool _isDisposed;
+
+    /// <exception cref="DataDirectoryException">This machine has no such interface, or another
+    /// program keeps the port to itself.</exception>
+    public MulticastSocket(MulticastConfig config)
+    {
+        _config = config;
+        try
+        {
+            _pair = new Pair(config);
+        }
+        catch (SocketException taken)
+        {
+            throw new DataDirectoryException(
+                $"multicast: cannot use {config.Group}:{config.Port} on {config.Interface}: "
+                + taken.Message, taken);
+        }
+    }
+
+    /// <exception cref="SocketException">Nothing left. See <see cref="Reopen"/>.</exception>
+    public ValueTask<int> SendAsync(ReadOnlyMemory<byte> datagram, CancellationToken stop) =>
+        _pair.Sender.SendToAsync(
+            datagram, SocketFlags.None, new IPEndPoint(_config.Group, _config.Port), stop);
+
+    /// <summary>The next datagram; who waits here does not notice that it was reopened.</summary>
+    public async ValueTask<(int Length, IPAddress Source)> ReceiveAsync(
+        Memory<byte> buffer, CancellationToken stop)
+    {
+        while (true)
+        {
+            Pair pair = _pair;
+            try
+            {
+                SocketReceiveFromResult got = await pair.Receiver.ReceiveFromAsync(
+                    buffer, SocketFlags.None, new IPEndPoint(IPAddress.Any, 0), stop)
+                    .ConfigureAwait(false);
+                return (got.ReceivedBytes, ((IPEndPoint)got.RemoteEndPoint).Address);
+            }
+            catch (Exception closed) when (
+                closed is SocketException or ObjectDisposedException && pair != _pair)
+            {
+                // Opened anew meanwhile.
+            }
+        }
+    }
+
+    /// <summary>
+    /// Looks the interface up again: its address was replaced, or it went and came back, and
+    /// sockets of the old one never send again.
+    /// </summary>
+    /// <exception cref="DataDirectoryException">It is not there now.</exception>
+    /// <exception cref="SocketException">It is not ready.</exception>
+    public void Reopen()
+    {
+        lock (_gate)
+        {
+            if (!_isDisposed)
+            {
+                Pair old = _pair;
+                _pair = new Pair(_config);
+                old.Dispose();
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            _isDisposed = true;
+            _pair.Dispose();
+        }
+    }
+
+    /// <summary>Both sockets, for the interface as it is at this moment.</summary>
+    private sealed class Pair : IDisposable
+    {
+        public Pair(MulticastConfig config)
+        {
+            try
+            {
+                (IPAddress address, int index) = LocalInterface.Find(config.Interface)
+                    ?? throw new DataDirectoryException(
+                        $"multicast.interface: this machine has no '{config.Interface}' with an "
+                        + $"IPv4 address; there are {LocalInterface.Names}");
+                // Several nodes of one machine share the port.
+                Receiver.SetSocketOption(
+                    SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
+                Receiver.Bind(new IPEndPoint(config.Group, config.Port));
+                Receiver.SetSocketOption(
+                    SocketOptionLevel.IP,
+                    SocketOptionName.AddMembership,
+                    new MulticastOption(config.Group, index));
+
+                Sender.Bind(new IPEndPoint(address, 0));
+                Sender.SetSocketOption(
+                    SocketOptionLevel.IP,
+                    SocketOptionName.MulticastInterface,
+                    IPAddress.HostToNetworkOrder(index));
+                Sender.SetSocketOption(
+                    SocketOptionLevel.IP, SocketOptionName.MulticastLoopback, true);
+                Sender.SetSocketOption(
+                    SocketOptionLevel.IP, SocketOptionName.MulticastTimeToLive, 1);
+            }
+            catch
+            {
+                Dispose();
+                throw;
+            }
+        }
+
+        public Socket Receiver { get; } =
+            new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+
+        public Socket Sender { get; } =
+            new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+
+        public void Dispose()
+        {
+            Receiver.Dispose();
+            Sender.Dispose();
+        }
+    }
+}

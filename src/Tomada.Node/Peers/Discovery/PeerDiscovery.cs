@@ -1,0 +1,363 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Links;
+using Tomada.Node.Peers.Transport;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Peers.Discovery;
+
+/// <summary>
+/// Says and hears where companies are: by multicast, and from link to link. What is heard is
+/// remembered over a restart.
+/// </summary>
+/// <param name="advertise">Where others shall connect; null: where this node listens.</param>
+/// <param name="self">This company's signed record.</param>
+/// <param name="keys">Its keys.</param>
+/// <param name="invitation">To the network.</param>
+/// <param name="store">Keeps where companies were last heard.</param>
+/// <param name="links">Who is connected, and how the ledger knows the others.</param>
+/// <param name="multicast">The air; null where there is none.</param>
+/// <param name="watch">Told of other networks, and of clocks.</param>
+/// <param name="wall">Clock.</param>
+/// <param name="log">Told of trouble with the air and with names.</param>
+/// <param name="stopping">The node stops.</param>
+internal sealed partial class PeerDiscovery(
+    HostPort? advertise,
+    SignedMember self,
+    NodeKeys keys,
+    Invitation invitation,
+    NodeStore store,
+    PeerLinks links,
+    MulticastSocket? multicast,
+    PeerWatch watch,
+    TimeProvider wall,
+    ILogger log,
+    CancellationToken stopping)
+{
+    private const string RememberedKey = "peers";
+
+    private static readonly Codec<ImmutableArray<KnownEndPoint>> s_remembered =
+        Codecs.List(KnownEndPoint.Codec, 0, PeerLimits.KnownPeersMax);
+
+    private readonly KnownPeers _known = new(links.IsOnLedger, wall);
+    private readonly Lock _remembering = new();
+
+    // Only what comes from the air, which has one reader, asks it.
+    private readonly RateLimit _others =
+        new(PeerLimits.OthersPerSecondMax, PeerLimits.OthersPerSecondMax, wall);
+
+    // Where others shall connect; the listener's own endpoint unless configured otherwise.
+    private volatile IPEndPoint? _advertised;
+
+    /// <summary>Where the peer endpoint listens.</summary>
+    public IPEndPoint EndPoint { get; set; } = new(IPAddress.None, 0);
+
+    /// <summary>Told of each company that is new; set before anything is heard.</summary>
+    public Action<KnownPeer> Found { get; set; } = _ => { };
+
+    /// <summary>Whether a member was last heard at a site.</summary>
+    public bool IsMembers(IPAddress site) => _known.IsMembers(site);
+
+    /// <summary>Says where this node is, again and again, until it stops.</summary>
+    public async Task AnnounceAsync()
+    {
+        RateLimit resolving = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
+        RateLimit telling = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
+        string trouble = "";
+        try
+        {
+            for (int count = 0; ; count++)
+            {
+                if (advertise is not null && resolving.TryTake())
+                {
+                    await ResolveOwnAsync(advertise).ConfigureAwait(false);
+                }
+
+                if (telling.TryTake())
+                {
+                    // Where nothing is heard on the air it tells the others this node's clock.
+                    PassOn(OwnAnnouncement(), except: null);
+                }
+
+                string now = await AnnounceOnceAsync().ConfigureAwait(false);
+                if (now != trouble)
+                {
+                    // Once when it begins and once when it ends, however long it lasts.
+                    trouble = now;
+                    LogMulticast(log, now.Length > 0 ? now : "works again");
+                }
+
+                TimeSpan pause = count < PeerLimits.AnnounceFastCount
+                    ? PeerLimits.AnnounceFast : PeerLimits.AnnounceSlow;
+                await Task.Delay(PeerConnector.Jittered(pause), wall, stopping)
+                    .ConfigureAwait(false);
+            }
+        }
+        catch (
+            Exception ended) when (ended is OperationCanceledException or ObjectDisposedException)
+        {
+            // The node stops.
+        }
+    }
+
+    /// <summary>A name's address may change; who is connected is told at once.</summary>
+    private async Task ResolveOwnAsync(HostPort name)
+    {
+        try
+        {
+            IPEndPoint[] all = await name
+                .ResolveAsync(PeerLimits.ResolveTimeout, stopping).ConfigureAwait(false);
+            if (all.Length > 0 && !all.Contains(_advertised))
+            {
+                _advertised = all[0];
+                PassOn(OwnAnnouncement(), except: null);
+            }
+        }
+        catch (Exception problem) when (problem is SocketException or TimeoutException)
+        {
+            PeerConnector.LogUnresolved(log, "advertise", name, problem.Message);
+        }
+    }
+
+    private byte[] OwnAnnouncement() =>
+        new Announcement(invitation.Tag, self, _advertised ?? EndPoint, Now())
+            .Seal(keys.SignIdentity, invitation);
+
+    /// <summary>Why nobody could hear it; empty when somebody could.</summary>
+    private async Task<string> AnnounceOnceAsync()
+    {
+        if (multicast is null)
+        {
+            return "";
+        }
+
+        try
+        {
+            await multicast.SendAsync(OwnAnnouncement(), stopping).ConfigureAwait(false);
+            return "";
+        }
+        catch (SocketException problem)
+        {
+            // An unplugged cable must not stop the node; connections over other ways live on.
+            return Reopen(multicast) ?? problem.Message;
+        }
+    }
+
+    /// <summary>The next announcement leaves from where the interface is now; or why not.</summary>
+    private static string? Reopen(MulticastSocket multicast)
+    {
+        try
+        {
+            multicast.Reopen();
+            return null;
+        }
+        catch (Exception problem) when (problem
+            is SocketException or DataDirectoryException or NetworkInformationException)
+        {
+            return problem.Message;
+        }
+    }
+
+    /// <summary>Hears what others announce on the air, until the node stops.</summary>
+    public async Task ListenAsync(MulticastSocket air)
+    {
+        // One byte more than allowed, so that a longer datagram shows as too long instead of cut.
+        byte[] buffer = new byte[PeerLimits.DatagramBytesMax + 1];
+        RateLimit limit = new(
+            PeerLimits.DatagramsPerSecondMax, PeerLimits.DatagramsPerSecondMax, wall);
+        string trouble = "";
+        while (!stopping.IsCancellationRequested)
+        {
+            try
+            {
+                (int length, IPAddress source) =
+                    await air.ReceiveAsync(buffer, stopping).ConfigureAwait(false);
+                if (limit.TryTake())
+                {
+                    Hear(buffer.AsSpan(0, length).ToArray(), source, link: null);
+                }
+                else
+                {
+                    PeerMetrics.DatagramRefused("rate");
+                }
+            }
+            catch (SocketException problem) when (!stopping.IsCancellationRequested)
+            {
+                if (problem.Message != trouble)
+                {
+                    trouble = problem.Message;
+                    LogMulticast(log, trouble);
+                }
+
+                await Task.Delay(PeerLimits.AnnounceSlow, wall, CancellationToken.None)
+                    .ConfigureAwait(false);
+            }
+            catch (Exception ended) when (
+                ended is OperationCanceledException or ObjectDisposedException or SocketException)
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>Takes an announcement, from the air or over a link.</summary>
+    public void Hear(ReadOnlyMemory<byte> datagram, IPAddress source, PeerLink? link)
+    {
+        if (!Announcement.TryOpen(
+            datagram, invitation, Ed25519.Verify, out Announcement? heard,
+            out bool invited, out string? why))
+        {
+            PeerMetrics.DatagramRefused(why);
+            if (why == Announcement.OtherNetwork && link is null && _others.TryTake())
+            {
+                watch.HearOther(datagram);
+            }
+
+            return;
+        }
+
+        MemberRecord member = heard.Member.Member;
+        if (member.Company == self.Member.Company)
+        {
+            return;
+        }
+
+        Acquaintance known = links.KnownAs(member);
+        if (known <= Acquaintance.Stranger && (!invited
+            || (known == Acquaintance.Contradicted && !links.IsCutOff)))
+        {
+            PeerMetrics.DatagramRefused(
+                known == Acquaintance.Stranger ? "invitation" : "keys");
+            return;
+        }
+
+        if (link is null || link.Company == member.Company)
+        {
+            watch.HearClock(member.Company, heard.SentAt.Since(Now()));
+        }
+
+        bool isAny = heard.EndPoint.Address.Equals(IPAddress.Any)
+            || heard.EndPoint.Address.Equals(IPAddress.IPv6Any);
+        if (heard.EndPoint.Port == 0
+            || (isAny && link is not null && link.Company != member.Company))
+        {
+            // "Where this came from" means nothing once somebody else passes it on.
+            PeerMetrics.DatagramRefused("address");
+            return;
+        }
+
+        IPEndPoint at = isAny ? new IPEndPoint(source, heard.EndPoint.Port) : heard.EndPoint;
+        // A clock that ran ahead once must not make its later announcements look old for ever.
+        Timestamp when = heard.SentAt < Now() ? heard.SentAt : Now();
+        Learn(member.Company, at, when, source, datagram, link?.Company);
+    }
+
+    private void Learn(
+        CompanyId company, IPEndPoint at, Timestamp when, IPAddress? source,
+        ReadOnlyMemory<byte> datagram, CompanyId? from)
+    {
+        switch (_known.Learn(company, at, when, source, datagram, out KnownPeer? peer))
+        {
+            case Learnt.Nothing:
+                return;
+            case Learnt.Refused:
+                PeerMetrics.DatagramRefused("full");
+                return;
+            case Learnt.Company:
+                Found(peer!);
+                break;
+            case Learnt.EndPoint:
+                break;
+            default:
+                throw new System.Diagnostics.UnreachableException();
+        }
+
+        if (!datagram.IsEmpty)
+        {
+            RememberEndPoints();
+            PassOn(datagram, from);
+        }
+    }
+
+    /// <summary>Where multicast does not reach, companies tell each other what is new.</summary>
+    private void PassOn(ReadOnlyMemory<byte> datagram, CompanyId? except)
+    {
+        byte[] frame = PeerFrame.Of(FrameKind.Announcement, datagram);
+        foreach (SignedMember each in links.Connected)
+        {
+            if (each.Member.Company != except)
+            {
+                links.TrySend(each.Member.Company, [frame]);
+            }
+        }
+    }
+
+    /// <summary>Tells a new link where this node is, and where the others are.</summary>
+    public void SayWhere(PeerLink link)
+    {
+        link.Queue.Enqueue(PeerFrame.Of(FrameKind.Announcement, OwnAnnouncement()));
+        foreach (KnownPeer each in _known.All)
+        {
+            if (each.Company != link.Company && !each.Datagram.IsEmpty)
+            {
+                link.Queue.Enqueue(PeerFrame.Of(FrameKind.Announcement, each.Datagram));
+            }
+        }
+    }
+
+    /// <summary>Looks for companies where they were before this node stopped.</summary>
+    public void RecallEndPoints()
+    {
+        if (Remembered() is not { } bytes)
+        {
+            return;
+        }
+
+        foreach (KnownEndPoint each in s_remembered.Decode(bytes))
+        {
+            // Anything announced from now on is newer.
+            Learn(
+                each.Company, each.EndPoint, new Timestamp(0), source: null, default, from: null);
+        }
+    }
+
+    private void RememberEndPoints()
+    {
+        lock (_remembering)
+        {
+            byte[] bytes = s_remembered.Encode(
+                [.. _known.All.Select(each => new KnownEndPoint(each.Company, each.EndPoint))]);
+            if (!bytes.AsSpan().SequenceEqual(Remembered()))
+            {
+                store.Write(new StoreBatch { Meta = [new MetaRecord(RememberedKey, bytes)] });
+            }
+        }
+    }
+
+    /// <summary>Damaged, it is written anew: these addresses only save a search.</summary>
+    private byte[]? Remembered()
+    {
+        try
+        {
+            return store.ReadMeta(RememberedKey);
+        }
+        catch (StoreCorruptException)
+        {
+            return null;
+        }
+    }
+
+    private Timestamp Now() => new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Multicast: {Problem}")]
+    private static partial void LogMulticast(ILogger logger, string problem);
+}

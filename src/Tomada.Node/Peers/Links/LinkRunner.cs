@@ -1,0 +1,160 @@
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Threading.Channels;
+using Grpc.Core;
+using Tomada.Consensus;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Peers.Transport;
+using Tomada.Primitives;
+using Tomada.Replication;
+
+namespace Tomada.Node.Peers.Links;
+
+/// <summary>One stream from its first frame to its last, whoever opened it.</summary>
+/// <param name="links">Where it has its place while it lives.</param>
+/// <param name="handshake">What it begins with.</param>
+/// <param name="discovery">Takes and gives announcements.</param>
+/// <param name="incoming">Takes frames for the node's loop.</param>
+/// <param name="founding">Takes founding messages.</param>
+/// <param name="wall">Clock.</param>
+/// <param name="log">Told who comes and goes.</param>
+/// <param name="stopping">The node stops.</param>
+internal sealed partial class LinkRunner(
+    PeerLinks links,
+    HandshakeExchange handshake,
+    PeerDiscovery discovery,
+    IncomingQueues incoming,
+    ChannelWriter<FoundingFrame> founding,
+    TimeProvider wall,
+    ILogger log,
+    CancellationToken stopping)
+{
+    /// <summary>What ends a stream and no more: the dialler tries again.</summary>
+    public static bool IsBrokenStream(Exception broken) => broken
+        is RpcException or IOException or OperationCanceledException or InvalidOperationException
+        or SocketException or HttpRequestException or TimeoutException or AuthenticationException;
+
+    public async Task RunAsync(PeerStream stream, CancellationToken callEnded)
+    {
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(callEnded, stopping);
+        try
+        {
+            if (await handshake.RunAsync(stream, ending.Token).ConfigureAwait(false) is { } member)
+            {
+                await RunLinkAsync(new PeerLink(member, stream, ending, wall), stream)
+                    .ConfigureAwait(false);
+            }
+        }
+        catch (Exception broken) when (IsBrokenStream(broken))
+        {
+            // Streams break; the dialer tries again.
+        }
+    }
+
+    private async Task RunLinkAsync(PeerLink link, PeerStream stream)
+    {
+        if (links.TryAdd(link, out PeerLink? replaced) is { } refusal)
+        {
+            await handshake
+                .RefuseAsync(stream, link.Company.Value, refusal, CancellationToken.None)
+                .ConfigureAwait(false);
+            return;
+        }
+
+        try
+        {
+            // Outside the lock: what is cancelled runs here, and may wait for somebody who wants
+            // it.
+            replaced?.End();
+            stream.Proven();
+            LogConnected(log, link.Company);
+            IncomingQueues.Lane lane = incoming.Open(link.Company);
+            discovery.SayWhere(link);
+            links.TellReachable();
+            await link.RunAsync((frame, stop) => ReceiveAsync(link, lane, frame, stop))
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            links.Remove(link);
+            LogEnded(log, link.Company);
+            links.TellReachable();
+            await link.CloseAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Takes a received frame; false ends the stream.</summary>
+    private async ValueTask<bool> ReceiveAsync(
+        PeerLink link, IncomingQueues.Lane lane, ReadOnlyMemory<byte> frame, CancellationToken stop)
+    {
+        if (!PeerFrame.HasRightLength(frame.Span))
+        {
+            PeerMetrics.FrameRefused("length");
+            return false;
+        }
+
+        switch ((FrameKind)frame.Span[0])
+        {
+            case FrameKind.Founding when !link.FoundingRate.TryTake():
+                // Its candidate sends it again.
+                PeerMetrics.FrameRefused("founding-rate");
+                return true;
+            case FrameKind.Founding:
+                founding.TryWrite(new FoundingFrame(link.Company, frame[1..]));
+                return true;
+            case FrameKind.Announcement when !link.AnnouncementRate.TryTake():
+                PeerMetrics.FrameRefused("announcement-rate");
+                return true;
+            case FrameKind.Announcement:
+                discovery.Hear(frame[1..], link.Remote, link);
+                return true;
+            case FrameKind.Alive:
+                link.Pulse.Hear(frame.Span);
+                return true;
+            case FrameKind.Replication when IsTakenFrom(link, frame[1..]):
+                await lane.AddAsync(frame[1..], stop).ConfigureAwait(false);
+                return true;
+            case FrameKind.Replication:
+                // A peer that entered the network a moment before this node did; it sends again.
+                PeerMetrics.FrameRefused("not-a-member");
+                return true;
+            default:
+                PeerMetrics.FrameRefused("kind");
+                return false;
+        }
+    }
+
+    /// <summary>
+    /// From whom the ledger does not know only the chain is taken, and little at a time: from a
+    /// member that shows another key, for the block with that key may not have come here; from
+    /// anybody else while this node is cut off.
+    /// </summary>
+    private bool IsTakenFrom(PeerLink link, ReadOnlyMemory<byte> bytes) =>
+        links.Network is not null
+        && links.KnownAs(link) is var known
+        && (known > Acquaintance.Stranger
+            || ((known == Acquaintance.Contradicted || links.IsCutOff)
+                && link.ChainRate.TryTake() && BringsTheChain(bytes)));
+
+    /// <summary>
+    /// Blocks and snapshots, which prove themselves, and heights, which say whom to ask for them.
+    /// </summary>
+    private static bool BringsTheChain(ReadOnlyMemory<byte> bytes) =>
+        PeerMessage.Codec.TryDecode(bytes, out PeerMessage? message, out _) && message switch
+        {
+            PeerMessage.BlockAnswer => true,
+            PeerMessage.Voting voting =>
+                voting.Message is ConsensusMessage.Tip or ConsensusMessage.Decided,
+            PeerMessage.Syncing syncing => syncing.Message
+                is SyncMessage.SnapshotOffered or SyncMessage.Seals or SyncMessage.Part,
+            _ => false,
+        };
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Connected with {Company}")]
+    private static partial void LogConnected(ILogger logger, CompanyId company);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Connection with {Company} ended")]
+    private static partial void LogEnded(ILogger logger, CompanyId company);
+}

@@ -1,0 +1,75 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Net.Security;
+using Google.Protobuf;
+using Grpc.Core;
+using Tomada.Node.Peers.Wire;
+
+namespace Tomada.Node.Peers.Transport;
+
+/// <summary>
+/// The messages of gRPC's stream with nothing but their length between them and TLS: HTTP/2 hands
+/// each from thread to thread on both sides. One reader and one writer at a time.
+/// </summary>
+internal sealed class BareFrames(Stream secured)
+    : IAsyncStreamReader<Frame>, IAsyncStreamWriter<Frame>
+{
+    /// <summary>A Hello and a Proof, which strangers may send.</summary>
+    private const int HandshakeMessages = 2;
+
+    private readonly byte[] _prefix = new byte[sizeof(uint)];
+    private long _read;
+
+    /// <summary>Its name in TLS (ALPN); who does not know it chooses HTTP/2.</summary>
+    public static SslApplicationProtocol Protocol { get; } = new("tomada-peers/1");
+
+    public Frame Current { get; private set; } = new();
+
+    public WriteOptions? WriteOptions { get; set; }
+
+    /// <exception cref="IOException">The message is too large, cut off or malformed.</exception>
+    public async Task<bool> MoveNext(CancellationToken cancellationToken)
+    {
+        if (await secured.ReadAtLeastAsync(
+                _prefix, _prefix.Length, throwOnEndOfStream: false, cancellationToken)
+            .ConfigureAwait(false) < _prefix.Length)
+        {
+            return false;
+        }
+
+        int length = AllowedLength();
+        byte[] bytes = ArrayPool<byte>.Shared.Rent(length);
+        await secured.ReadExactlyAsync(bytes, 0, length, cancellationToken).ConfigureAwait(false);
+        Current = Frame.Parser.ParseFrom(bytes.AsSpan(0, length));
+        ArrayPool<byte>.Shared.Return(bytes);
+        return true;
+    }
+
+    public Task WriteAsync(Frame message) => WriteAsync(message, CancellationToken.None);
+
+    public async Task WriteAsync(Frame message, CancellationToken cancellationToken)
+    {
+        int length = message.CalculateSize();
+        byte[] bytes = ArrayPool<byte>.Shared.Rent(sizeof(uint) + length);
+        BinaryPrimitives.WriteInt32BigEndian(bytes, length);
+        message.WriteTo(bytes.AsSpan(sizeof(uint), length));
+        await secured.WriteAsync(bytes.AsMemory(0, sizeof(uint) + length), cancellationToken)
+            .ConfigureAwait(false);
+        ArrayPool<byte>.Shared.Return(bytes);
+    }
+
+    private int AllowedLength()
+    {
+        bool isHandshake = ++_read <= HandshakeMessages;
+        int most = PeerLimits.EnvelopeBytesMax
+            + (isHandshake ? PeerLimits.HandshakeBytesMax : PeerLimits.FrameBytesMax);
+        uint length = BinaryPrimitives.ReadUInt32BigEndian(_prefix);
+        if (length > most)
+        {
+            PeerMetrics.FrameRefused(isHandshake ? "first" : "length");
+            throw new IOException($"A message of {length} bytes, where {most} are allowed.");
+        }
+
+        return (int)length;
+    }
+}

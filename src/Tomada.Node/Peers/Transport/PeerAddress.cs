@@ -1,0 +1,34 @@
+using System.Net;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+
+namespace Tomada.Node.Peers.Transport;
+
+/// <summary>Where the peer endpoint listens.</summary>
+internal static partial class PeerAddress
+{
+    /// <summary>
+    /// As configured. Where that address went to another machine, or nowhere, the interface of the
+    /// announcements has another one by now: the same port there.
+    /// </summary>
+    public static IPEndPoint Of(NodeConfig config, ILogger log)
+    {
+        IPEndPoint listen = config.Peer.Listen;
+        if (LocalInterface.Has(listen.Address) || config.Multicast is not { } multicast
+            || LocalInterface.Find(multicast.Interface) is not { } found)
+        {
+            return listen;
+        }
+
+        IPEndPoint moved = new(found.Address, listen.Port);
+        LogMoved(log, listen.Address, multicast.Interface, moved);
+        return moved;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "peer.listen: this machine has {Address} no more; {Interface} has another "
+            + "address, so peers connect at {Moved}")]
+    private static partial void LogMoved(
+        ILogger logger, IPAddress address, string @interface, IPEndPoint moved);
+}

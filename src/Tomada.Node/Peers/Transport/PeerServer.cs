@@ -1,0 +1,151 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Grpc.Core;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Tomada.Node.Common;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers.Wire;
+
+namespace Tomada.Node.Peers.Transport;
+
+/// <summary>
+/// The peer endpoint: mutual TLS 1.3, and in it <see cref="BareFrames"/>, or gRPC for who does not
+/// know them.
+/// </summary>
+internal static class PeerServer
+{
+    /// <summary>Listens; the answer tells the port that was bound.</summary>
+    /// <param name="listen">Where.</param>
+    /// <param name="keys">Whose certificate is shown.</param>
+    /// <param name="admissions">What strangers may hold.</param>
+    /// <param name="accept">Has a stream for as long as it runs.</param>
+    /// <param name="stop">Gives up starting.</param>
+    /// <param name="offersBare">False: gRPC alone, as the first release speaks.</param>
+    public static async Task<(WebApplication App, IPEndPoint EndPoint)> StartAsync(
+        IPEndPoint listen, NodeKeys keys, Admissions admissions,
+        Func<PeerStream, CancellationToken, Task> accept, CancellationToken stop,
+        bool offersBare = true)
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
+        {
+            ApplicationName = "Tomada.Node",
+            EnvironmentName = Environments.Production,
+            Args = HttpServer.NoReload,
+        });
+        builder.Logging.ClearProviders();
+        builder.Configuration.Sources.Clear();
+        builder.ExpectBusyConnections();
+        builder.WebHost.UseKestrelHttpsConfiguration();
+        PeerEndpoint endpoint = new(accept);
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            Limit(kestrel);
+            kestrel.Listen(listen, at =>
+            {
+                at.Protocols = HttpProtocols.Http2;
+                at.Use(admissions.Guard);
+                at.UseHttps(OptionsOf(keys, offersBare));
+                at.Use(Admissions.Secured);
+                at.Use(endpoint.TakeBare);
+            });
+        });
+        builder.Services.Configure<HostOptions>(
+            host => host.ShutdownTimeout = TimeSpan.FromSeconds(2));
+        builder.Services.AddSingleton(endpoint);
+        builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize =
+            PeerLimits.FrameBytesMax + PeerLimits.EnvelopeBytesMax);
+        WebApplication app = builder.Build();
+        app.Use(next => context =>
+        {
+            context.Features.Set<IRequestBodyPipeFeature>(
+                new FirstFrames(context.Request.BodyReader));
+            return next(context);
+        });
+        app.MapGrpcService<PeerEndpoint>();
+        await app.ListenAsync("peer.listen", stop).ConfigureAwait(false);
+        Uri bound = new(app.Urls.First());
+        return (app, new IPEndPoint(listen.Address, bound.Port));
+    }
+
+    private static void Limit(KestrelServerOptions kestrel)
+    {
+        kestrel.AddServerHeader = false;
+        kestrel.Limits.MaxConcurrentConnections = PeerLimits.ConnectionsMax;
+        kestrel.Limits.MaxRequestBodySize = null;
+        kestrel.Limits.MinRequestBodyDataRate = null;
+        kestrel.Limits.MinResponseDataRate = null;
+        kestrel.Limits.Http2.MaxStreamsPerConnection = PeerLimits.StreamsPerConnectionMax;
+    }
+
+    private static HttpsConnectionAdapterOptions OptionsOf(NodeKeys keys, bool offersBare) => new()
+    {
+        ServerCertificate = keys.TlsCertificate,
+        SslProtocols = SslProtocols.Tls13,
+        ClientCertificateMode = ClientCertificateMode.RequireCertificate,
+        // TLS proves that the peer holds the key; the handshake that follows says whose it is.
+        ClientCertificateValidation = (_, _, _) => true,
+        HandshakeTimeout = PeerLimits.HandshakeTimeout,
+        OnAuthenticate = offersBare
+            ? (_, tls) => tls.ApplicationProtocols!.Insert(0, BareFrames.Protocol)
+            : null,
+    };
+
+    /// <summary>Makes a stream of what either protocol brings.</summary>
+    internal sealed class PeerEndpoint(Func<PeerStream, CancellationToken, Task> accept)
+        : Wire.Peers.PeersBase
+    {
+        /// <summary>Within TLS: a connection that chose bare frames never reaches HTTP.</summary>
+        public ConnectionDelegate TakeBare(ConnectionDelegate http) => async connection =>
+        {
+            SslStream secured =
+                connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream;
+            if (secured.NegotiatedApplicationProtocol != BareFrames.Protocol)
+            {
+                await http(connection).ConfigureAwait(false);
+                return;
+            }
+
+            Admission admission = connection.Features.GetRequiredFeature<Admission>();
+            BareFrames frames = new(secured);
+            await accept(
+                new PeerStream(
+                    frames, frames, NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!),
+                    ((IPEndPoint)connection.RemoteEndPoint!).Address, admission),
+                connection.ConnectionClosed).ConfigureAwait(false);
+
+            // A refusal is short and still goes out; what a link has written may never be taken.
+            if (admission.IsProven)
+            {
+                admission.Cut();
+            }
+        };
+
+        public override async Task Exchange(
+            IAsyncStreamReader<Frame> requestStream,
+            IServerStreamWriter<Frame> responseStream,
+            ServerCallContext context)
+        {
+            HttpContext http = context.GetHttpContext();
+            if (http.Connection is { ClientCertificate: { } certificate, RemoteIpAddress: { } from }
+                && http.Features.Get<Admission>() is { } admission)
+            {
+                PeerStream stream = new(
+                    requestStream, responseStream, NodeKeys.KeyHash(certificate), from, admission);
+                try
+                {
+                    await accept(stream, context.CancellationToken).ConfigureAwait(false);
+                }
+                finally
+                {
+                    admission.StreamEnded();
+                }
+            }
+        }
+    }
+}

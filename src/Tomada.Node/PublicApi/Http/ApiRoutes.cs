@@ -1,0 +1,119 @@
+using Tomada.Api.Public;
+using Tomada.Node.Common;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.PublicApi.Http;
+
+/// <summary>What is said of a route, in its place in the OpenAPI document too.</summary>
+/// <param name="Path">Its pattern.</param>
+/// <param name="Name">For programs that are made from the document; it never changes.</param>
+/// <param name="Summary">One sentence.</param>
+/// <param name="Parameters">All that a request may name.</param>
+internal sealed record ApiRoute(
+    string Path, string Name, string Summary, params ApiParameter[] Parameters)
+{
+    /// <summary>
+    /// Whether it answers 202 of something that will be there, but is not yet.
+    /// </summary>
+    public bool MayBePending { get; init; }
+}
+
+/// <summary>Maps routes, and answers their refusals.</summary>
+internal sealed class ApiRoutes(
+    IEndpointRouteBuilder routes, NodeMetrics metrics, ResponseCache kept)
+{
+    private static readonly string[] s_read = [HttpMethods.Get, HttpMethods.Head];
+    private static readonly string[] s_stream = [HttpMethods.Get];
+    private static readonly string[] s_ask = [HttpMethods.Post];
+
+    /// <summary>A read that is answered with a record.</summary>
+    public void Json<T>(ApiRoute route, Func<HttpContext, Task<Answer<T>>> answer)
+        where T : class => Record<T>(
+            route, async context => await ApiJson.AnswerAsync(context, await answer(context)));
+
+    /// <summary>A read that is answered with a record at once.</summary>
+    public void Json<T>(ApiRoute route, Func<HttpContext, Answer<T>> answer)
+        where T : class => Json(route, context => Task.FromResult(answer(context)));
+
+    /// <summary>A read whose answer follows from the newest block alone.</summary>
+    public void JsonOfBlock<T>(ApiRoute route, Func<HttpContext, Task<Answer<T>>> answer)
+        where T : class => Kept(route, ApiJson.NoCache, answer);
+
+    /// <summary>A read that many ask for, and whose answer never changes.</summary>
+    public void JsonForEver<T>(ApiRoute route, Func<HttpContext, Answer<T>> answer)
+        where T : class =>
+        Kept(route, ApiJson.Immutable, context => Task.FromResult(answer(context)));
+
+    /// <summary>A read that is answered in another form.</summary>
+    /// <param name="route">What is said of it.</param>
+    /// <param name="mediaType">The form.</param>
+    /// <param name="answer">Writes it.</param>
+    public void Text(ApiRoute route, string mediaType, RequestDelegate answer) =>
+        Map(s_read, route, typeof(string), mediaType, answer);
+
+    /// <summary>A read that goes on until the reader leaves.</summary>
+    public void Stream(ApiRoute route, string mediaType, RequestDelegate answer) =>
+        Map(s_stream, route, typeof(string), mediaType, answer);
+
+    /// <summary>A request with a body.</summary>
+    public void Post(ApiRoute route, string mediaType, RequestDelegate answer) =>
+        Map(s_ask, route, typeof(string), mediaType, answer);
+
+    private void Kept<T>(ApiRoute route, string caching, Func<HttpContext, Task<Answer<T>>> answer)
+        where T : class => Record<T>(route, async context =>
+        {
+            string request = context.Request.Path.Add(context.Request.QueryString);
+            byte[] bytes = kept.Find(request) ?? await kept.GetAsync(
+                request,
+                async () => ApiJson.Bytes((await answer(context)).Body!),
+                context.RequestAborted);
+            context.Response.Headers.CacheControl = caching;
+            await ApiJson.SendAsync(context, ApiJson.ContentType, bytes);
+        });
+
+    private void Record<T>(ApiRoute route, RequestDelegate answer) =>
+        Map(s_read, route, typeof(T), ApiJson.MediaType, answer);
+
+    private void Map(
+        string[] methods, ApiRoute route, Type body, string mediaType, RequestDelegate answer)
+    {
+        IEndpointConventionBuilder mapped =
+            routes.MapMethods(route.Path, methods, Guarded(answer)).WithMetadata(
+                route,
+                new ProducesResponseTypeMetadata(StatusCodes.Status200OK, body, [mediaType]));
+        if (route.MayBePending)
+        {
+            mapped.WithMetadata(new ProducesResponseTypeMetadata(
+                StatusCodes.Status202Accepted, typeof(PendingAnswer), [ApiJson.MediaType]));
+        }
+    }
+
+    /// <summary>Every refusal is answered here and counted.</summary>
+    private RequestDelegate Guarded(RequestDelegate answer) => async context =>
+    {
+        try
+        {
+            await answer(context);
+        }
+        catch (Exception refusal)
+            when (refusal is ApiProblemException or StoreCorruptException or NotKeptException
+                && context.Response.HasStarted)
+        {
+            // Half an answer must not look like a whole one.
+            context.Abort();
+        }
+        catch (ApiProblemException refusal)
+        {
+            await refusal.Problem.WriteAsync(context, metrics);
+        }
+        catch (NotKeptException refusal)
+        {
+            await ApiProblem.NotKept(refusal).WriteAsync(context, metrics);
+        }
+        catch (StoreCorruptException damaged)
+        {
+            // The read told the store: the block is set aside and comes back from a peer.
+            await ApiProblem.Damaged(damaged.Message).WriteAsync(context, metrics);
+        }
+    };
+}

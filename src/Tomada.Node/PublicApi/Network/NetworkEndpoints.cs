@@ -1,0 +1,98 @@
+using System.Text;
+using Tomada.Api.Public;
+using Tomada.Consensus;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Proofs;
+using Tomada.Node.PublicApi.Stations;
+
+namespace Tomada.Node.PublicApi.Network;
+
+/// <summary>The network as a whole, and what may be charged at in it.</summary>
+internal sealed class NetworkEndpoints(
+    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, LiveSources? live)
+{
+    private const string OpenApiResource = "Tomada.Node.PublicApi.openapi.json";
+    private const int ProtocolVersion = 1;
+
+    public Answer<NetworkAnswer> Network(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        LedgerState state = desk.State;
+        int n = state.Members.Count;
+        return new NetworkAnswer(
+            state.Network,
+            state.Genesis.Draft.Name,
+            ProtocolVersion,
+            state.Height,
+            state.Size,
+            state.Members.Keys,
+            n,
+            Quorum.Faults(n),
+            Quorum.Votes(n),
+            Quorum.CrashesSurvived(n),
+            Quorum.LiarsToFork(n),
+            new(desk.Now(), state.Clock.Factor, state.Simulated),
+            desk.Self,
+            log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
+            chronicle.KeptHeight);
+    }
+
+    /// <summary>Sites with their EVSEs, by id; not cut.</summary>
+    public async Task<Answer<PageAnswer<LocationAnswer>>> LocationsAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        LedgerState state = desk.State;
+        LiveStatus? now = await LiveStatus.LookAsync(desk.Self, live, context.RequestAborted);
+        return new PageAnswer<LocationAnswer>(
+            StationAnswers.Locations(state, now), null, state.Size);
+    }
+
+    /// <summary>Price lists in force, by id; not cut.</summary>
+    public Answer<PageAnswer<TariffAnswer>> Tariffs(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        LedgerState state = desk.State;
+        return new PageAnswer<TariffAnswer>(
+            state.TariffHashes.Select(each => StationAnswers.Tariff(each.Key, each.Value, state)),
+            null,
+            state.Size);
+    }
+
+    public static Answer<StatusAnswer> Health(HttpContext context) =>
+        new(new StatusAnswer("UP"), ApiJson.NoStore);
+
+    /// <summary>
+    /// Ready when a reader is answered. The history is a moment behind every new block, so a node
+    /// that is merely busy is ready too.
+    /// </summary>
+    public async Task<Answer<StatusAnswer>> ReadinessAsync(HttpContext context)
+    {
+        if (desk.IsHalted())
+        {
+            throw new ApiProblemException(new ApiProblem(
+                StatusCodes.Status503ServiceUnavailable,
+                "standstill",
+                "The node has stopped following the ledger because it cannot repeat a decided "
+                + "block. Use another member's node."));
+        }
+
+        await chronicle.CurrentAsync(context.RequestAborted);
+        return new(new StatusAnswer("READY"), ApiJson.NoStore);
+    }
+
+    /// <summary>The contract of this API for programs.</summary>
+    public static async Task OpenApiAsync(HttpContext context)
+    {
+        await using Stream document =
+            typeof(NetworkEndpoints).Assembly.GetManifestResourceStream(OpenApiResource)!;
+        context.Response.ContentType = ApiJson.ContentType;
+        context.Response.ContentLength = document.Length;
+        context.Response.Headers.CacheControl = ApiJson.NoCache;
+        if (!HttpMethods.IsHead(context.Request.Method))
+        {
+            await document.CopyToAsync(context.Response.Body, context.RequestAborted);
+        }
+    }
+}

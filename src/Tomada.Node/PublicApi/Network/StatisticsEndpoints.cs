@@ -1,0 +1,158 @@
+using System.Globalization;
+using System.Text;
+using Tomada.Api.Public;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.PublicApi.Network;
+
+/// <summary>Numbers of the last days, out of sums that were made with each block.</summary>
+internal sealed class StatisticsEndpoints(
+    PublicHistory chronicle, LongReads reads, TimeProvider wall)
+{
+    /// <summary>How long a year's uptime counts before it is reckoned again.</summary>
+    private static readonly TimeSpan s_uptimeFor = TimeSpan.FromMinutes(1);
+
+    private readonly AddressShares _places =
+        new(PublicApiLimits.ExportsMax, PublicApiLimits.ExportsPerAddressMax);
+
+    private (long At, UptimeAnswer[] Year)? _uptime;
+
+    /// <summary>The last days, and a year's uptime.</summary>
+    public async Task<Answer<StatisticsAnswer>> ReadAsync(HttpContext context)
+    {
+        int days = DaysOf(context);
+        using IDisposable place = _places.Take(context, "readers of statistics");
+        HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
+        return await reads.RunAsync(() => Read(history, days), context.RequestAborted);
+    }
+
+    /// <summary>The same numbers one by one, for spreadsheets.</summary>
+    public async Task CsvAsync(HttpContext context)
+    {
+        int days = DaysOf(context);
+        using IDisposable place = _places.Take(context, "readers of statistics");
+        HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
+        List<DaySum> sums =
+            await reads.RunAsync(() => Sums(history, days), context.RequestAborted);
+        StringBuilder text = new("day,company,measure,unit,value\r\n");
+        foreach (DaySum sum in sums)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"{DateOf(sum.Day):yyyy-MM-dd},")
+                .Append(CultureInfo.InvariantCulture, $"{sum.Company},")
+                .Append(CultureInfo.InvariantCulture, $"{EnumNames.UpperSnake($"{sum.Measure}")},")
+                .Append(CultureInfo.InvariantCulture, $"{sum.Unit},{sum.Value}\r\n");
+        }
+
+        context.Response.ContentType = "text/csv; charset=utf-8; header=present";
+        context.Response.Headers.CacheControl = ApiJson.NoCache;
+        context.Response.Headers.ContentDisposition = "attachment; filename=\"statistics.csv\"";
+        if (!HttpMethods.IsHead(context.Request.Method))
+        {
+            await context.Response.WriteAsync(text.ToString(), context.RequestAborted);
+        }
+    }
+
+    private static int DaysOf(HttpContext context) =>
+        (int)(new ApiQuery(context).Number("days", 1, PublicApiLimits.DaysMax)
+            ?? PublicApiLimits.DaysDefault);
+
+    private static DateOnly DateOf(int day) => DateOnly.FromDateTime(DateTime.UnixEpoch)
+        .AddDays(day);
+
+    private static List<DaySum> Sums(HistoryView history, int days)
+    {
+        int today = DayRows.DayOf(history.State.Time);
+        return history.Index.Read(
+            connection => DayRows.ReadSums(connection, today - days + 1, today));
+    }
+
+    private StatisticsAnswer Read(HistoryView history, int days)
+    {
+        return new StatisticsAnswer(
+            [
+                .. Sums(history, days).GroupBy(each => each.Day)
+                    .Select(day => Day(day.Key, [.. day])),
+            ],
+            UptimeOf(history),
+            Math.Max(
+                history.Index.From(HistoryPart.Days),
+                history.Index.From(HistoryPart.Netting)) is > 1 and var from ? from : null,
+            history.State.Size);
+    }
+
+    /// <summary>One reading at a time: <see cref="LongReads"/> runs this.</summary>
+    private UptimeAnswer[] UptimeOf(HistoryView history)
+    {
+        if (_uptime is not { } known || wall.GetElapsedTime(known.At) > s_uptimeFor)
+        {
+            Timestamp now = history.State.Time;
+            _uptime = known = (wall.GetTimestamp(), Uptime.Of(
+                history.Index.Read(connection => DayRows.ReadOffers(
+                    connection, new Timestamp(now.UnixMs - Uptime.YearMs))),
+                now));
+        }
+
+        return known.Year;
+    }
+
+    private static DayAnswer Day(int day, DaySum[] sums)
+    {
+        Counted network = new(sums.Where(each => each.Company is null));
+        return new DayAnswer(
+            new Timestamp(day * DayRows.DayMs),
+            network[DayMeasure.TripsConfirmed],
+            network[DayMeasure.TripsExpired],
+            network[DayMeasure.TripsServed],
+            network[DayMeasure.LegsUnused],
+            network.Money(DayMeasure.Paid),
+            network.Nettings(),
+            [
+                .. sums.Where(each => each.Company is not null).GroupBy(each => each.Company!.Value)
+                    .Select(company => Company(company.Key, new Counted(company))),
+            ]);
+    }
+
+    private static CompanyDayAnswer Company(CompanyId company, Counted sums) => new(
+        company,
+        sums[DayMeasure.Sessions],
+        sums[DayMeasure.EnergyWh],
+        sums[DayMeasure.ChargingMs],
+        sums[DayMeasure.RoamingSessions],
+        sums[DayMeasure.RoamingEnergyWh],
+        sums.Money(DayMeasure.Revenue),
+        sums.Money(DayMeasure.RoamingRevenue),
+        sums[DayMeasure.TripsAsked],
+        sums.Causes(DayMeasure.TripsRefused),
+        sums[DayMeasure.TripsWaited],
+        sums.Causes(DayMeasure.LegsRefused),
+        sums[DayMeasure.LegsBroken]);
+
+    private sealed class Counted(IEnumerable<DaySum> all)
+    {
+        private readonly ILookup<DayMeasure, DaySum> _all = all.ToLookup(each => each.Measure);
+
+        public long this[DayMeasure measure] => _all[measure].Sum(each => each.Value);
+
+        public Money[] Money(DayMeasure measure) =>
+            [.. _all[measure].Select(each => new Money(each.Value, Currency.Parse(each.Unit)))];
+
+        /// <summary>Whoever pays something owed something.</summary>
+        public NettingAnswer[] Nettings() =>
+        [
+            .. Money(DayMeasure.Owed).Select(owed => new NettingAnswer(
+                owed,
+                In(DayMeasure.Debts, owed.Currency),
+                new Money(In(DayMeasure.Paid, owed.Currency), owed.Currency),
+                In(DayMeasure.Payments, owed.Currency))),
+        ];
+
+        public CauseAnswer[] Causes(DayMeasure measure) =>
+            [.. _all[measure].Select(each => new CauseAnswer(each.Unit, each.Value))];
+
+        private long In(DayMeasure measure, Currency currency) =>
+            _all[measure].Where(each => each.Unit == currency.Code).Sum(each => each.Value);
+    }
+}

@@ -1,0 +1,172 @@
+using System.Globalization;
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Log;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Storage;
+using Tomada.Replication;
+using Tomada.Transparency;
+
+namespace Tomada.Node.PublicApi.Proofs;
+
+/// <summary>
+/// The public log as strangers' tools read it (C2SP tlog-checkpoint, tlog-tiles, tlog-policy), and
+/// what an offline verifier needs besides.
+/// </summary>
+internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore store)
+{
+    public const string TextType = "text/plain";
+    public const string BinaryType = "application/octet-stream";
+
+    private const string Text = TextType + "; charset=utf-8";
+
+    // Every reader asks for the same one, and each of its lines takes a hash.
+    private Note? _note;
+
+    /// <summary>The newest head that a quorum cosigned, as a signed note; null before the
+    /// first.</summary>
+    // After a start the tree may be a moment behind what was cosigned before.
+    public byte[]? Newest =>
+        log.Newest is { } head && head.Head.Size <= log.View.Size ? NoteOf(head) : null;
+
+    /// <summary>That note.</summary>
+    public Task CheckpointAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        return SendAsync(context, Text, ApiJson.NoCache, Newest ?? throw NoHead());
+    }
+
+    /// <summary>A tile of hashes or a bundle of entries.</summary>
+    public Task TileAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        string path = $"tile/{context.Request.RouteValues["path"]}";
+        if (!TileId.TryParse(path, out TileId tile, out string? allowed))
+        {
+            throw ApiQuery.Refuse("path", allowed);
+        }
+
+        // Any width that the log ever had there: who holds an older head asks for that one's.
+        LogView view = log.View;
+        if (!tile.IsWithin(view.Size))
+        {
+            throw new ApiProblemException(ApiProblem.NotFound($"Tile {tile}"));
+        }
+
+        byte[] bytes = tile.Level == TileId.Entries
+            ? EntryBundle.Encode(
+                log.Keeper.ReadEntries(tile.Start, tile.Width) ?? throw Missing(tile.Start))
+            : view.Tile(tile.Level, tile.Index).ToBytes(tile.Width);
+        return SendAsync(context, BinaryType, ApiJson.Immutable, bytes);
+    }
+
+    /// <summary>The network's beginning, signed by all founders.</summary>
+    public Answer<LedgerRecord<Genesis>> Genesis(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        return Answer<LedgerRecord<Genesis>>.Immutable(
+            LedgerRecord.Of(Ledger.Genesis.Codec, desk.State.Genesis));
+    }
+
+    /// <summary>Exactly the quorum that decides, of the newest cosigned head.</summary>
+    public Task PolicyAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        LedgerState state = desk.State;
+        Governance governance = log.Newest?.Governance ?? Governance.Of(state.Members);
+        TlogPolicy policy = TlogPolicy.OfCompanies(
+            Checkpoint.OriginOf(state.Network),
+            [
+                .. governance.Members.Select(each =>
+                    KeyValuePair.Create(each.Company, each.IdentityKey)),
+            ],
+            governance.Quorum);
+        return SendAsync(context, Text, ApiJson.NoCache, policy.Encode());
+    }
+
+    /// <summary>That the log of one size is the beginning of the log of another.</summary>
+    public Answer<ConsistencyAnswer> Consistency(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        LogView view = log.View;
+        long to = query.Number("to", 1, view.Size) ?? (log.Newest ?? throw NoHead()).Head.Size;
+        long from = query.Number("from", 0, to) ?? throw ApiQuery.Refuse(
+            "from", string.Create(CultureInfo.InvariantCulture, $"a whole number from 0 to {to}"));
+        return new ConsistencyAnswer(
+            from,
+            to,
+            view.RootAt(from),
+            view.RootAt(to),
+            MerkleTree.Consistency(from, to, view.Read));
+    }
+
+    /// <summary>The receipt of an entry of the log by its index.</summary>
+    public async Task EntryAsync(HttpContext context)
+    {
+        TimeSpan wait = new ApiQuery(context).Wait();
+        long index = ApiQuery.PathNumber(context, "index", TreeLimits.LogSizeMax, min: 0);
+        if (index >= desk.State.Size)
+        {
+            throw new ApiProblemException(ApiProblem.NotFound(
+                string.Create(CultureInfo.InvariantCulture, $"Entry {index}")));
+        }
+
+        await ReceiptAsync(context, index, wait);
+    }
+
+    /// <summary>
+    /// The receipt of an entry that is there; 202 while no head above it has a quorum.
+    /// </summary>
+    public async Task ReceiptAsync(HttpContext context, long index, TimeSpan wait)
+    {
+        if (await log.CosignedAsync(index, wait, context.RequestAborted) is not { } head)
+        {
+            await ApiJson.PendingAsync(context, new PendingAnswer());
+            return;
+        }
+
+        byte[] bytes = EntryReceipt.Make(log, store, head, index) ?? throw Missing(index);
+        context.Response.Headers.ContentDisposition = string.Create(
+            CultureInfo.InvariantCulture,
+            $"attachment; filename=\"{index}{TlogProof.FileExtension}\"");
+
+        // Each head proves it anew, and all of them for ever.
+        await SendAsync(context, Text, ApiJson.NoCache, bytes);
+    }
+
+    private byte[] NoteOf(CosignedHead head)
+    {
+        Note? note = _note;
+        if (note is null || !ReferenceEquals(note.Head, head))
+        {
+            _note = note = new Note(head, head.ToNote().Encode());
+        }
+
+        return note.Bytes;
+    }
+
+    private static ApiProblemException NoHead() => new(ApiProblem.Busy(
+        "No head of the log has a quorum of cosignatures yet."));
+
+    private ApiProblemException Missing(long index)
+    {
+        store.Chain.RequireEntryKept(index);
+        return new ApiProblemException(ApiProblem.Busy(string.Create(
+            CultureInfo.InvariantCulture,
+            $"The block of entry {index} is missing here; peers are asked for it.")));
+    }
+
+    private static Task SendAsync(
+        HttpContext context, string contentType, string caching, byte[] bytes)
+    {
+        context.Response.Headers.CacheControl = caching;
+        context.Response.ContentType = contentType;
+        context.Response.ContentLength = bytes.Length;
+        return HttpMethods.IsHead(context.Request.Method)
+            ? Task.CompletedTask
+            : context.Response.Body.WriteAsync(bytes, context.RequestAborted).AsTask();
+    }
+
+    private sealed record Note(CosignedHead Head, byte[] Bytes);
+}

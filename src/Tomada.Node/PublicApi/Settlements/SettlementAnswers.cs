@@ -1,0 +1,39 @@
+using System.Globalization;
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.Storage.History;
+
+namespace Tomada.Node.PublicApi.Settlements;
+
+/// <summary>Answers about settlement periods.</summary>
+internal static class SettlementAnswers
+{
+    /// <summary>What a period is called outside.</summary>
+    public static string Name(int period) => period.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>With who owed whom, which is too much for each of a list.</summary>
+    public static SettlementAnswer Whole(HistoryView history, Period period) =>
+        Of(history, period) with
+        {
+            Debts = history.Index.Read(connection => PairDebtRows.Of(connection, period))
+                ?.Select(each => new DebtAnswer(each.Debtor, each.Creditor, each.Amount)),
+        };
+
+    public static SettlementAnswer Of(HistoryView history, Period period)
+    {
+        string[] currencies = [.. period.Positions
+            .Select(each => each.Net.Currency.Code).Distinct(StringComparer.Ordinal)];
+        return new(
+            Name(period.Number),
+            period.State,
+            currencies.FirstOrDefault(string.Empty),
+            currencies,
+            period.From,
+            period.Until,
+            period.Positions.Select(each => LedgerRecord.Of(Position.Codec, each)),
+            period.Payments.Select(each => new PaymentAnswer(
+                each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash)),
+            history.Closing(period.Number),
+            Debts: null);
+    }
+}

@@ -1,0 +1,100 @@
+using Tomada.Api.Public;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using Tomada.Replication;
+
+namespace Tomada.Node.PublicApi.Stations;
+
+/// <summary>What a node knows of EVSEs beyond the ledger.</summary>
+/// <param name="stationsAsync">What the company's own stations show now.</param>
+/// <param name="owners">What other companies say of theirs.</param>
+/// <param name="wall">The wall clock.</param>
+public sealed class LiveSources(
+    Func<CancellationToken, Task<IReadOnlyList<StationShown>>> stationsAsync,
+    Func<OutlookView> owners,
+    TimeProvider wall)
+{
+    private readonly Lock _gate = new();
+    private Task<IReadOnlyList<StationShown>>? _seen;
+    private long _seenAt;
+
+    internal OutlookView Owners => owners();
+
+    /// <summary>
+    /// Of this moment, or of one that is <see cref="PublicApiLimits.StationsSeenFor"/> ago at the
+    /// most: strangers ask here, and must not keep the desks busy.
+    /// </summary>
+    internal Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken stop)
+    {
+        lock (_gate)
+        {
+            if (_seen is not { IsFaulted: false, IsCanceled: false }
+                || wall.GetElapsedTime(_seenAt) >= PublicApiLimits.StationsSeenFor)
+            {
+                // Others wait for the same answer: one who goes away does not take it from them.
+                _seen = stationsAsync(CancellationToken.None);
+                _seenAt = wall.GetTimestamp();
+            }
+
+            return _seen.WaitAsync(stop);
+        }
+    }
+}
+
+/// <summary>
+/// The status of EVSEs now: the ledger says whose time it is, the station whether it works and who
+/// stands there. Where nobody can say so it is UNKNOWN, never free.
+/// </summary>
+internal sealed class LiveStatus
+{
+    private readonly CompanyId _self;
+    private readonly Dictionary<EvseId, EvseShown> _own;
+    private readonly OutlookView _owners;
+
+    private LiveStatus(CompanyId self, Dictionary<EvseId, EvseShown> own, OutlookView owners) =>
+        (_self, _own, _owners) = (self, own, owners);
+
+    public static async Task<LiveStatus?> LookAsync(
+        CompanyId self, LiveSources? sources, CancellationToken stop) => sources is null
+        ? null
+        : new LiveStatus(
+            self,
+            (await sources.StationsAsync(stop)).SelectMany(each => each.Evses)
+                .ToDictionary(each => each.Evse, each => each.Shown),
+            sources.Owners);
+
+    /// <summary>Puts what is seen over what the ledger says.</summary>
+    public LedgerStatus Over(LedgerStatus ledger, LedgerState state, EvseId evse) =>
+        ledger.Status is "INOPERATIVE" or "OUTOFORDER" ? ledger
+        : evse.Company == _self ? OverOwn(ledger, state, _own.GetValueOrDefault(evse))
+        : _owners.Of(evse).Condition switch
+        {
+            EvseCondition.Working => ledger,
+            EvseCondition.Unusable => new("OUTOFORDER", EvseStatusSource.Owner, null),
+            _ => new("UNKNOWN", EvseStatusSource.Silence, null),
+        };
+
+    private static LedgerStatus OverOwn(LedgerStatus ledger, LedgerState state, EvseShown? shown)
+    {
+        if (shown is not { Source: StatusSource.Station })
+        {
+            StatusSource why = shown?.Source ?? StatusSource.Nobody;
+            return new("UNKNOWN", (EvseStatusSource)why, null);
+        }
+
+        // A station that is free but not offered, or not yet told of a booking, is not free.
+        if (shown.Status == EvseStatus.Available && ledger.Status != "AVAILABLE")
+        {
+            return ledger;
+        }
+
+        Timestamp until = state.Clock.ToLedger(shown.ValidUntil);
+        return new(
+            EnumNames.UpperSnake(shown.Status.ToString()),
+            EvseStatusSource.Station,
+            ledger.ValidUntil is { } earlier && earlier < until ? earlier : until);
+    }
+}

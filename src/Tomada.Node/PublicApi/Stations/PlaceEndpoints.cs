@@ -1,0 +1,43 @@
+using Tomada.Api.Public;
+using Tomada.Node.Chain;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Primitives;
+using Tomada.Routing;
+
+namespace Tomada.Node.PublicApi.Stations;
+
+/// <summary>The places of the company's road map, for who plans a journey.</summary>
+/// <param name="desk">The ledger.</param>
+/// <param name="roads">The map; null: there are none.</param>
+internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
+{
+    private static readonly string s_idsAllowed =
+        $"1 to {PublicApiLimits.PlaceIdsMax} ids with commas between them";
+
+    private readonly Lazy<PlaceIndex> _index = new(() => new PlaceIndex(roads?.StopPlaces ?? []));
+
+    public Answer<PageAnswer<PlaceAnswer>> Find(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        string? ids = query.Text("id", PublicApiLimits.RequestLineBytesMax);
+        string? name = query.Text("name", PublicApiLimits.PlaceNameMax);
+        IEnumerable<Place> found = (ids, name) switch
+        {
+            ({ } some, null) => Known(some.Split(',')),
+            (null, { } some) => _index.Value.Find(some, PublicApiLimits.PlacesFoundMax),
+            _ => throw ApiQuery.Refuse("name", "given, or else id"),
+        };
+        return new PageAnswer<PlaceAnswer>(found.Select(Answer), null, desk.State.Size);
+    }
+
+    private IEnumerable<Place> Known(string[] ids) =>
+        ids.Length <= PublicApiLimits.PlaceIdsMax && ids.All(IdRules.IsName)
+            ? ids.Select(each => roads?.Find(PlaceId.Parse(each))).OfType<Place>()
+            : throw ApiQuery.Refuse("id", s_idsAllowed);
+
+    private static PlaceAnswer Answer(Place place) => new(
+        place.Id.Value,
+        place.Name,
+        place.State.All(char.IsAsciiLetter) ? place.State : null,
+        StationAnswers.Coordinates(place.At.LatitudeMicrodegrees, place.At.LongitudeMicrodegrees));
+}

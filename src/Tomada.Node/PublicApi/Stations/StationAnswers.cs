@@ -1,0 +1,108 @@
+using System.Globalization;
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.PublicApi.Stations;
+
+/// <summary>
+/// Answers about companies, locations and tariffs, in OCPI 2.2.1's words for what the ledger keeps.
+/// </summary>
+internal static class StationAnswers
+{
+    private const decimal MicrosPerUnit = 1_000_000m;
+
+    /// <summary>A company; its party row when it is a member no more.</summary>
+    public static CompanyAnswer Company(HistoryView history, MemberRecord member, Party? party)
+    {
+        LedgerState state = history.State;
+        AnswerCounts answers = history.Answers(member.Company);
+        return new(
+            member.Company,
+            member.Name,
+            member.IdentityKey,
+            member.VotingKey,
+            member.TlsKeyHash,
+            state.Locations.Keys.Count(each => each.Company == member.Company),
+            state.Evses.Keys.Count(each => each.Company == member.Company),
+            party is null,
+            (CompanyStatus?)party?.Status ?? CompanyStatus.Member,
+            party?.Since,
+            party is null ? null : Obligations.Has(state, member.Company),
+            answers.Accepted,
+            answers.Refused,
+            history.Index.From(HistoryPart.Entries) is > 1 and var from ? from : null,
+            ConductAnswer.Of(ConductRules.Of(state, member.Company)),
+            state.Of(Tables.Pages).GetValueOrDefault(member.Company)?.ToString());
+    }
+
+    /// <param name="state">The ledger.</param>
+    /// <param name="live">What is seen beyond it; null for the ledger alone.</param>
+    public static IEnumerable<LocationAnswer> Locations(LedgerState state, LiveStatus? live)
+    {
+        ILookup<LocationId, Evse> evses =
+            state.Evses.Values.ToLookup(each => each.Published.Location);
+        return state.Locations.Values.Select(each => new LocationAnswer(
+            each.Location,
+            each.Location.Company,
+            each.Name,
+            each.Address,
+            each.City,
+            Coordinates(each.LatitudeE6, each.LongitudeE6),
+            each.TimeZone,
+            evses[each.Location].Select(evse => Evse(state, evse, live))));
+    }
+
+    public static TariffAnswer Tariff(TariffId id, Digest hash, LedgerState state)
+    {
+        if (!state.Tariffs.TryGetValue(hash, out Tariff? tariff))
+        {
+            OcpiTariff full = state.OcpiTariffs[hash];
+            return new(
+                id, id.Company, hash, full.Currency, null, LedgerRecord.Of(OcpiTariff.Codec, full));
+        }
+
+        return new(
+            id,
+            id.Company,
+            hash,
+            tariff.Currency,
+            tariff.Elements.Select(element => new TariffElementAnswer(
+                element.Components.Select(Price))),
+            null);
+    }
+
+    private static PriceComponentAnswer Price(PriceComponent component) => new(
+        component.Type,
+        component.PriceMicros / MicrosPerUnit,
+        component.PriceMicros,
+        component.StepSize);
+
+    private static EvseAnswer Evse(LedgerState state, Evse evse, LiveStatus? live)
+    {
+        PutEvse published = evse.Published;
+        LedgerStatus status = LedgerStatus.Of(state, published.Evse, evse);
+        status = live?.Over(status, state, published.Evse) ?? status;
+        return new(
+            published.Evse,
+            status.Status,
+            status.Source,
+            status.ValidUntil,
+            published.StationKey,
+            published.Connectors.Select(each => new ConnectorAnswer(
+                each.Number.ToString(CultureInfo.InvariantCulture),
+                ConnectorStandards.OcpiName(each.Standard),
+                ConnectorStandards.OcpiName(each.PowerType),
+                each.MaxPowerW,
+                published.Tariff)));
+    }
+
+    /// <summary>Of millionths of a degree.</summary>
+    public static CoordinatesAnswer Coordinates(int latitude, int longitude) =>
+        new(Degrees(latitude), Degrees(longitude));
+
+    /// <summary>OCPI GeoLocation: decimal degrees as text, with six decimals here.</summary>
+    private static string Degrees(int millionths) =>
+        (millionths / MicrosPerUnit).ToString("0.000000", CultureInfo.InvariantCulture);
+}

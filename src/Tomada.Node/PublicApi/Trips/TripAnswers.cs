@@ -1,0 +1,151 @@
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.PublicApi.Settlements;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.PublicApi.Trips;
+
+/// <summary>Answers about trips, sessions and CDRs.</summary>
+internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
+{
+    private LedgerState State => history.State;
+
+    /// <summary>
+    /// Reads a trip that the ledger held, or one that was refused when it was asked for; null when
+    /// there is no such trip.
+    /// </summary>
+    public TripAnswer? Find(TripId id)
+    {
+        if (history.Trip(id) is { } whole)
+        {
+            return Trip(whole, history.Steps(whole.Trip));
+        }
+
+        if (chronicle.Transaction(new TransactionId(id.Digest)) is not { } found)
+        {
+            // One that is in no block here may be in one that is missing.
+            chronicle.Require(HistoryPart.Entries, 1);
+            return null;
+        }
+
+        if (found.Entry.Transaction is not { Content: { Body: ProposeTrip proposed } content }
+            || found.Block.Seal.Height > State.Height)
+        {
+            return null;
+        }
+
+        if (found.Entry.Outcome!.IsApplied)
+        {
+            // It left the state, and what it was is not here yet.
+            chronicle.Require(HistoryPart.Retired, found.Block.Seal.Height);
+            return null;
+        }
+
+        return Refused(
+            id, content.Company, proposed, found.Block.Seal.Time, found.Entry.Outcome!);
+    }
+
+    public SessionAnswer Session(RetiredTrip whole, Session session) =>
+        new(Short(session, history.Steps(whole.Trip)))
+        {
+            Leg = session.Id.Leg,
+            Home = session.Home,
+            Owner = session.Evse.Company,
+            Evse = session.Evse,
+            Location = history.SiteOf(session.Evse),
+            MeterStartWh = session.Start.MeterWh,
+            MeterWh = session.LastMeterWh,
+            LastSequence = session.LastSequence,
+            LastAt = session.LastAt,
+            Cdr = whole.Cdrs.Any(each => each.Session == session.Id) ? session.Id : null,
+        };
+
+    public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) =>
+        new(Short(cdr, history.Steps(whole.Trip)))
+        {
+            Session = cdr.Session,
+            Home = cdr.Home,
+            Owner = cdr.Owner,
+            Evse = cdr.Evse,
+            Location = history.SiteOf(cdr.Evse),
+            Tariff = cdr.Tariff,
+            Period = cdr.Period,
+            Lines = cdr.Lines.Select(each => LedgerRecord.Of(CdrLine.Codec, each)),
+            Price = whole.Prices.FirstOrDefault(each => each.Session == cdr.Session) is { } price
+                ? LedgerRecord.Of(CdrPrice.Codec, price)
+                : null,
+            IssuedAt = cdr.IssuedAt,
+            AcknowledgedAt = cdr.AcknowledgedAt,
+            SettledIn = cdr.SettledIn is { } period ? SettlementAnswers.Name(period) : null,
+        };
+
+    private TripAnswer Trip(RetiredTrip whole, TripSteps steps)
+    {
+        Trip trip = whole.Trip;
+        return new(
+            trip.Id,
+            trip.Home,
+            trip.State,
+            trip.ProposedAt,
+            trip.DecideBy,
+            steps.Refusal,
+            trip.Legs.Select(leg => Leg(whole, steps, leg)),
+            trip.Id);
+    }
+
+    private TripAnswer Refused(
+        TripId id, CompanyId home, ProposeTrip proposed, Timestamp at, Outcome outcome) => new(
+        id,
+        home,
+        TripState.Refused,
+        at,
+        null,
+        outcome.Detail ?? EnumNames.UpperSnake(outcome.Code.ToString()),
+        proposed.Legs.Select((leg, i) => Leg(i + 1, leg, LegState.Released, [])),
+        id);
+
+    private LegAnswer Leg(RetiredTrip whole, TripSteps steps, Leg leg)
+    {
+        SessionId newest = new(new LegId(whole.Trip.Id, leg.Number), leg.Attempt);
+        Session? session = whole.Sessions.FirstOrDefault(each => each.Id == newest);
+        Cdr? cdr = whole.Cdrs.FirstOrDefault(each => each.Session == newest);
+        return Leg(leg.Number, leg.Request, leg.State, steps.Of(leg.Number)) with
+        {
+            Session = session is null ? null : Short(session, steps),
+            Cdr = cdr is null ? null : Short(cdr, steps),
+            ReplacedBy = leg.ReplacedBy,
+        };
+    }
+
+    private LegAnswer Leg(
+        int number, LegRequest request, LegState state, IEnumerable<TransactionId> transactions) =>
+        new(
+            number,
+            request.Evse,
+            request.Evse.Company,
+            history.SiteOf(request.Evse),
+            request.Window,
+            request.EnergyWh,
+            request.PriceCap,
+            // All the energy over the whole window, as far as it can be priced.
+            history.Most(request),
+            state,
+            transactions);
+
+    private static LegSessionAnswer Short(Session session, TripSteps steps) => new(
+        session.Id,
+        session.State,
+        session.Start.At,
+        session.State == SessionState.Completed ? session.LastAt : null,
+        session.EnergyWh,
+        steps.Newest(session.Id.Leg.Number, StepKind.Starts));
+
+    private static LegCdrAnswer Short(Cdr cdr, TripSteps steps) => new(
+        cdr.Session,
+        cdr.Total,
+        cdr.EnergyWh,
+        cdr.State,
+        steps.Newest(cdr.Session.Leg.Number, StepKind.Ends));
+}

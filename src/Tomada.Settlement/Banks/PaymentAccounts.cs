@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Tomada.Common;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Settlement.Banks;
+
+/// <summary>Where a company is paid, and from where it pays.</summary>
+/// <param name="Company">Whose it is.</param>
+/// <param name="Name">Its name at the bank.</param>
+/// <param name="Iban">The account by its IBAN; or</param>
+/// <param name="Number">by another number that the bank knows.</param>
+/// <param name="Bic">The bank's BIC; absent where the account names the bank.</param>
+/// <param name="Currency">The only currency that it is for; absent: any.</param>
+public sealed partial record PaymentAccount(
+    CompanyId Company, string Name, string? Iban, string? Number, string? Bic, Currency? Currency)
+{
+    public static Codec<PaymentAccount> Codec { get; } = RecordCodec<PaymentAccount>.Part()
+        .Field(1, "company", x => x.Company, CompanyId.Codec)
+        .Field(2, "name", x => x.Name, Codecs.Text(1, 70))
+        .Optional(3, "iban", x => x.Iban, Codecs.Text(15, 42).Convert(
+            ParseIban, iban => iban, "an IBAN as BR1500000000000010932840814P2"))
+        .Optional(4, "number", x => x.Number, Codecs.Text(1, 34))
+        .Optional(5, "bic", x => x.Bic, Codecs.Text(8, 11).Convert(
+            ParseBic, bic => bic, "a BIC of 8 or 11 letters and digits"))
+        .OptionalValue(6, "currency", x => x.Currency, Primitives.Currency.Codec);
+
+    private static string ParseIban(string text)
+    {
+        string iban = text.Replace(" ", "", StringComparison.Ordinal);
+        return IbanForm().IsMatch(iban) && Remainder(iban[4..] + iban[..4]) == 1
+            ? iban
+            : throw new FormatException($"'{text}' is no IBAN; is a digit wrong?");
+    }
+
+    private static string ParseBic(string text) => BicForm().IsMatch(text)
+        ? text
+        : throw new FormatException($"'{text}' is no BIC.");
+
+    /// <summary>ISO 13616: letters count from 10 on, and the number modulo 97 is 1.</summary>
+    private static int Remainder(string text) => text.Aggregate(0, (rest, letter) =>
+        char.IsAsciiDigit(letter)
+            ? ((rest * 10) + (letter - '0')) % 97
+            : ((rest * 100) + (letter - 'A' + 10)) % 97);
+
+    [GeneratedRegex("^[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}$")]
+    private static partial Regex IbanForm();
+
+    [GeneratedRegex("^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$")]
+    private static partial Regex BicForm();
+}
+
+/// <summary>
+/// The accounts that a company knows, its own among them: a file that it keeps for itself, because
+/// none is on the ledger.
+/// </summary>
+public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
+{
+    /// <summary>The file's usual name in the data directory.</summary>
+    public const string FileName = "accounts.json";
+
+    private const int AccountsMax = 1_000;
+    private const int BytesMax = 1_024 * 1_024;
+
+    public static Codec<PaymentAccounts> Codec { get; } = RecordCodec<PaymentAccounts>.Versioned(1)
+        .Field(1, "accounts", x => x.Accounts, Codecs.List(PaymentAccount.Codec, 1, AccountsMax));
+
+    /// <exception cref="UserException">It is not there, or something in it is wrong.</exception>
+    public static PaymentAccounts Load(FileInfo file)
+    {
+        if (!file.Exists)
+        {
+            throw UserException.Configuration(
+                $"{file} is not there. Write the accounts into it, your own too: "
+                + """{"accounts": [{"company": "br-aaa", "name": "Aratu", "iban": "BR…"}]}""");
+        }
+
+        try
+        {
+            if (!SavedJson.TryRead(
+                Files.ReadAll(file, BytesMax), Codec, out PaymentAccounts? accounts, out var why))
+            {
+                throw UserException.Configuration($"{file}: {why}");
+            }
+
+            return accounts.Accounts.FirstOrDefault(each =>
+                each.Iban is null == each.Number is null) is { } unclear
+                ? throw UserException.Configuration(
+                    $"{file}: an account of {unclear.Company} needs either an iban or a number")
+                : accounts;
+        }
+        catch (JsonException wrong)
+        {
+            throw UserException.Configuration($"{file}: {wrong.Message}");
+        }
+    }
+
+    /// <summary>The account of a company for a currency.</summary>
+    /// <exception cref="UserException">There is none.</exception>
+    public PaymentAccount Of(CompanyId company, Currency currency) =>
+        Accounts.FirstOrDefault(each => each.Company == company && each.Currency == currency)
+        ?? Accounts.FirstOrDefault(each => each.Company == company && each.Currency is null)
+        ?? throw UserException.Configuration(
+            $"the accounts have none of {company} for {currency}");
+}
