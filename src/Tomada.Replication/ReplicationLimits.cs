@@ -30,6 +30,7 @@ public static class ReplicationLimits
     /// </summary>
     public const int EarlyAcceptancesMax = 15;
 
+    // The leader does not wait for a fuller batch: waiting 15 or 40 ms confirms no more trips.
     /// <summary>Bytes of transactions in one block; the rest waits for the next.</summary>
     public const int BatchBytesMax = 512 * 1024;
 

@@ -55,7 +55,7 @@ public partial class ManualTests
     public void Pages_about_the_code_name_only_what_is_in_it()
     {
         string[] pages =
-            ["ARCHITECTURE.md", "CONTRIBUTING.md", .. Repository.Files("docs/design", ".md")];
+            ["ARCHITECTURE.md", "CONTRIBUTING.md", .. Repository.Files("docs/internals", ".md")];
         HashSet<string> words =
         [
             .. from file in Repository.Sources()
@@ -103,7 +103,7 @@ public partial class ManualTests
                     .Select(word => $"'{word}' is unknown in '{each}'"))
             select fault);
 
-        // What is for developers explains itself in docs/testing.md and docs/performance.md.
+        // The developer commands have their examples under docs/internals.
         static IEnumerable<Command> Inner(Command at) => at.Subcommands.Count == 0 ? [at]
             : at.Subcommands.Where(each => each.Name is not ("bench" or "sim")).SelectMany(Inner);
     }

@@ -11,8 +11,8 @@ namespace Tomada.Import.Osm;
 internal sealed class RoadHeights
 {
     /// <summary>
-    /// How far along a road a bump is spread, in metres: the least of 50, 100 and 200 with which
-    /// the way over a pass climbs about as much as the pass is high (docs/design/planning.md).
+    /// Smoothing distance along a road, in meters. Of 50, 100 and 200, it is the smallest that
+    /// gives a mountain pass about its real ascent (docs/internals/planning.md).
     /// </summary>
     private const double SmoothM = 100;
 

@@ -9,7 +9,7 @@ namespace Tomada.Node.Storage.States;
 /// each end of a period. A thread of its own writes it, behind the chain, so no
 /// vote waits for it. What is lost in a power cut is above the last <see cref="Sync"/>, which comes
 /// before each snapshot of the state, so the next start executes those blocks and writes them
-/// again. Why it is so: docs/design/storage.md.
+/// again. See docs/internals/storage.md for the design.
 /// </summary>
 public sealed class StateHistory : IDisposable
 {
