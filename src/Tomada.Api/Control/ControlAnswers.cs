@@ -169,4 +169,9 @@ public sealed record ChainProgressAnswer(long Checked, long Height);
 [JsonSerializable(typeof(TimelineAnswer))]
 [JsonSerializable(typeof(LinkAnswer))]
 [JsonSerializable(typeof(SignInAnswer))]
+[JsonSerializable(typeof(AddChargerRequest))]
+[JsonSerializable(typeof(RemoveChargerRequest))]
+[JsonSerializable(typeof(ChargerAccessAnswer))]
+[JsonSerializable(typeof(RemovedChargerAnswer))]
+[JsonSerializable(typeof(ChargerAnswer[]))]
 public sealed partial class ControlJson : JsonSerializerContext;

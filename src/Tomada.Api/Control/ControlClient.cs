@@ -5,6 +5,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -190,6 +191,23 @@ public sealed class ControlClient : IDisposable
     public async Task<string> AuthorityAsync(CancellationToken stop) => (await GetAsync(
         "/control/v1/devices/authority", ControlJson.Default.TextAnswer, stop))!.Text;
 
+    /// <summary>Adds an OCPP charging station, or replaces the settings of a known one.</summary>
+    public Task<ChargerAccessAnswer> AddChargerAsync(
+        AddChargerRequest request, CancellationToken stop) => ChargerAsync(
+        "chargers",
+        JsonSerializer.SerializeToUtf8Bytes(request, ControlJson.Default.AddChargerRequest),
+        ControlJson.Default.ChargerAccessAnswer,
+        stop);
+
+    /// <summary>Removes an OCPP charging station. Its EVSEs stay on the ledger.</summary>
+    public Task<RemovedChargerAnswer> RemoveChargerAsync(string charger, CancellationToken stop) =>
+        ChargerAsync(
+            "removed",
+            JsonSerializer.SerializeToUtf8Bytes(
+                new RemoveChargerRequest(charger), ControlJson.Default.RemoveChargerRequest),
+            ControlJson.Default.RemovedChargerAnswer,
+            stop);
+
     public void Dispose() => _http.Dispose();
 
     /// <summary>Posts a request that becomes a transaction, and waits for its result.</summary>
@@ -205,11 +223,25 @@ public sealed class ControlClient : IDisposable
                 ? body
                 : throw UserException.Failed($"the node is of another version: {why}"))];
 
+    private async Task<T> ChargerAsync<T>(
+        string path, byte[] json, JsonTypeInfo<T> type, CancellationToken stop)
+    {
+        using HttpResponseMessage response =
+            await SendAsync($"/control/v1/ocpp/{path}", json, stop);
+        if (response.IsSuccessStatusCode)
+        {
+            return (await response.Content.ReadFromJsonAsync(type, stop))!;
+        }
+
+        UserException error = await RefusedAsync(response, stop);
+        throw new UserException(ChargerStatus.ToExitCode(response.StatusCode), error.Message);
+    }
+
     private async Task<T> DeviceAsync<T>(
         string path,
         string kind,
         string id,
-        System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type,
+        JsonTypeInfo<T> type,
         CancellationToken stop)
     {
         JsonObject device = new() { ["kind"] = kind, ["id"] = id };
@@ -220,7 +252,7 @@ public sealed class ControlClient : IDisposable
 
     private async Task<T?> GetAsync<T>(
         string path,
-        System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type,
+        JsonTypeInfo<T> type,
         CancellationToken stop)
     {
         try
@@ -240,21 +272,26 @@ public sealed class ControlClient : IDisposable
     private async Task<HttpResponseMessage> PostAsync(
         string path, byte[] json, CancellationToken stop)
     {
+        HttpResponseMessage response = await SendAsync(path, json, stop);
+        if (response.IsSuccessStatusCode || response.StatusCode == HttpStatusCode.Conflict)
+        {
+            return response;
+        }
+
+        using (response)
+        {
+            throw await RefusedAsync(response, stop);
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(
+        string path, byte[] json, CancellationToken stop)
+    {
         try
         {
             using ByteArrayContent content = new(json);
             content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-            HttpResponseMessage response = await _http.PostAsync(path, content, stop);
-            if (response.IsSuccessStatusCode
-                || response.StatusCode == System.Net.HttpStatusCode.Conflict)
-            {
-                return response;
-            }
-
-            using (response)
-            {
-                throw await RefusedAsync(response, stop);
-            }
+            return await _http.PostAsync(path, content, stop);
         }
         catch (HttpRequestException unreachable)
         {

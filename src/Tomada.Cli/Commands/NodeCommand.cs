@@ -1,6 +1,4 @@
 using System.CommandLine;
-using Tomada.Cli.Clearing;
-using Tomada.Cli.Ocpp;
 using Tomada.Common;
 using Tomada.Node.Hosting;
 
@@ -23,17 +21,9 @@ internal static class NodeCommand
 
     private static async Task<int> RunAsync(string directory, CancellationToken stop)
     {
-        using CancellationTokenSource ending =
-            CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task chargers = GatewayInNode.RunAsync(directory, ending.Token);
         try
         {
-            await NodeHost.RunAsync(
-                directory, stop, control =>
-                {
-                    ChargerControl.Map(control, directory);
-                    StatementControl.Map(control, directory);
-                });
+            await NodeHost.RunAsync(directory, stop);
             return ExitCodes.Passed;
         }
         catch (OperationCanceledException fault) when (!stop.IsCancellationRequested)
@@ -41,11 +31,6 @@ internal static class NodeCommand
             // Otherwise it would end without a word, as if somebody had interrupted it.
             throw new InvalidOperationException(
                 "a part of the node was cancelled, though nobody stopped the node", fault);
-        }
-        finally
-        {
-            await ending.CancelAsync();
-            await chargers.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

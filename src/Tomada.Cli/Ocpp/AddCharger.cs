@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ocpp;
 
@@ -40,13 +41,15 @@ internal static class AddCharger
         };
         command.SetAction(async (parsed, stop) =>
         {
-            ChargerAccess access = await ChargerAdmission.AddAsync(
-                parsed.GetRequiredValue(data).FullName,
-                new ChargerOrder(
-                    parsed.GetRequiredValue(charger), parsed.GetRequiredValue(evses),
-                    parsed.GetValue(open), parsed.GetValue(kiloWattHours),
-                    parsed.GetValue(keep)),
-                stop);
+            AddChargerRequest request = new(
+                parsed.GetRequiredValue(charger), parsed.GetRequiredValue(evses),
+                parsed.GetValue(open), parsed.GetValue(kiloWattHours), parsed.GetValue(keep));
+            // Report usage errors even when the node is not running.
+            GatewayFile.DeviceIdOf(request.Charger);
+            EvseMapping.Parse(request.Evses);
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            ChargerAccessAnswer access = await control.AddChargerAsync(request, stop);
             Console.WriteLine($"Address   {access.Address}");
             Console.WriteLine($"Name      {access.Name}");
             Console.WriteLine($"Password  {access.Password

@@ -24,7 +24,7 @@ internal static class ChargerKey
             string file = GatewayFile.PathOf(parsed.GetRequiredValue(data).FullName);
             using StationKey key = StationKey.LoadOrCreate(Gateway.FolderOf(
                 Path.GetDirectoryName(file)!,
-                ChargerAdmission.NameOf(parsed.GetRequiredValue(charger))));
+                GatewayFile.DeviceIdOf(parsed.GetRequiredValue(charger))));
             Console.WriteLine(key.Public);
             return ExitCodes.Passed;
         });

@@ -1,5 +1,7 @@
 using System.CommandLine;
+using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Control.Chargers;
 
 namespace Tomada.Cli.Ocpp;
 
@@ -13,7 +15,7 @@ internal static class ListChargers
             "list", "Shows the chargers that may connect, and what each cannot do.") { data };
         command.SetAction(parsed =>
         {
-            KnownCharger[] all = KnownCharger.All(parsed.GetRequiredValue(data).FullName);
+            ChargerAnswer[] all = ChargerList.Read(parsed.GetRequiredValue(data).FullName);
             string[][] rows =
             [
                 ["charger", "speaks", "last heard", "model and firmware", "EVSEs"],
@@ -22,7 +24,7 @@ internal static class ListChargers
             int[] widths =
                 [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
             Write(rows[0], widths);
-            foreach ((KnownCharger charger, string[] row) in all.Zip(rows.Skip(1)))
+            foreach ((ChargerAnswer charger, string[] row) in all.Zip(rows.Skip(1)))
             {
                 Write(row, widths);
                 if (charger.Cannot.Length > 0)
@@ -36,7 +38,7 @@ internal static class ListChargers
         return command;
     }
 
-    private static string[] RowOf(KnownCharger each) =>
+    private static string[] RowOf(ChargerAnswer each) =>
     [
         each.Charger,
         each.Version,

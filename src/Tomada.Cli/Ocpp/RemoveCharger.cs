@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Api.Control;
 using Tomada.Common;
 
 namespace Tomada.Cli.Ocpp;
@@ -14,8 +15,10 @@ internal static class RemoveCharger
             "remove", "Puts a charger out. What it has on the ledger stays.") { data, charger };
         command.SetAction(async (parsed, stop) =>
         {
-            string removed = await ChargerAdmission.RemoveAsync(
-                parsed.GetRequiredValue(data).FullName, parsed.GetRequiredValue(charger), stop);
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            string removed =
+                (await control.RemoveChargerAsync(parsed.GetRequiredValue(charger), stop)).Charger;
             Console.WriteLine($"{removed} may not connect any more.");
             return ExitCodes.Passed;
         });

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Staff;
 using Tomada.Primitives;
 
@@ -18,13 +19,16 @@ internal static class ControlApi
     /// <summary>Largest request body, in bytes.</summary>
     public const int BodyBytesMax = 128 * 1024;
 
+    public const string NotReadyText =
+        "The node is still starting, or its network is not formed yet. Check "
+        + "'tomada network status' and try again.";
+
     private static readonly JsonDocumentOptions s_strict =
         new() { AllowDuplicateProperties = false };
 
     public static void MapControl(
-        this IEndpointRouteBuilder routes, NodeStatus status, Action<IEndpointRouteBuilder> more)
+        this IEndpointRouteBuilder control, NodeStatus status, string dataDirectory)
     {
-        RouteGroupBuilder control = routes.MapGroup("/control/v1");
         control.MapGet("/status", () => Json(status.Snapshot())).Needs(StaffRole.Look);
         control.MapGet(
             "/stations", async (CancellationToken stop) => Json(await status.StationsAsync(stop)))
@@ -46,7 +50,8 @@ internal static class ControlApi
         control.MapMoney(status);
         control.MapNetwork(status);
         control.MapDevices(status);
-        more(control);
+        control.MapStatementFile(status);
+        control.MapChargers(status, dataDirectory);
     }
 
     /// <summary>Takes as long as executing the chain does, on a thread of its own.</summary>
@@ -180,7 +185,7 @@ internal static class ControlApi
         TypedResults.Json(answer, ControlJson.Default.StationAnswerArray);
 
     internal static ProblemHttpResult NotFormed() => Problem(
-        StatusCodes.Status503ServiceUnavailable, "The network is not formed yet.");
+        StatusCodes.Status503ServiceUnavailable, NotReadyText);
 
     internal static ProblemHttpResult Problem(int code, string detail) =>
         TypedResults.Problem(detail, statusCode: code);

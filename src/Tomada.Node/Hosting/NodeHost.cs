@@ -1,11 +1,11 @@
 using System.Net;
 using Tomada.Api;
-using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Chargers;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;
@@ -27,23 +27,45 @@ public static partial class NodeHost
     /// <summary>Runs the node of a data directory until stopped.</summary>
     /// <param name="dataDirectory">Written by <c>tomada init</c>.</param>
     /// <param name="stop">Stops it.</param>
-    /// <param name="more">Adds to the control API what the node itself does not know.</param>
     /// <exception cref="DataDirectoryException">The directory is wrong, or another process uses
     /// it.</exception>
     /// <exception cref="StoreFailedException">A write failed: the node must not go on.</exception>
-    public static async Task RunAsync(
-        string dataDirectory, CancellationToken stop, Action<IEndpointRouteBuilder>? more = null)
+    public static async Task RunAsync(string dataDirectory, CancellationToken stop)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
             throw new DataDirectoryException(why);
         }
 
+        using ILoggerFactory logs = LoggerFactory.Create(logging => logging
+            .AddSimpleConsole(console => console.SingleLine = true)
+            .SetMinimumLevel(LogLevel.Information));
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
+        // The gateway outlives restarts of the other services, so charging stations stay connected.
+        Task gateway = config.Ocpp is { } ocpp
+            ? new EmbeddedGateway(dataDirectory, ocpp.Listen, logs.CreateLogger("Tomada.Node.Ocpp"))
+                .RunAsync(ending.Token)
+            : Task.CompletedTask;
+        try
+        {
+            await RunServicesAsync(dataDirectory, config, logs, stop);
+        }
+        finally
+        {
+            await ending.CancelAsync();
+            await gateway.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static async Task RunServicesAsync(
+        string dataDirectory, NodeConfig config, ILoggerFactory logs, CancellationToken stop)
+    {
         // Connections and desks hold the identity and the TLS key: with another one all open anew,
         // where they were, for devices know those addresses. So they do far behind the others: a
         // start takes up a snapshot, and nobody in the node has to be told of a jump.
         SnapshotLook look = SnapshotLook.Default;
-        while (await RunOnceAsync(dataDirectory, config, look, more, stop) is { } bound)
+        while (await RunOnceAsync(dataDirectory, config, look, logs, stop) is { } bound)
         {
             config = config.ListeningAt(bound);
             look = SnapshotLook.After(TimeProvider.System);
@@ -55,7 +77,7 @@ public static partial class NodeHost
     /// </summary>
     private static async Task<NodeEndpoints?> RunOnceAsync(
         string dataDirectory, NodeConfig config, SnapshotLook look,
-        Action<IEndpointRouteBuilder>? more, CancellationToken stop)
+        ILoggerFactory logs, CancellationToken stop)
     {
         using NodeKeys keys = NodeKeys.Load(dataDirectory);
         using NodeStore store = NodeStore.Open(dataDirectory, DeviceService.StoreExtension);
@@ -63,9 +85,6 @@ public static partial class NodeHost
         NodeEndpoints.Remove(dataDirectory);
         using CounterTotals totals = new();
         using NodeMetrics metrics = new();
-        using ILoggerFactory logs = LoggerFactory.Create(logging => logging
-            .AddSimpleConsole(console => console.SingleLine = true)
-            .SetMinimumLevel(LogLevel.Information));
         TellSalvaged(store, logs);
         await using PeerNetwork peers = await PeerNetwork.StartAsync(
             config, keys, store, TimeProvider.System, logs.CreateLogger<PeerNetwork>(), stop);
@@ -76,7 +95,7 @@ public static partial class NodeHost
         NetworkActions network = new(config, keys, store, peers, TimeProvider.System);
         status.Network = network;
         await using WebApplication control = await ControlServer.StartAsync(
-            config.Control.Listen, ControlToken.LoadOrCreate(dataDirectory), status, more,
+            config.Control.Listen, dataDirectory, status,
             logs.CreateLogger("Tomada.Node.Staff"), stop);
         NodeEndpoints endpoints = new(
             peers.EndPoint.ToString(), HttpServer.EndPointOf(

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Primitives;
@@ -23,6 +24,7 @@ internal sealed class StaffNode : IAsyncDisposable
     public const string Unnamed = "/unnamed";
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false });
+    private readonly string _directory = Directory.CreateTempSubdirectory("tomada-test-").FullName;
     private readonly NodeMetrics _metrics = new();
     private readonly CounterTotals _totals = new();
     private WebApplication _application = null!;
@@ -44,14 +46,16 @@ internal sealed class StaffNode : IAsyncDisposable
     public static async Task<StaffNode> StartAsync()
     {
         StaffNode node = new();
-        node._application = await ControlServer.StartAsync(
+        await File.WriteAllTextAsync(
+            Path.Combine(node._directory, ControlToken.FileName), Token, Stop);
+        node._application = ControlServer.Build(
             new IPEndPoint(IPAddress.Loopback, 0),
-            Token,
+            node._directory,
             new NodeStatus(CompanyId.Parse("br-aaa"), node._metrics, node._totals),
-            control => control.MapGet(Unnamed, () => TypedResults.Ok()),
             node.Log,
-            Stop,
             node.Wall);
+        node._application.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
+        await node._application.StartAsync(Stop);
         return node;
     }
 
@@ -123,6 +127,7 @@ internal sealed class StaffNode : IAsyncDisposable
         _http.Dispose();
         _metrics.Dispose();
         _totals.Dispose();
+        Directory.Delete(_directory, recursive: true);
     }
 
     /// <summary>What the node has logged.</summary>

@@ -1,0 +1,102 @@
+using System.Net;
+using Tomada.Api;
+using Tomada.Ocpp;
+
+namespace Tomada.Node.Control.Chargers;
+
+/// <summary>
+/// Runs the OCPP gateway inside the node, which is enough for a few charging stations.
+/// </summary>
+/// <param name="dataDirectory">The node's data directory.</param>
+/// <param name="listen">The address from <c>ocpp.listen</c> in <c>tomada.json</c>.</param>
+/// <param name="logger">Receives the events that an operator needs.</param>
+internal sealed partial class EmbeddedGateway(
+    string dataDirectory, IPEndPoint listen, ILogger logger) : IProgress<ChargerEvent>
+{
+    private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Serves charging stations until cancelled. A configuration error is logged once and retried,
+    /// so that it does not stop the node.
+    /// </summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        string file = GatewayFile.PathOf(dataDirectory);
+        string? lastError = null;
+        using PeriodicTimer retry = new(s_retry);
+        while (await retry.WaitForNextTickAsync(stop))
+        {
+            // The first 'ocpp add' creates the file, and the broker starts with the network.
+            if (NodeEndpoints.TryLoad(dataDirectory)?.Mqtt is not { } broker || !File.Exists(file))
+            {
+                continue;
+            }
+
+            try
+            {
+                GatewayOptions options =
+                    new() { ConfigFile = file, Listen = listen, Broker = broker };
+                await new Gateway(options, this).RunAsync(stop);
+            }
+            catch (GatewayConfigException invalid)
+            {
+                if (invalid.Message != lastError)
+                {
+                    LogCannotStart(invalid.Message);
+                }
+
+                lastError = invalid.Message;
+            }
+        }
+    }
+
+    public void Report(ChargerEvent value)
+    {
+        switch (value)
+        {
+            case ChargerEvent.Listening each:
+                LogListening(each.Address);
+                break;
+            case ChargerEvent.Connected each:
+                LogConnected(each.Charger, each.From, each.Version);
+                break;
+            case ChargerEvent.Gone each:
+                LogDisconnected(each.Charger);
+                break;
+            case ChargerEvent.TurnedAway each:
+                LogRejected(
+                    each.Charger.Length > 0 ? $"'{each.Charger}'" : "an unnamed client",
+                    each.From, each.Why);
+                break;
+            case ChargerEvent.Odd each:
+                LogWarning(each.Charger.Length > 0 ? each.Charger : "gateway", each.Why);
+                break;
+            case ChargerEvent.Failed each:
+                LogFailed(each.Charger, each.Why);
+                break;
+        }
+    }
+
+    [LoggerMessage(
+        LogLevel.Error,
+        "ocpp: The gateway cannot start, and will start once you correct this: {Reason}")]
+    private partial void LogCannotStart(string reason);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: Listening for charging stations at {Address}")]
+    private partial void LogListening(string address);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: {Charger} connected from {From} using {Version}")]
+    private partial void LogConnected(string charger, string from, string version);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: {Charger} disconnected")]
+    private partial void LogDisconnected(string charger);
+
+    [LoggerMessage(LogLevel.Warning, "ocpp: Rejected {Charger} from {From}: {Reason}")]
+    private partial void LogRejected(string charger, string from, string reason);
+
+    [LoggerMessage(LogLevel.Warning, "ocpp: {Charger}: {Reason}")]
+    private partial void LogWarning(string charger, string reason);
+
+    [LoggerMessage(LogLevel.Error, "ocpp: The handler for {Charger} failed and restarts: {Reason}")]
+    private partial void LogFailed(string charger, string reason);
+}
