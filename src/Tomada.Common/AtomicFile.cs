@@ -56,7 +56,7 @@ public static class AtomicFile
 
         if (!isSynced)
         {
-            throw new IOException($"{folder} could not be synced: {why}");
+            throw new IOException($"Cannot sync the folder {folder} to disk: {why}");
         }
     }
 

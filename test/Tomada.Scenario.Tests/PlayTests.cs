@@ -20,7 +20,7 @@ public sealed class PlayTests(OutsideNetwork network)
         string data = play.Output.Split("--data ")[1].Split('\n')[0].Trim();
         Ended status = await OutsideProcess.RunAsync(stop, "network", "status", "--data", data);
         Assert.True(status.ExitCode == 0, status.ToString());
-        Assert.Contains("at factor 60", status.Output, StringComparison.Ordinal);
+        Assert.Contains("(clock factor 60)", status.Output, StringComparison.Ordinal);
 
         await play.WriteAsync("quit\n", stop);
         Ended ended = await play.EndAsync(stop);

@@ -99,7 +99,7 @@ public sealed class ReleaseTests : IAsyncLifetime
         await JoinAsync(d, [A, B, C], stop);
         Ended refused = await A.RunAsync(stop, "network", "upgrade");
         Assert.Equal(LeftBehind, refused.ExitCode);
-        Assert.Contains("leave behind: br-ddd.", refused.Output, StringComparison.Ordinal);
+        Assert.Matches(@"not ready for edition \d+: br-ddd\.", refused.Output);
 
         await d.UpdateAsync(today, stop);
         await EditionVote.RaiseToNewestAsync([A, B, C], d, stop);

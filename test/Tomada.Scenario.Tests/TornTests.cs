@@ -126,7 +126,7 @@ public sealed class TornTests : IAsyncDisposable
             Assert.True(start < StartsMax, ended.Output + ended.Errors);
             if (ended.ExitCode == Configuration)
             {
-                // What the message, or docs/recovery.md for a corrupt record, says to do.
+                // What the message, or docs/how-to/recover.md for a corrupt record, says to do.
                 disk.TakeAway();
             }
         }

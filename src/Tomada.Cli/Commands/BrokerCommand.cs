@@ -7,11 +7,22 @@ using Tomada.Node.Devices.Broker;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada broker</c>: what a broker that is run elsewhere needs.</summary>
+/// <summary><c>tomada broker</c>: sets up an external MQTT broker.</summary>
 internal static class BrokerCommand
 {
+    private const string MosquittoHelp =
+        """
+        Write a Mosquitto 2 configuration for the company's devices.
+
+        Writes the configuration, access rules, passwords and certificates to broker/ in the data
+        directory, and prints the settings to put in tomada.json. Running it again keeps the
+        existing passwords.
+
+        Example: tomada broker mosquitto-conf --data aratu
+        """;
+
     public static Command Create() => new(
-        "broker", "Prepares an MQTT broker outside of the node's process.")
+        "broker", "Set up an external MQTT broker.")
     {
         MosquittoConfiguration(),
     };
@@ -19,26 +30,23 @@ internal static class BrokerCommand
     private static Command MosquittoConfiguration()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Option<IPEndPoint> node = Listen("--node", "127.0.0.1:1884", "the node alone");
+        Option<IPEndPoint> node = Listen("--node", "127.0.0.1:1884", "the node, unencrypted");
         Option<IPEndPoint> tls = Listen(
-            "--tls", "0.0.0.0:8883", "devices with a secret or a token, over TLS");
+            "--tls", "0.0.0.0:8883", "devices with a secret or token, over TLS");
         Option<IPEndPoint> certificates = Listen(
-            "--certificates", "0.0.0.0:8884", "devices with a certificate");
+            "--certificates", "0.0.0.0:8884", "devices with a client certificate");
         Option<IPEndPoint?> plain = new("--plain")
         {
-            Description = "Address and port for devices in the clear; nowhere when absent.",
+            Description = "The IP:port for unencrypted device connections. Default: off.",
             CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
         Option<IPEndPoint?> nodeTls = new("--node-tls")
         {
-            Description = "Address and port for a node on another machine, over TLS; nowhere when "
-                + "absent. The node then names broker/authority.pem as its \"authority\".",
+            Description = "The IP:port for a node on another machine, over TLS. Set "
+                + "mqtt.external.authority to broker/authority.pem on that node. Default: off.",
             CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
-        Command command = new(
-            "mosquitto-conf",
-            "Writes configuration, access rules, passwords and certificates for Mosquitto 2 into "
-            + "the data directory; passwords of devices stay.")
+        Command command = new("mosquitto-conf", MosquittoHelp)
         {
             data, node, nodeTls, tls, certificates, plain,
         };
@@ -62,8 +70,8 @@ internal static class BrokerCommand
             config.Company, directory, listen, config.DeviceNames, TimeProvider.System);
         string file = Path.Combine(folder, MosquittoConf.FileName);
         Console.WriteLine($$"""
-            Start the broker as this user:  mosquitto -c {{ShellWord.Of(file)}}
-            In {{NodeConfig.FileName}} write:
+            Start the broker as the current user: mosquitto -c {{ShellWord.Of(file)}}
+            Replace "mqtt" in {{NodeConfig.FileName}} with the following, then restart the node:
               "mqtt": {
                 "mode": "external",
                 "external": {
@@ -78,7 +86,7 @@ internal static class BrokerCommand
 
     private static Option<IPEndPoint> Listen(string name, string usual, string what) => new(name)
     {
-        Description = $"Address and port for {what}.",
+        Description = $"The IP:port for {what}.",
         DefaultValueFactory = _ => IPEndPoint.Parse(usual),
         CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
     };

@@ -7,10 +7,55 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada device</c>: who of the company's cars and stations may connect.</summary>
+/// <summary><c>tomada device</c>: manages the credentials of cars and stations.</summary>
 internal static class DeviceCommand
 {
-    public static Command Create() => new("device", "Lets devices in, and puts them out.")
+    private const string EnrolHelp =
+        """
+        Create a credential for a car or charging station.
+
+        Prints the device's new secret. The secret cannot be shown again, and it replaces any
+        credential that the device had.
+
+        Examples:
+          tomada device enrol --data aratu car/ana
+          tomada device enrol --data aratu station/posto-1 --token
+        """;
+
+    private const string RevokeHelp =
+        """
+        Disconnect a device and revoke all its credentials.
+
+        Example: tomada device revoke --data aratu station/posto-1
+        """;
+
+    private const string EraseHelp =
+        """
+        Erase the node's personal data about a revoked car.
+
+        Deletes the car's messages and the records that link it to its trips. Revoke the car
+        first, and wait until its trips have ended. The trips stay on the ledger under pseudonyms.
+
+        Example: tomada device erase --data aratu car/ana
+        """;
+
+    private const string ListHelp =
+        """
+        List the enrolled devices and their credential types.
+
+        Example: tomada device list --data aratu
+        """;
+
+    private const string AuthorityHelp =
+        """
+        Print the CA certificate that devices use to verify the broker.
+
+        The certificate is in PEM format.
+
+        Example: tomada device authority --data aratu > authority.pem
+        """;
+
+    public static Command Create() => new("device", "Enroll and revoke cars and charging stations.")
     {
         Enrol(),
         Revoke(),
@@ -23,15 +68,12 @@ internal static class DeviceCommand
     {
         Option<bool> token = new("--token")
         {
-            Description = "Print a token instead, good for a day, with which the device makes "
-                + "its own credential.",
+            Description = "Print a one-time token instead of a secret. Within a day, the device "
+                + "exchanges it for its own credential.",
         };
         (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new(
-            "enrol", "Prints a device's secret, once; a credential it had before is void.")
-        {
-            data, device, token,
-        };
+        Command command = new("enrol", EnrolHelp) { data, device, token };
+        command.Aliases.Add("enroll");
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
@@ -49,18 +91,14 @@ internal static class DeviceCommand
     private static Command Revoke()
     {
         (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new(
-            "revoke", "Disconnects a device and makes whatever it can show void.")
-        {
-            data, device,
-        };
+        Command command = new("revoke", RevokeHelp) { data, device };
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             await control.RevokeAsync(kind, id, stop);
-            Console.WriteLine($"{kind}/{id} is revoked.");
+            Console.WriteLine($"Revoked {kind}/{id}.");
             return ExitCodes.Passed;
         });
         return command;
@@ -69,18 +107,14 @@ internal static class DeviceCommand
     private static Command Erase()
     {
         (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new(
-            "erase", "Forgets a revoked car: what it said, and which trips were its own.")
-        {
-            data, device,
-        };
+        Command command = new("erase", EraseHelp) { data, device };
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             await control.EraseAsync(kind, id, stop);
-            Console.WriteLine($"{kind}/{id} is erased.");
+            Console.WriteLine($"Erased {kind}/{id}.");
             return ExitCodes.Passed;
         });
         return command;
@@ -89,16 +123,18 @@ internal static class DeviceCommand
     private static Command List()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new("list", "Shows which devices may connect, and with what.") { data };
+        Command command = new("list", ListHelp) { data };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            Table table = new Table().AddColumns("device", "credential", "until")
+            Table table = new Table().AddColumns("device", "credential", "expires")
                 .Border(TableBorder.None);
             foreach (DeviceAnswer each in await control.DevicesAsync(stop))
             {
-                table.AddRow($"{each.Kind}/{each.Id}", each.Credential, each.Until ?? "");
+                string expires =
+                    each.Until is { } until ? Display.Time(Timestamp.Parse(until)) : "";
+                table.AddRow($"{each.Kind}/{each.Id}", each.Credential, expires);
             }
 
             AnsiConsole.Write(table);
@@ -110,11 +146,7 @@ internal static class DeviceCommand
     private static Command Authority()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new(
-            "authority", "Prints the certificate that devices trust the broker by.")
-        {
-            data,
-        };
+        Command command = new("authority", AuthorityHelp) { data };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control =
@@ -128,7 +160,8 @@ internal static class DeviceCommand
     private static (Option<DirectoryInfo> Data, Argument<string> Device) Common() =>
         (Options.Data(), new Argument<string>("device")
         {
-            Description = "kind/id: car or station, and 1 to 40 characters of a-z, 0-9 and '-'.",
+            Description = "car/ID or station/ID. The ID has 1 to 40 characters of a-z, 0-9 and "
+                + "'-'.",
         });
 
     private static (string Kind, string Id) Device(string given)
@@ -138,6 +171,7 @@ internal static class DeviceCommand
             && IdRules.IsName(parts[1])
             ? (parts[0], parts[1])
             : throw new UserException(
-                ExitCodes.Usage, $"'{given}': allowed are {DeviceAddress.UserAllowed}.");
+                ExitCodes.Usage, $"'{given}' is not a device. Use car/ID or station/ID, where ID "
+                    + $"has {IdRules.NameAllowed}.");
     }
 }

@@ -7,14 +7,14 @@ using Tomada.Node.Common;
 namespace Tomada.Cli.Commands;
 
 /// <summary>
-/// Where a new node listens: neighbouring ports that were free, and that stay its own, for
-/// stations, cars and other companies look for it there after each start.
+/// Picks consecutive free ports for a new node. They are saved, because devices and other companies
+/// expect the same ports after a restart.
 /// </summary>
 internal sealed class FreeAddresses
 {
     private const int Count = 4;
 
-    // Below those that systems lend to outgoing connections.
+    // Below the ephemeral ports that systems use for outgoing connections.
     private const int PortMin = 10_000;
     private const int PortMax = 32_000;
     private const int TriesMax = 100;
@@ -23,24 +23,23 @@ internal sealed class FreeAddresses
 
     private FreeAddresses(int first) => _first = first;
 
-    /// <summary>For people, so it comes first.</summary>
+    /// <summary>The first port, because people type it.</summary>
     public IPEndPoint Http => new(IPAddress.Loopback, _first);
 
     public IPEndPoint Control => new(IPAddress.Loopback, _first + 1);
 
     public IPEndPoint Mqtt => new(IPAddress.Loopback, _first + 2);
 
-    /// <summary>Where the others hear the announcements; without any, where they shall connect.
-    /// </summary>
-    /// <param name="interface">Of the announcements; null for none.</param>
-    /// <param name="isAdvertised">Whether others are told another address.</param>
+    /// <summary>Returns the peer address, on the multicast interface if there is one.</summary>
+    /// <param name="interface">The multicast interface, or null.</param>
+    /// <param name="isAdvertised">Whether the node advertises another address.</param>
     public IPEndPoint Peer(string? @interface, bool isAdvertised) => new(
         @interface is not null ? LocalInterface.Find(@interface)?.Address ?? IPAddress.Any
             : isAdvertised ? IPAddress.Any
             : IPAddress.Loopback,
         _first + 3);
 
-    /// <exception cref="UserException">This machine has none left.</exception>
+    /// <exception cref="UserException">No free range was found.</exception>
     public static FreeAddresses Draw()
     {
         for (int i = 0; i < TriesMax; i++)
@@ -54,8 +53,8 @@ internal sealed class FreeAddresses
         }
 
         throw UserException.Configuration(
-            $"no {Count} neighbouring ports from {PortMin} to {PortMax} are free here; name others "
-            + "with --http, --control, --mqtt and --peer");
+            $"Cannot find {Count} consecutive free ports from {PortMin} to {PortMax}. Choose "
+            + "addresses with --http, --control, --mqtt and --peer.");
     }
 
     private static bool IsFree(int port)

@@ -16,13 +16,19 @@ internal static class InitCommand
 {
     private const string Help =
         """
-        Writes a company's configuration and keys into a new data directory. Where the node listens
-        is chosen once and kept, so that stations, cars and companies find it after each start.
-        Example: tomada init --data aratu --company br-aaa --name "Aratu Energia" \
-                   --network nordeste --code caju-2026-mangue --founders 3 --interface eth0
+        Create a data directory with a company's configuration and keys.
+
+        The command writes tomada.json, keys/ and control.token. It picks free ports for the
+        addresses that you leave out and saves them, so they stay the same after a restart. The
+        first company omits --code and gives the generated invitation code to the others.
+
+        Examples:
+          tomada init --data aratu --company br-aaa --name "Aratu Energia" --network nordeste
+          tomada init --data baoba --company br-bbb --name "Baobá Recarga" \
+              --network nordeste --code CODE --founders 3 --interface eth0
         """;
 
-    /// <summary>As an interface: no announcements; then there are seeds.</summary>
+    /// <summary>The interface name that turns multicast off.</summary>
     private const string NoInterface = "none";
 
     private static readonly Option<DirectoryInfo> s_data = Options.Data();
@@ -30,67 +36,70 @@ internal static class InitCommand
     private static readonly Option<CompanyId> s_company = Options.Company();
 
     private static readonly Option<string> s_name =
-        new("--name") { Description = "The company's name for people.", Required = true };
+        new("--name") { Description = "The company's display name.", Required = true };
 
     private static readonly Option<string> s_network =
-        new("--network") { Description = "The network's name.", Required = true };
+        new("--network") { Description = "The network's name. Every member must use the same "
+            + "one.", Required = true };
 
     private static readonly Option<string?> s_code = new("--code")
     {
         Description =
-            "The invitation code that the founders share; "
-            + $"{NetworkConfig.CodeBytesMin} characters or more. A new one is made and told "
-            + "when it is left out: the first company does so, the others write it here.",
+            $"The invitation code that all members share, at least {NetworkConfig.CodeBytesMin} "
+            + "characters. Default: generate a code and print it.",
     };
 
     private static readonly Option<bool> s_hideCode = new("--hide-code")
     {
-        Description = "Writes a hash of the code into tomada.json instead of the code.",
+        Description = "Store a hash of the invitation code in tomada.json instead of the code.",
     };
 
     private static readonly Option<int> s_founders = new("--founders")
     {
-        Description = "How many companies found the network; 1 to 100.",
+        Description = "The number of companies that create the network, 1 to 100.",
         DefaultValueFactory = _ => 3,
     };
 
     private static readonly Option<bool> s_simulated = new("--simulated")
     {
         Description =
-            "The network's clock may run faster than the world's; for demonstrations only.",
+            "Let the members speed up the ledger clock with the rule clockFactor. For demos and "
+            + "tests only.",
     };
 
     private static readonly Option<AdmissionPolicy> s_admission = new("--admission")
     {
-        Description = "Who lets newcomers in: the operator, or whoever proves the code "
-            + "(invited) and was never a member.",
+        Description = "How this company votes on new members: by 'tomada network approve' "
+            + "(operator), or automatically for any new company that proves the invitation code "
+            + "(invited).",
         DefaultValueFactory = _ => AdmissionPolicy.Operator,
     };
 
     private static readonly Option<IPAddress> s_group = new("--group")
     {
-        Description = "IPv4 multicast group of the announcements.",
+        Description = "The IPv4 multicast group for discovering other nodes.",
         DefaultValueFactory = _ => IPAddress.Parse("239.255.84.68"),
         CustomParser = result => OptionValue.Parse(result, IPAddress.Parse),
     };
 
     private static readonly Option<int> s_port = new("--port")
     {
-        Description = "UDP port of the announcements.",
+        Description = "The UDP port for discovering other nodes.",
         DefaultValueFactory = _ => 8468,
     };
 
     private static readonly Option<string> s_interface = new("--interface")
     {
-        Description = "Name or address of the interface where companies find and reach each "
-            + "other, for example eth0; lo stays on this machine, none announces nothing.",
+        Description = "The name or address of the network interface on which nodes discover and "
+            + "reach each other, such as eth0. 'lo' stays on this machine. 'none' turns multicast "
+            + "off.",
         DefaultValueFactory = _ => "lo",
     };
 
     private static readonly Option<HostPort[]> s_seeds = new("--seed")
     {
-        Description = "Another node's peer endpoint, host:port, where multicast does not reach; "
-            + "may be given several times.",
+        Description = "The peer address (host:port) of another node that multicast does not reach. "
+            + "Repeat the option for several nodes. Default: none.",
         CustomParser = result =>
             [.. result.Tokens.Select(
                 each => OptionValue.Parse(result, HostPort.Parse, each.Value)!)],
@@ -98,8 +107,8 @@ internal static class InitCommand
 
     private static readonly Option<HostPort?> s_advertise = new("--advertise")
     {
-        Description = "Where the other nodes shall connect, host:port, when that is not where "
-            + "this one listens.",
+        Description = "The address (host:port) at which other nodes connect to this one, for "
+            + "example behind NAT. Default: the address of --peer.",
         CustomParser = result => OptionValue.Parse(result, HostPort.Parse),
     };
 
@@ -107,20 +116,20 @@ internal static class InitCommand
         Listen("--peer", "other companies' nodes", "the address of --interface");
 
     private static readonly Option<IPEndPoint?> s_mqtt =
-        Listen("--mqtt", "the company's cars and stations", "this machine alone");
+        Listen("--mqtt", "the MQTT broker", "127.0.0.1");
 
     private static readonly Option<IPEndPoint?> s_http =
-        Listen("--http", "the page and the public API", "this machine alone");
+        Listen("--http", "the web apps and the public API", "127.0.0.1");
 
     private static readonly Option<PageOrigin?> s_page = new("--page")
     {
-        Description = "Where people open the page, as https://aratu.example, when a web proxy "
-            + "stands in front of --http.",
+        Description = "The public URL of the web apps behind a reverse proxy, such as "
+            + "https://aratu.example. Default: the address of --http.",
         CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
     };
 
     private static readonly Option<IPEndPoint?> s_control =
-        Listen("--control", "the company's own control API", "this machine alone");
+        Listen("--control", "the control API and the staff app", "127.0.0.1");
 
     public static Command Create()
     {
@@ -169,15 +178,16 @@ internal static class InitCommand
     /// <summary>
     /// Writes configuration and keys; an existing directory with either is left as it is.
     /// </summary>
-    private static int Init(string directory, bool tellsCode, bool hidesCode, NodeConfig config)
+    private static int Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
     {
         if (File.Exists(Path.Combine(directory, NodeConfig.FileName)) || NodeKeys.Exist(directory))
         {
             throw UserException.Configuration(
-                $"{directory} is a data directory already; nothing was changed.");
+                $"{directory} is already a data directory, so nothing was changed. Choose another "
+                + "--data, or edit its tomada.json.");
         }
 
-        // The file's own reader judges the values, so that init never writes what node refuses.
+        // Validate with the file's own parser, so that init never writes what node rejects.
         byte[] json = NodeConfig.Codec.EncodeJson(config);
         if (!NodeConfig.TryParse(json, out _, out string? why))
         {
@@ -187,21 +197,25 @@ internal static class InitCommand
         (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
         using NodeKeys keys = NodeKeys.Create(directory, config.Company, TimeProvider.System);
         ControlToken.LoadOrCreate(directory);
-        Console.WriteLine($"{config.Company}: identity key {keys.IdentityKey}");
-        if (tellsCode)
+        Console.WriteLine($"Created the data directory for {config.Name} ({config.Company}).");
+        Console.WriteLine($"Identity key: {keys.IdentityKey}");
+        if (printsCode)
         {
             Console.WriteLine(
-                $"Invitation code, for the other companies alone: {config.Network.Code}");
+                $"Invitation code (share it only with the other members): {config.Network.Code}");
         }
 
-        Console.WriteLine($"Start its node with: tomada node --data {ShellWord.Of(directory)}");
-        Console.WriteLine(config.Page is { } page
-            ? $"Its page, when the network is formed: {page}/"
-            : config.Http.Listen.Port == 0
-            ? "It says where its page is when the network is formed."
-            : $"Its page, when the network is formed: {PageAddress.Of(config.Http.Listen)}");
+        Console.WriteLine($"Start the node with: tomada node --data {ShellWord.Of(directory)}");
+        Console.WriteLine($"Explorer, once the network exists: {ExplorerOf(config)}");
         return ExitCodes.Passed;
     }
+
+    private static string ExplorerOf(NodeConfig config) => config switch
+    {
+        { Page: { } page } => $"{page}/",
+        { Http.Listen.Port: 0 } => "see 'tomada network status'",
+        _ => $"{PageAddress.Of(config.Http.Listen)}",
+    };
 
     private static NetworkConfig HashedOf(NetworkConfig network) => network with
     {
@@ -209,15 +223,15 @@ internal static class InitCommand
         CodeHash = InvitationHash.Of(network.Name, network.Code!),
     };
 
-    /// <summary>A hundred bits that can be read out over a telephone.</summary>
+    /// <summary>Generates about 100 random bits that are easy to read out by phone.</summary>
     private static string NewCode() => string.Join('-', Enumerable.Range(0, 4).Select(
         _ => RandomNumberGenerator.GetString("abcdefghjkmnpqrstuvwxyz23456789", 5)));
 
     private static Option<IPEndPoint?> Listen(string name, string what, string otherwise) =>
         new(name)
         {
-            Description = $"Address and port for {what}. Default: {otherwise}, at a free port that "
-                + "is kept; port 0 takes another one at each start.",
+            Description = $"The IP:port for {what}. Port 0 picks a new port at each start. "
+                + $"Default: {otherwise} with a free port.",
             CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
 }

@@ -8,7 +8,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>How an operator invites, joins, votes, goes, and changes keys.</summary>
+/// <summary>The commands that invite, join, vote on members, leave and rotate keys.</summary>
 internal static class NetworkChanges
 {
     public static IEnumerable<Command> Create() =>
@@ -17,24 +17,23 @@ internal static class NetworkChanges
         Join(),
         Proposals(),
         Approve(),
-        PutOut("suspend", "Votes that a member votes no more until it is admitted again."),
-        PutOut("remove", "Votes that a member is put out."),
+        Exclude("suspend", NetworkHelp.Suspend),
+        Exclude("remove", NetworkHelp.Remove),
         Replace(),
-        Change("leave", "Leaves the network; what is open goes on to its end."),
-        RotateKey("rotate-key"),
+        Change("leave", NetworkHelp.Leave),
+        RotateKey("network", "rotate-key"),
         Abandon(),
     ];
 
-    /// <summary>A new key in place of one of the three: also <c>tomada keys rotate</c>.</summary>
-    public static Command RotateKey(string name)
+    /// <summary>Creates the key rotation command, also used as <c>tomada keys rotate</c>.</summary>
+    public static Command RotateKey(string group, string name)
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<KeyKind> key = new("key")
         {
-            Description = "identity, voting or tls. The node makes the new key and takes it over "
-                + "when the ledger names it.",
+            Description = "The key to replace: identity, voting or tls.",
         };
-        Command command = new(name, "Puts a new key in place of an old one.") { data, key };
+        Command command = new(name, NetworkHelp.RotateKey($"{group} {name}")) { data, key };
         command.SetAction((parsed, stop) => SubmitAsync(
             parsed.GetRequiredValue(data),
             "rotate-key",
@@ -46,35 +45,37 @@ internal static class NetworkChanges
         return command;
     }
 
-    /// <summary>One line on an open change: what, how many votes, and for whom it waits.</summary>
+    /// <summary>Describes an open proposal: the change, its progress and its ID.</summary>
     public static string Describe(ProposalAnswer proposal)
     {
         string whom = (proposal.Leaving, proposal.Joining) switch
         {
-            ({ } leaving, { } joining) => $"{leaving} by {joining}",
+            ({ } leaving, { } joining) => $"{leaving} with {joining}",
             ({ } leaving, null) => leaving,
             (null, { } joining) => joining,
             _ => proposal.ProposedBy,
         };
-        string waits = !proposal.Approved
-            ? $"{proposal.Votes.Length} of {proposal.VotesNeeded} votes"
-            : proposal.Ready.Length < proposal.ReadyNeeded
-                ? $"approved; {proposal.Ready.Length} of {proposal.ReadyNeeded} ready, "
-                    + $"waits for {string.Join(", ", proposal.Awaited)}"
-                : "approved and ready; its turn comes";
-        string keys = proposal.JoiningIdentity is { } key ? $", identity {key}" : "";
-        return $"{proposal.Kind} {whom}: {waits} (proposal {proposal.Id}{keys})";
+        string key = proposal.JoiningIdentity is { } joins ? $"\n  identity key {joins}" : "";
+        return $"{proposal.Kind} {whom}: {Progress(proposal)}\n  ID {proposal.Id}{key}";
+    }
+
+    private static string Progress(ProposalAnswer proposal)
+    {
+        if (!proposal.Approved)
+        {
+            return $"{proposal.Votes.Length} of {proposal.VotesNeeded} votes";
+        }
+
+        return proposal.Ready.Length < proposal.ReadyNeeded
+            ? $"approved; {proposal.Ready.Length} of {proposal.ReadyNeeded} nodes ready, "
+                + $"waiting for {string.Join(", ", proposal.Awaited)}"
+            : "approved and ready; waiting for its turn";
     }
 
     private static Command Invite()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new(
-            "invite",
-            "Prints an invitation: give it and, apart from it, the network's code to a newcomer.")
-        {
-            data,
-        };
+        Command command = new("invite", NetworkHelp.Invite) { data };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control = Open(parsed.GetRequiredValue(data));
@@ -84,8 +85,9 @@ internal static class NetworkChanges
                 && !invitation.IsReachable)
             {
                 await Console.Error.WriteLineAsync(
-                    "tomada: it names no address that another machine reaches. Write 'advertise' "
-                    + "into tomada.json, or give the newcomer a seed.");
+                    "tomada: warning: the invitation has no address that another machine can "
+                    + "reach.\nSet 'advertise' in tomada.json, or give the new member a seed "
+                    + "address.");
             }
 
             return ExitCodes.Passed;
@@ -98,10 +100,9 @@ internal static class NetworkChanges
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> invitation = new("invitation")
         {
-            Description = "What a member's 'tomada network invite' printed.",
+            Description = "The line that a member printed with 'tomada network invite'.",
         };
-        Command command = new(
-            "join", "Accepts an invitation; the members then decide.") { data, invitation };
+        Command command = new("join", NetworkHelp.Join) { data, invitation };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control = Open(parsed.GetRequiredValue(data));
@@ -110,7 +111,7 @@ internal static class NetworkChanges
                 ["invitation"] = parsed.GetRequiredValue(invitation),
             }, stop);
             Console.WriteLine(
-                "Accepted. The node takes over the ledger; the members decide on its admission.");
+                "Invitation accepted. The members must now approve this company.");
             return ExitCodes.Passed;
         });
         return command;
@@ -119,7 +120,7 @@ internal static class NetworkChanges
     private static Command Proposals()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new("proposals", "Lists what is about to change.") { data };
+        Command command = new("proposals", NetworkHelp.Proposals) { data };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control = Open(parsed.GetRequiredValue(data));
@@ -129,7 +130,7 @@ internal static class NetworkChanges
                 Console.WriteLine(Describe(each));
             }
 
-            Console.WriteLine($"{network.Proposals.Length} open");
+            Console.WriteLine($"Open proposals: {network.Proposals.Length}");
             return ExitCodes.Passed;
         });
         return command;
@@ -140,10 +141,9 @@ internal static class NetworkChanges
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> what = new("what")
         {
-            Description = "A company at the door, or the id of a proposal.",
+            Description = "The company ID of a candidate, or the ID of a proposal.",
         };
-        Command command = new(
-            "approve", "Votes for a newcomer, or for an open proposal.") { data, what };
+        Command command = new("approve", NetworkHelp.Approve) { data, what };
         command.SetAction((parsed, stop) =>
         {
             string named = parsed.GetRequiredValue(what);
@@ -154,10 +154,10 @@ internal static class NetworkChanges
         return command;
     }
 
-    private static Command PutOut(string name, string description)
+    private static Command Exclude(string name, string description)
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> company = new("company") { Description = "The member's id." };
+        Argument<string> company = new("company") { Description = "The member's company ID." };
         Option<string> reason = Reason();
         Command command = new(name, description) { data, company, reason };
         command.SetAction((parsed, stop) => SubmitAsync(
@@ -175,18 +175,15 @@ internal static class NetworkChanges
     private static Command Replace()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> company = new("company") { Description = "The member that goes." };
+        Argument<string> company = new("company") { Description =
+            "The company ID of the member to remove." };
         Option<string> with = new("--with")
         {
-            Description = "The company at the door that comes in its place.",
+            Description = "The company ID of the candidate that takes its place.",
             Required = true,
         };
         Option<string> reason = Reason();
-        Command command = new(
-            "replace", "Votes that one goes and one comes; the number of members stays.")
-        {
-            data, company, with, reason,
-        };
+        Command command = new("replace", NetworkHelp.Replace) { data, company, with, reason };
         command.SetAction((parsed, stop) => SubmitAsync(
             parsed.GetRequiredValue(data),
             "replace",
@@ -212,18 +209,12 @@ internal static class NetworkChanges
     private static Command Abandon()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new(
-            "abandon",
-            "Gives up a founding that never completes, and forgets what others said they had "
-            + "founded; only when those founders are gone for ever.")
-        {
-            data,
-        };
+        Command command = new("abandon", NetworkHelp.Abandon) { data };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control = Open(parsed.GetRequiredValue(data));
             await control.OrderAsync("abandon", [], stop);
-            Console.WriteLine("Abandoned.");
+            Console.WriteLine("Abandoned the attempt to create a network.");
             return ExitCodes.Passed;
         });
         return command;
@@ -231,7 +222,8 @@ internal static class NetworkChanges
 
     private static Option<string> Reason() => new("--reason")
     {
-        Description = "Why, for people; it stands on the ledger. At most 50 characters are kept.",
+        Description = "The reason, which is public on the ledger. Only the first 50 characters are "
+            + "kept.",
         DefaultValueFactory = _ => "no reason given",
     };
 

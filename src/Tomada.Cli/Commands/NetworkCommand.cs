@@ -1,24 +1,25 @@
 using System.CommandLine;
 using System.Net;
-using Spectre.Console;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Consensus;
 using Tomada.Node.Configuration;
+using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>
-/// <c>tomada network</c>: how the network stands, as this company's node sees it, and what its
-/// operator does about the members.
-/// </summary>
+/// <summary><c>tomada network</c>: shows the network's status and manages its members.</summary>
 internal static class NetworkCommand
 {
+    private const int LabelWidth = 17;
+    private const int LineWidth = 100;
+    private const string None = "none";
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command status = new("status", "Shows the network as the company's node sees it.") { data };
+        Command status = new("status", NetworkHelp.Status) { data };
         status.SetAction(async (parsed, stop) =>
         {
             string directory = parsed.GetRequiredValue(data).FullName;
@@ -29,7 +30,7 @@ internal static class NetworkCommand
                 NodeEndpoints.TryLoad(directory)?.Http);
             return ExitCodes.Passed;
         });
-        Command network = new("network", "Looks after the network and its members.")
+        Command network = new("network", "Show the network's status and manage its members.")
         {
             status, NetworkUpgrade.Create(),
         };
@@ -43,95 +44,115 @@ internal static class NetworkCommand
 
     private static void Show(StatusAnswer status, NetworkAnswer network, string? page)
     {
-        Table table = new Table().HideHeaders().AddColumns("", "").Border(TableBorder.None);
-        Row(table, "company", status.Company);
-        Row(table, "phase", status.Phase);
+        Row("company", Named(network, status.Company));
+        Row("phase", status.Phase);
         if (status.Members.Length == 0)
         {
-            Row(table, "found so far", string.Join(", ", status.Candidates));
-            Row(table, "founding", network.Founding);
+            Row("founding", network.Founding);
         }
         else
         {
-            ShowLedger(table, status, network);
+            ShowMembers(status, network);
+            ShowLedger(status, network);
         }
 
-        foreach (CandidateAnswer candidate in network.Candidates)
+        foreach (CandidateAnswer each in network.Candidates)
         {
             Row(
-                table,
-                "at the door",
-                $"{candidate.Company} '{candidate.Name}', identity {candidate.IdentityKey}");
+                status.Members.Length == 0 ? "connected" : "candidate",
+                $"{each.Company} ({each.Name})\n  identity key {each.IdentityKey}");
         }
 
         foreach (ProposalAnswer proposal in network.Proposals)
         {
-            Row(table, "pending", NetworkChanges.Describe(proposal));
+            Row("proposal", NetworkChanges.Describe(proposal));
         }
 
         foreach (string trouble in network.Troubles)
         {
-            Row(table, "trouble", trouble);
+            Row("warning", trouble);
         }
 
         if (page is not null)
         {
-            Row(table, "page", $"{PageAddress.Of(IPEndPoint.Parse(page))}");
+            Row("explorer", $"{PageAddress.Of(IPEndPoint.Parse(page))}");
         }
-
-        AnsiConsole.Write(table);
     }
 
-    private static void ShowLedger(Table table, StatusAnswer status, NetworkAnswer network)
+    private static void ShowMembers(StatusAnswer status, NetworkAnswer network)
     {
         int n = status.Members.Length;
-        Row(table, "network", status.Network);
-        Row(table, "members", string.Join(", ", status.Members));
-        Row(table, "reachable", string.Join(", ", status.Reachable));
-        Row(table, "crashes survived", $"{Quorum.CrashesSurvived(n)} of {n}");
-        Row(table, "liars tolerated", Liars(n));
-        Row(table, "block", $"{status.Height} {status.Tip}");
+        Row("network", status.Network);
+        Row("members", List(status.Members.Select(each => Named(network, each))));
+        Row("reachable", List(status.Reachable));
+        Row("may be down", $"{Quorum.CrashesSurvived(n)} of {n}");
+        Row(
+            "may be Byzantine",
+            $"{Quorum.Faults(n)} of {n}; a fork takes {Quorum.LiarsToFork(n)} and leaves proof");
+        Row("proven faulty", status.Guilty.Length == 0
+            ? None : $"{List(status.Guilty)}; the proof is at /v1/evidence");
+        foreach (PartyAnswer party in network.Parties)
+        {
+            string since = Display.Time(Timestamp.Parse(party.Since));
+            string open = party.Open ? "; it still has open business" : "";
+            Row("former member", $"{party.Company}, {party.Status} since {since}{open}");
+        }
+    }
+
+    private static void ShowLedger(StatusAnswer status, NetworkAnswer network)
+    {
+        Row("block", $"{status.Height} {status.Tip}");
         if (status.NetworkHeight > status.Height)
         {
-            Row(table, "catching up", $"{status.NetworkHeight - status.Height} blocks to go");
+            long behind = status.NetworkHeight - status.Height;
+            Row("catching up", $"{Display.Count(behind, "block")} to go");
         }
 
-        Row(table, "state root", status.StateRoot);
+        Row("state root", status.StateRoot);
         if (network.Upgrade is { } upgrade)
         {
-            Row(table, "edition", NetworkUpgrade.Describe(upgrade));
+            Row("edition", NetworkUpgrade.Describe(upgrade));
         }
 
-        Row(table, "ledger clock", $"{status.LedgerNow} at factor {status.ClockFactor}");
-        Row(table, "waiting", $"{status.Pending}");
-        Row(table, "guilty", status.Guilty.Length == 0
-            ? "nobody" : $"{string.Join(", ", status.Guilty)}; see /v1/evidence");
+        string speed = status.ClockFactor == 1 ? "" : $" (clock factor {status.ClockFactor})";
+        Row("ledger time", Display.Time(Timestamp.Parse(status.LedgerNow)) + speed);
+        Row("pending", Display.Count(status.Pending, "transaction"));
         if (status.NotVoting.Length > 0)
         {
-            Row(table, "does not vote", status.NotVoting);
+            Row("not voting", status.NotVoting);
         }
 
         foreach (string problem in status.Problems)
         {
-            Row(table, "problem", problem);
-        }
-
-        foreach (PartyAnswer party in network.Parties)
-        {
-            string open = party.Open ? "; something of it is open" : "";
-            Row(
-                table,
-                "was a member",
-                $"{party.Company}, {party.Status} since {party.Since}{open}");
+            Row("problem", problem);
         }
     }
 
-    private static string Liars(int n)
+    private static string Named(NetworkAnswer network, string company) =>
+        network.Names?.GetValueOrDefault(company) is { } name ? $"{company} ({name})" : company;
+
+    private static string List(IEnumerable<string> items) =>
+        string.Join(", ", items.DefaultIfEmpty(None));
+
+    /// <summary>Prints a labeled value. Lines wrap at spaces, so that a key stays whole.</summary>
+    private static void Row(string label, string value)
     {
-        string fork = $"{Quorum.Faults(n)}; a fork needs {Quorum.LiarsToFork(n)} and proves them";
-        return n == 3 ? $"{fork}. Three survive a crash, not a liar" : fork;
-    }
+        foreach (string paragraph in value.Split('\n'))
+        {
+            string line = label.PadRight(LabelWidth);
+            label = "";
+            foreach (string word in paragraph.Split(' '))
+            {
+                if (line.Length > LabelWidth && line.Length + 1 + word.Length > LineWidth)
+                {
+                    Console.WriteLine(line);
+                    line = new string(' ', LabelWidth);
+                }
 
-    private static void Row(Table table, string name, string value) =>
-        table.AddRow(new Text(name, new Style(decoration: Decoration.Dim)), new Text(value));
+                line += $" {word}";
+            }
+
+            Console.WriteLine(line);
+        }
+    }
 }

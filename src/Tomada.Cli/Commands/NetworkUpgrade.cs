@@ -7,45 +7,49 @@ using Tomada.Common;
 namespace Tomada.Cli.Commands;
 
 /// <summary>
-/// <c>tomada network upgrade</c>: who could follow the next edition of the rules, and the vote.
+/// <c>tomada network upgrade</c>: shows who supports the next edition, and votes for it.
 /// </summary>
 internal static class NetworkUpgrade
 {
     private const string Description =
         """
-        Shows what each member's program can do, and votes for the next edition of the rules.
+        Vote for the next edition of the ledger rules.
 
-        It does not vote while a member would be left behind: one whose program does not know that
-        edition, or that this node has not heard. When a quorum has voted, the edition is raised.
+        An edition is a version of the ledger rules. The command lists the newest edition that
+        each member's software supports. It votes only if every member supports the next edition
+        and has connected since this node started. A quorum of votes raises the edition, which
+        cannot be undone.
+
+        Exit codes: 0 voted, or nothing to vote for; 1 a member is not ready, or the vote was
+        rejected.
 
         Examples:
-          tomada network upgrade --data aratu --dry-run     only shows who is ready
-          tomada network upgrade --data aratu               votes when everybody is
-
-        Exit codes: 0 voted, or nothing to vote for; 1 a member would be left behind, or the vote
-        was refused.
+          tomada network upgrade --data aratu --dry-run
+          tomada network upgrade --data aratu
         """;
 
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Option<bool> look = new("--dry-run") { Description = "Shows who is ready; no vote." };
+        Option<bool> dryRun =
+            new("--dry-run") { Description = "Show which members are ready, "
+            + "without voting." };
         Option<bool> force = new("--force")
         {
-            Description = "Votes although a member would be left behind. Its node stops taking "
-                + "part until its program is updated.",
+            Description = "Vote even if a member is not ready. Its node stops taking part until it "
+                + "is updated.",
         };
         Option<FileInfo?> json = new("--json")
         {
-            Description = "Also writes how it stands afterwards to this file, for programs.",
+            Description = "Also write the resulting status to this file as JSON.",
         };
-        Command command = new("upgrade", Description) { data, look, force, json };
+        Command command = new("upgrade", Description) { data, dryRun, force, json };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             int ended = await RunAsync(
-                control, parsed.GetValue(look), parsed.GetValue(force), stop);
+                control, parsed.GetValue(dryRun), parsed.GetValue(force), stop);
             if (parsed.GetValue(json) is { } file)
             {
                 await JsonFile.WriteAsync(
@@ -57,45 +61,45 @@ internal static class NetworkUpgrade
         return command;
     }
 
-    /// <summary>The edition in force, in words for <c>tomada network status</c>.</summary>
+    /// <summary>Describes the current edition for <c>tomada network status</c>.</summary>
     public static string Describe(UpgradeAnswer upgrade) => upgrade.Next is null
         ? $"{upgrade.Edition}"
-        : $"{upgrade.Edition}; {upgrade.Next} can be voted for, see 'tomada network upgrade'";
+        : $"{upgrade.Edition}; edition {upgrade.Next} is available, see 'tomada network upgrade'";
 
     private static async Task<int> RunAsync(
-        ControlClient control, bool isLook, bool isForced, CancellationToken stop)
+        ControlClient control, bool isDryRun, bool isForced, CancellationToken stop)
     {
         UpgradeAnswer before = await AskAsync(control, stop);
         Show(before);
         string behind = string.Join(", ", before.LeftBehind.Select(each => each.Company));
         if (before.Next is not { } next)
         {
-            string from = before.From is { } block ? $" from block {block} on" : "";
+            string from = before.From is { } block ? $" from block {block}" : "";
             Console.WriteLine(behind.Length > 0
-                ? $"The network follows edition {before.Edition}{from}. Programs that are too old "
-                    + $"for it, or were not heard: {behind}."
-                : $"The network follows edition {before.Edition}{from}, the newest that this "
-                    + "program knows.");
+                ? $"The network is on edition {before.Edition}{from}. These members are out of "
+                    + $"date or have not connected: {behind}."
+                : $"The network is on edition {before.Edition}{from}, the newest that this version "
+                    + "supports.");
             return behind.Length > 0 ? ExitCodes.Failed : ExitCodes.Passed;
         }
 
         if (behind.Length > 0)
         {
-            Console.WriteLine($"Edition {next} would leave behind: {behind}.");
+            Console.WriteLine($"These members are not ready for edition {next}: {behind}.");
             if (!isForced)
             {
                 Console.WriteLine(
-                    "No vote: let them update their programs and be connected first, or vote with "
+                    "No vote was cast. Wait until they have updated and connected, or use "
                     + "--force.");
                 return ExitCodes.Failed;
             }
         }
 
-        if (isLook)
+        if (isDryRun)
         {
             string voters =
                 before.Votes.Length == 0 ? "" : $" ({string.Join(", ", before.Votes)})";
-            Console.WriteLine($"Everybody could follow edition {next}. Nothing was voted.");
+            Console.WriteLine($"Dry run: no vote was cast for edition {next}.");
             Console.WriteLine(
                 $"{before.Votes.Length} of {before.VotesNeeded} votes so far{voters}.");
             return ExitCodes.Passed;
@@ -122,38 +126,39 @@ internal static class NetworkUpgrade
 
         UpgradeAnswer after = await AskAsync(control, stop);
         Console.WriteLine(after.Edition < next
-            ? $"{after.Votes.Length} of {after.VotesNeeded} votes for edition {next}; it waits for "
+            ? $"{after.Votes.Length} of {after.VotesNeeded} votes for edition {next}. Waiting for "
                 + "other members to vote."
-            : $"Edition {next} is raised: blocks from {after.From} on follow it.");
+            : $"The network is on edition {next} from block {after.From}.");
         return ExitCodes.Passed;
     }
 
     private static async Task<UpgradeAnswer> AskAsync(
         ControlClient control, CancellationToken stop) =>
         (await control.NetworkAsync(stop)).Upgrade ?? throw UserException.Failed(
-            "the node has not entered its network yet, or runs a program without editions");
+            "This node is not in a network yet, or its version has no editions. Check 'tomada "
+            + "network status'.");
 
     private static void Show(UpgradeAnswer upgrade)
     {
         Table table = new Table().Border(TableBorder.None)
-            .AddColumns("member", "edition", "program", "heard");
+            .AddColumns("member", "edition", "version", "last seen");
         foreach (MemberProgramAnswer each in upgrade.Members)
         {
             table.AddRow(
                 new Text(each.Company),
                 new Text(each.Edition is { } edition ? $"{edition}" : "?"),
                 new Text(each.Version.Length > 0 ? each.Version : "?"),
-                new Text(Heard(each)));
+                new Text(LastSeen(each)));
         }
 
         AnsiConsole.Write(table);
     }
 
-    private static string Heard(MemberProgramAnswer member) => member switch
+    private static string LastSeen(MemberProgramAnswer member) => member switch
     {
         { Edition: null } => "not since this node started",
         { At: null } => "this node",
-        { Connected: true } => $"connected since {member.At:u}",
-        _ => $"last at {member.At:u}",
+        { Connected: true, At: { } at } => $"connected since {Display.Time(at)}",
+        { At: { } at } => Display.Time(at),
     };
 }

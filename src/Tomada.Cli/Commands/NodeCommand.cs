@@ -7,14 +7,21 @@ namespace Tomada.Cli.Commands;
 /// <summary><c>tomada node</c>: runs one company's node until it is stopped.</summary>
 internal static class NodeCommand
 {
+    private const string Help =
+        """
+        Run a company's node.
+
+        The node reads tomada.json from the data directory, logs to standard output and runs until
+        you press Ctrl-C or send SIGTERM. It writes the addresses that it listens on to
+        endpoints.json.
+
+        Example: tomada node --data aratu
+        """;
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command =
-            new("node", "Runs a company's node until Ctrl-C. Its addresses are in endpoints.json.")
-        {
-            data,
-        };
+        Command command = new("node", Help) { data };
         command.SetAction((parsed, stop) => RunAsync(parsed.GetRequiredValue(data).FullName, stop));
         return command;
     }

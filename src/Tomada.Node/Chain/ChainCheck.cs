@@ -65,18 +65,19 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
         ConsensusMessage.Decided? stored = ChainRows.Read(store, height);
         if (stored is null)
         {
-            return new ChainFault(height, null, "missing, or not what its checksum says");
+            return new ChainFault(height, null, "the block is missing or does not match its "
+                + "checksum");
         }
 
         if (!SealedBlock.TryRead(stored.Value, out SealedBlock? block))
         {
             return new ChainFault(
-                height, Differing(stored.Value), "its entries are not those that its seal binds");
+                height, Differing(stored.Value), "its entries do not match its header");
         }
 
         if (block.Seal.Height != height || (expected is { } tip && block.Seal.Previous != tip))
         {
-            return new ChainFault(height, null, "it does not follow from the block before");
+            return new ChainFault(height, null, "it does not follow from the previous block");
         }
 
         if (_state is null)
@@ -91,7 +92,8 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
         if (!BlockProof.Of(stored).Proves(
             block.Digest, height, members, new VoteVerifier(_state.Network, Ed25519.Verify)))
         {
-            return new ChainFault(height, null, "its certificate is not one of its members");
+            return new ChainFault(height, null, "its certificate is not signed by a quorum of the "
+                + "members");
         }
 
         if (!BlockExecution.TryApply(

@@ -190,23 +190,26 @@ internal sealed partial class ChainRepair(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{Count} blocks from {From} on, of those missing up to {To}, came from {Peer}.")]
+        Message = "Fetched {Count} missing blocks from {Peer}, starting at block {From}. The gap "
+            + "ends at block {To}.")]
     private static partial void LogFilled(
         ILogger logger, int count, long from, long to, CompanyId peer);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{From} sent block {Height} without a sound proof; another peer is asked.")]
+        Message = "{From} sent block {Height} without a valid certificate. Trying another peer.")]
     private static partial void LogRefused(ILogger logger, CompanyId from, long height);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Block {Height} cannot be put back yet: who decided it is not known here.")]
+        Message = "Cannot restore block {Height} yet, because this node does not know which "
+            + "members decided it.")]
     private static partial void LogUnknown(ILogger logger, long height);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "FORK: block {Height} of a peer is proven, and the stored block above hangs on "
-            + "another one. Keep both stores: the proofs convict who signed twice.")]
+        Message = "Fork detected: a peer has a certified block {Height}, but the next local block "
+            + "has a different parent. Keep both databases. They prove which members signed "
+            + "twice.")]
     private static partial void LogFork(ILogger logger, long height);
 }

@@ -17,7 +17,8 @@ namespace Tomada.Node.Chain;
 internal sealed partial class ChainStart(
     Replicator replicator, NodeStore store, IPeerChannel peers, ILogger logger)
 {
-    private const string MendingText = "this node fetches missing blocks and takes no part yet";
+    private const string RepairingText = "this node is fetching missing blocks; try again when it "
+        + "has caught up";
 
     private readonly List<ReplicatorInput> _kept = [];
     private SortedSet<CompanyId> _reachable = [];
@@ -40,7 +41,7 @@ internal sealed partial class ChainStart(
     public EndedTransaction Busy(SignedTransaction transaction) => new(
         transaction.Id,
         TransactionEnd.Busy,
-        replicator.Halt is null ? MendingText : RuleFault.HaltedText);
+        replicator.Halt is null ? RepairingText : RuleFault.HaltedText);
 
     /// <summary>
     /// Keeps who decides from now on, to check the certificates of old blocks by, and the state, to
@@ -56,7 +57,7 @@ internal sealed partial class ChainStart(
         if (!isKept && _keepsStates)
         {
             LogStatesStop(logger, block.Seal.Height, store.States.Failure
-                ?? "more blocks come than the disk takes");
+                ?? "blocks arrive faster than the disk can write them");
         }
 
         _keepsStates = isKept;
@@ -92,7 +93,9 @@ internal sealed partial class ChainStart(
             if (applied is null)
             {
                 throw new StoreCorruptException(
-                    $"Block {block.Height} in the store does not follow from the block before.");
+                    $"Block {block.Height} in node.db does not follow from the previous block. The "
+                    + "database may be corrupt. Keep a copy of the data directory, then run "
+                    + "'tomada rebuild --what state'.");
             }
 
             Remember(applied, isPatient: true);
@@ -114,7 +117,7 @@ internal sealed partial class ChainStart(
 
         if (!IsWhole && replicator.Halt is null)
         {
-            LogMending(logger, replicator.State.Height + 1, store.Chain.TipHeight);
+            LogRepairing(logger, replicator.State.Height + 1, store.Chain.TipHeight);
             if (replicator.State.Height + 1 < store.Chain.KeptHeight)
             {
                 LogNoSnapshot(logger, store.Chain.KeptHeight);
@@ -230,40 +233,41 @@ internal sealed partial class ChainStart(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "At block {Height}: executed what follows block {From} in {ElapsedMs} ms.")]
+        Message = "Loaded the ledger at block {Height}: replayed the blocks after {From} in "
+            + "{ElapsedMs} ms.")]
     private static partial void LogExecuted(
         ILogger logger, long height, long from, long elapsedMs);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Block {Height} does not match its checksum. It is set aside in the table "
-            + "'damaged', served to nobody, and asked of the peers.")]
+        Message = "Block {Height} does not match its checksum. It was moved to the table 'damaged' "
+            + "and will be fetched from a peer.")]
     internal static partial void LogDamaged(ILogger logger, long height);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The state after block {Height} cannot be proven later: {Why}.")]
+        Message = "State proofs will not be available for block {Height}: {Why}.")]
     private static partial void LogStatesStop(ILogger logger, long height, string why);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Blocks from {From} are missing below the stored tip {Tip}. This node does not "
-            + "vote before peers have sent them.")]
-    private static partial void LogMending(ILogger logger, long from, long tip);
+        Message = "Blocks are missing between block {From} and the newest stored block, {Tip}. "
+            + "This node will not vote until it has fetched them from its peers.")]
+    private static partial void LogRepairing(ILogger logger, long from, long tip);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "This node keeps blocks from {Height} on, and no snapshot to begin with is "
-            + "whole. Its peers send the chain from the beginning; to be faster, stop it, put "
-            + "snapshots.db back from a backup, and start it again.")]
+        Message = "This node has pruned the blocks before {Height} and has no intact snapshot, so "
+            + "it is fetching the whole chain from its peers. To recover faster, stop the node, "
+            + "restore snapshots.db from a backup and start it again.")]
     private static partial void LogNoSnapshot(ILogger logger, long height);
 
     [LoggerMessage(
-        Level = LogLevel.Information, Message = "Block {Height} is back, from {From}.")]
+        Level = LogLevel.Information, Message = "Restored block {Height} from {From}.")]
     private static partial void LogMended(ILogger logger, long height, CompanyId from);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{From} sent block {Height} without a sound proof; another peer is asked.")]
+        Message = "{From} sent block {Height} without a valid certificate. Trying another peer.")]
     private static partial void LogRefused(ILogger logger, CompanyId from, long height);
 }

@@ -75,7 +75,8 @@ internal sealed partial class EvidenceReporter(
         }
 
         TransactionResult result = await desk.SubmitAsync(body, stop);
-        LogReported(logger, id, result.Outcome?.Detail ?? result.Why ?? result.End.ToString());
+        string outcome = result.Explain();
+        LogReported(logger, id, outcome);
         _dueMs[id.ToString()] = NowMs() + (long)EvidenceLimits.ReportAgain.TotalMilliseconds;
     }
 
@@ -100,6 +101,8 @@ internal sealed partial class EvidenceReporter(
 
     private long NowMs() => wall.GetUtcNow().ToUnixTimeMilliseconds();
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Reported guilt {Guilt}: {Outcome}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Reported equivocation {Guilt} to the ledger: {Outcome}")]
     private static partial void LogReported(ILogger logger, GuiltId guilt, string outcome);
 }

@@ -110,7 +110,7 @@ internal sealed partial class HistoryFill(
         }
 
         _index.Fill(blocks);
-        Say("read", blocks[^1].Seal.Height, hole.To);
+        Report("read", blocks[^1].Seal.Height, hole.To);
         await RestAsync(stop);
         return true;
     }
@@ -143,7 +143,7 @@ internal sealed partial class HistoryFill(
                 _index.Fill(new MissingBlocks(hole.From, state.Height), retired);
             }
 
-            Say("executed", state.Height, hole.To);
+            Report("replayed", state.Height, hole.To);
             await (state.Height > from
                 ? RestAsync(stop)
                 : Task.Delay(NodeLimits.RepairPeriod, wall, stop));
@@ -163,7 +163,7 @@ internal sealed partial class HistoryFill(
                 parent, block, Ed25519.Verify, out applied, out string? why))
         {
             throw new StoreCorruptException(FormattableString.Invariant(
-                $"Block {stored.Height} in the store does not follow from its parent: {why}."));
+                $"Block {stored.Height} in node.db does not follow from its parent: {why}."));
         }
 
         return applied!;
@@ -185,7 +185,7 @@ internal sealed partial class HistoryFill(
 
     private Task RestAsync(CancellationToken stop) => Task.Delay(_worked.Elapsed, wall, stop);
 
-    private void Say(string how, long height, long last)
+    private void Report(string how, long height, long last)
     {
         if (wall.GetElapsedTime(_said) >= HistoryLimits.SayPeriod)
         {
@@ -196,13 +196,13 @@ internal sealed partial class HistoryFill(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The index of the history is made again from the stored blocks: {How} up to "
-            + "block {Height} of {Last}. The public API shows what is already there.")]
+        Message = "Rebuilding history.db: {How} the blocks up to {Height} of {Last}. Until it is "
+            + "complete, the public API shows only part of the history.")]
     private static partial void LogProgress(ILogger logger, string how, long height, long last);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "The index of the history is not made any further: {Why} Start the node again; "
-            + "if it stays so, stop it and delete history.db.")]
+        Message = "Stopped rebuilding history.db: {Why} Restart the node. If the error returns, "
+            + "stop the node and delete history.db.")]
     private static partial void LogFailed(ILogger logger, string why);
 }

@@ -39,7 +39,8 @@ public sealed class LedgerClient
     internal const int Lane = 0;
 
     private const string UndecidedText =
-        "no block decided it in time; it may still be found on the ledger, so ask there first";
+        "timed out waiting for a block; the transaction may still be applied, so look it up on the "
+        + "ledger before you submit it again";
 
     private readonly
         ConcurrentDictionary<TransactionId, TaskCompletionSource<TransactionResult>> _waiting = [];
@@ -125,7 +126,8 @@ public sealed class LedgerClient
         {
             // Before a number is taken: numbers that lead nowhere would leave gaps in the lane.
             return new TransactionResult(
-                default, TransactionEnd.Busy, null, [], 0, -1, "too many wait; try again later");
+                default, TransactionEnd.Busy, null, [], 0, -1,
+                    "too many transactions are waiting; try again later");
         }
 
         TaskCompletionSource<TransactionResult> end =
@@ -309,7 +311,7 @@ public sealed class FollowerTooSlowException : Exception
 
     /// <param name="height">The first block that is missing.</param>
     public FollowerTooSlowException(long height)
-        : base($"Block {height} is no longer in memory; read it from the store.")
+        : base($"Block {height} is no longer in memory. Read it from the database.")
     {
     }
 }

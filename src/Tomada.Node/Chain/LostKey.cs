@@ -95,9 +95,10 @@ internal sealed partial class LostKey
 
     /// <summary>Why the node does not vote; empty when no lost key is in force.</summary>
     public string WhyNotVoting(LedgerClient desk) => IsNamed(desk)
-        ? "this disk is not the one it voted with; it votes again once the ledger has a fresh key"
+        ? "the database lacks votes that this node signed; it will vote again when the ledger has "
+            + "accepted a new voting key"
         : IsUnknown(desk)
-            ? "the ledger names a voting key that is not on this disk; it asks for a fresh one"
+            ? "the voting key on the ledger is not in keys/; this node is requesting a new one"
             : "";
 
     /// <summary>Asks for a fresh key until the ledger names another than the lost one.</summary>
@@ -122,7 +123,8 @@ internal sealed partial class LostKey
             RotateKey body = new(
                 _keys.Prepare(KeyKind.Voting, desk.State.Network, desk.Self, wall));
             TransactionResult result = await desk.SubmitAsync(body, stop);
-            LogAsked(_logger, result.Outcome?.Detail ?? result.Why ?? result.End.ToString());
+            string outcome = result.Explain();
+            LogAsked(_logger, outcome);
         }
     }
 
@@ -140,25 +142,24 @@ internal sealed partial class LostKey
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "{ShownBy} holds a vote of this node ({Type} at height {Height}) that this disk "
-            + "does not know: it is not the disk that voted. This voting key signs no more; the "
-            + "ledger is asked for a fresh one.")]
+        Message = "{ShownBy} has a vote from this node ({Type} at height {Height}) that is missing "
+            + "from node.db. The database was lost or restored from a backup. The voting key is "
+            + "retired, and this node is requesting a new one.")]
     private static partial void LogLost(
         ILogger logger, CompanyId shownBy, VoteType type, long height);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "{Count} vote records from height {Height} on do not match their checksum: what "
-            + "this node signed there is not known any more. This voting key signs no more; the "
-            + "ledger is asked for a fresh one.")]
+        Message = "{Count} stored votes from height {Height} on do not match their checksums. The "
+            + "voting key is retired, and this node is requesting a new one.")]
     private static partial void LogDamaged(ILogger logger, int count, long height);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "What this node signed was in a malformed file and is not known any more. This "
-            + "voting key signs no more; the ledger is asked for a fresh one.")]
+        Message = "This node's votes were lost with the malformed database. The voting key is "
+            + "retired, and this node is requesting a new one.")]
     private static partial void LogSetAside(ILogger logger);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Asked for a fresh voting key: {Outcome}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Requested a new voting key: {Outcome}")]
     private static partial void LogAsked(ILogger logger, string outcome);
 }

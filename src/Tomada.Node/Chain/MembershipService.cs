@@ -50,7 +50,7 @@ internal sealed partial class MembershipService(
                 if (state.Members.TryGetValue(desk.Self, out MemberRecord? own)
                     && keys.Adopt(own))
                 {
-                    LogOpensAnew();
+                    LogRestarting();
                     return;
                 }
             }
@@ -138,11 +138,11 @@ internal sealed partial class MembershipService(
         return result;
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Kind}: {Result}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Submitted {Kind}: {Result}")]
     private partial void LogDone(string kind, string result);
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The ledger names a new key of this company; the node opens anew with it")]
-    private partial void LogOpensAnew();
+        Message = "The ledger accepted this company's new key. Restarting services to use it.")]
+    private partial void LogRestarting();
 }

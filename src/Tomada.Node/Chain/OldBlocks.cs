@@ -149,6 +149,6 @@ internal sealed partial class OldBlocks(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Blocks are kept from {Height} on; older ones are removed little by little.")]
+        Message = "Pruning the blocks before {Height} in the background.")]
     private static partial void LogKept(ILogger logger, long height);
 }

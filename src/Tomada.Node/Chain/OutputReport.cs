@@ -68,16 +68,19 @@ internal sealed partial class OutputReport(NodeMetrics metrics, ILogger logger)
     private static partial void LogFault(ILogger logger, Exception? error, string text);
 
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "Block {Height} parked timer work that fails: {Work}")]
+        Level = LogLevel.Warning, Message = "Block {Height} parked timer work that failed: {Work}")]
     private static partial void LogParked(ILogger logger, long height, TimerWork work);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Refused from {From}: {Reason}: {Detail}")]
+    [LoggerMessage(
+        Level = LogLevel.Debug,
+        Message = "Rejected a message from {From}: {Reason}: {Detail}")]
     private static partial void LogRefused(
         ILogger logger, CompanyId from, string reason, string detail);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Guilty} contradicted itself: {Kind} at height {Height} in ballot {Ballot}")]
+        Message = "{Guilty} signed conflicting votes: {Kind} at height {Height} in ballot "
+            + "{Ballot}")]
     private static partial void LogFound(
         ILogger logger, CompanyId guilty, EvidenceKind? kind, long height, int ballot);
 }

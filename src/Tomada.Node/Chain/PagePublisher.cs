@@ -38,7 +38,7 @@ internal sealed partial class PagePublisher(
 
             TransactionResult result = await desk.SubmitAsync(new PublishPage(page), stop);
             string outcome = result.Explain();
-            LogSaid(logger, page, outcome);
+            LogPublished(logger, page, outcome);
             if (!result.IsApplied)
             {
                 await Task.Delay(Again, wall, stop);
@@ -51,6 +51,6 @@ internal sealed partial class PagePublisher(
         && state.Of(Tables.Pages).GetValueOrDefault(desk.Self) != page;
 
     [LoggerMessage(
-        Level = LogLevel.Information, Message = "Published that the page is at {Page}: {Outcome}")]
-    private static partial void LogSaid(ILogger logger, PageOrigin? page, string outcome);
+        Level = LogLevel.Information, Message = "Published the web address {Page}: {Outcome}")]
+    private static partial void LogPublished(ILogger logger, PageOrigin? page, string outcome);
 }

@@ -384,7 +384,7 @@ public sealed partial class ReplicationLoop
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Peers have a snapshot of block {Height}, far ahead of block {Own}: this node "
-            + "opens anew to take it up.")]
+        Message = "This node is at block {Own}, far behind its peers. Restarting services to load "
+            + "their snapshot of block {Height}.")]
     private static partial void LogFarAhead(ILogger logger, long height, long own);
 }

@@ -135,7 +135,7 @@ internal sealed partial class SnapshotKeeper(
         standing = null;
         if (ChainRows.Read(store, head.Height) is not { } block)
         {
-            why = "its block is not in the store, or damaged there";
+            why = "its block is missing or damaged in node.db";
             return false;
         }
 
@@ -159,19 +159,19 @@ internal sealed partial class SnapshotKeeper(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The snapshot of block {Height} is not used: {Why}. An older one, or the chain, "
-            + "takes its place.")]
+        Message = "The snapshot of block {Height} is unusable: {Why}. Falling back to an older "
+            + "snapshot or to replaying the chain.")]
     private static partial void LogSkipped(ILogger logger, long height, string why);
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Snapshot of block {Height}: {Rows} rows in {Parts} parts.")]
+        Message = "Wrote a snapshot of block {Height}: {Rows} records in {Parts} parts.")]
     private static partial void LogWritten(ILogger logger, long height, long rows, int parts);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The state after block {Height} needs more than {Parts} parts; it has no "
-            + "snapshot, and a start executes the chain.")]
+        Message = "The state after block {Height} is too large for a snapshot (more than {Parts} "
+            + "parts). The next start will replay more of the chain.")]
     private static partial void LogTooLarge(ILogger logger, long height, int parts);
 
     [LoggerMessage(

@@ -163,8 +163,8 @@ internal sealed partial class StateSync(
         {
             _saidAt = wall.GetTimestamp();
             (string what, long done, long all) = _fetch.SealHeight is { } seal
-                ? ("seals", seal, head.Height)
-                : ("rows", _fetch.Rows ?? 0, head.Rows);
+                ? ("block headers", seal, head.Height)
+                : ("records", _fetch.Rows ?? 0, head.Rows);
             LogProgress(logger, what, done, all);
         }
     }
@@ -173,24 +173,24 @@ internal sealed partial class StateSync(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Taking the snapshot of block {Height} from {Peer}: {Rows} rows. This node "
-            + "stands at block {Own}.")]
+        Message = "Downloading the snapshot of block {Height} from {Peer} ({Rows} records). This "
+            + "node is at block {Own}.")]
     private static partial void LogTaking(
         ILogger logger, long height, CompanyId peer, long rows, long own);
 
     [LoggerMessage(
-        Level = LogLevel.Information, Message = "Snapshot: {Done} of {All} {What}.")]
+        Level = LogLevel.Information, Message = "Snapshot download: {Done} of {All} {What}.")]
     private static partial void LogProgress(ILogger logger, string what, long done, long all);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The snapshot of block {Height} from {Peer} is not used: {Why}.")]
+        Message = "Discarded the snapshot of block {Height} from {Peer}: {Why}.")]
     private static partial void LogRefused(
         ILogger logger, CompanyId peer, long height, string why);
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Standing at block {Height}. The blocks below come in while the node works, and "
-            + "with them what the public API shows of older trips.")]
+        Message = "Loaded the snapshot of block {Height}. Older blocks, and the public API's "
+            + "history of older trips, are downloaded in the background.")]
     private static partial void LogTaken(ILogger logger, long height);
 }

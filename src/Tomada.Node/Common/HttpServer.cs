@@ -75,7 +75,8 @@ internal static class HttpServer
         catch (Exception refused) when (refused is IOException or SocketException)
         {
             throw new DataDirectoryException(
-                $"{setting}: cannot listen there: {refused.Message}", refused);
+                $"{setting}: cannot listen on this address: {refused.Message} Free the port, or "
+                + "change the address in tomada.json.", refused);
         }
     }
 

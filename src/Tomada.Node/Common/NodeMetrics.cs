@@ -26,11 +26,11 @@ public sealed class NodeMetrics : IDisposable
         _refusedInputs = _meter.CreateCounter<long>(
             "tomada.refused_inputs",
             "{input}",
-            "Inputs that were refused at a border, by border and reason.");
+            "Rejected inputs, by API and reason.");
         _contradictions = _meter.CreateCounter<long>(
             "tomada.contradictions",
             "{evidence}",
-            "Contradictory votes of members that were found, by member and kind.");
+            "Conflicting votes detected, by member and kind.");
         _ruleFaults = _meter.CreateCounter<long>(
             "tomada.rule_faults", "{fault}", "Ledger rules that failed, by what the node did.");
     }

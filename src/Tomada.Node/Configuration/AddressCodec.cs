@@ -8,7 +8,7 @@ namespace Tomada.Node.Configuration;
 public static class AddressCodec
 {
     private const string EndPointAllowed =
-        "address:port in its shortest spelling, as 127.0.0.1:0 or [::1]:8443";
+        "IP:port in its shortest form, such as 127.0.0.1:0 or [::1]:8443";
     private const string MulticastAllowed =
         "an IPv4 multicast address from 224.0.0.0 to 239.255.255.255";
 
@@ -33,7 +33,7 @@ public static class AddressCodec
         return hasPort && IPEndPoint.TryParse(text, out IPEndPoint? endPoint)
             && endPoint.ToString() == text
             ? endPoint
-            : throw new FormatException($"'{text}' is not an endpoint.");
+            : throw new FormatException($"'{text}' is not an IP address with a port.");
     }
 
     private static IPAddress ParseMulticast(string text) =>

@@ -14,7 +14,7 @@ public sealed record HostPort(string Host, int Port)
     public const int TextMax = 260;
 
     private const string Allowed =
-        "host:port as peer.example.org:8443, 192.0.2.7:8443 or [2001:db8::7]:8443";
+        "host:port, such as peer.example.org:8443, 192.0.2.7:8443 or [2001:db8::7]:8443";
 
     public static Codec<HostPort> Codec { get; } =
         Codecs.Text(3, TextMax).Convert(Parse, each => each.ToString(), Allowed);
@@ -37,7 +37,8 @@ public sealed record HostPort(string Host, int Port)
             && port is >= 1 and <= ushort.MaxValue
             && text.AsSpan(colon + 1)[0] != '0'
             ? new HostPort(bare, port)
-            : throw new FormatException($"'{text}' is not a host and a port.");
+            : throw new FormatException($"'{text}' is not a host and a port, such as "
+                + "peer.example.org:8443.");
     }
 
     public override string ToString() => Host.Contains(':', StringComparison.Ordinal)

@@ -6,13 +6,13 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Configuration;
 
 /// <summary>
-/// The hash of a network's name and invitation code, for who would rather not write the code down.
-/// Whoever connects is shown a hash of it, so each guess at the code is made dear: 64 MiB of memory
-/// and about a fifth of a second.
+/// The hash of a network's name and invitation code, which can be stored instead of the code.
+/// Anyone who connects sees a hash of it, so each guess at the code must be expensive: it takes
+/// 64 MiB of memory and about a fifth of a second.
 /// </summary>
 public sealed record InvitationHash(Digest Hash)
 {
-    // Says how it was made: a hash of an earlier release is refused, not mistaken.
+    // Names the algorithm, so that a hash from an earlier release is rejected, not misread.
     private const string Prefix = "scrypt:";
     private const string Domain = "tomada/v2/invitation";
 
@@ -23,7 +23,7 @@ public sealed record InvitationHash(Digest Hash)
         Codecs.Text(Prefix.Length, Prefix.Length + (2 * Digest.Size)).Convert(
             Parse,
             each => each.ToString(),
-            $"{Prefix} and 64 hexadecimal digits, as 'tomada init --hide-code' writes");
+            $"{Prefix} followed by 64 hexadecimal digits, as written by 'tomada init --hide-code'");
 
     /// <summary>scrypt (RFC 7914) of the code; the salt is a hash of the name.</summary>
     public static InvitationHash Of(string name, string code) => new(new Digest(
@@ -38,5 +38,5 @@ public sealed record InvitationHash(Digest Hash)
         text.StartsWith(Prefix, StringComparison.Ordinal)
         && Digest.TryParse(text[Prefix.Length..], out Digest hash)
             ? new InvitationHash(hash)
-            : throw new FormatException("It was not made by this release.");
+            : throw new FormatException("The hash is not in the format that this version writes.");
 }

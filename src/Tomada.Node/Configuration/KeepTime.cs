@@ -4,14 +4,14 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Configuration;
 
-/// <summary>How long something is kept, as configuration has it.</summary>
+/// <summary>The format of a retention period in the configuration.</summary>
 public static class KeepTime
 {
     private const int DaysMax = 36_500;
 
     private static readonly string s_allowed = string.Create(
         CultureInfo.InvariantCulture,
-        $"whole days from {NodeLimits.KeepBlocksDaysMin}d to {DaysMax}d, as 400d");
+        $"whole days from {NodeLimits.KeepBlocksDaysMin}d to {DaysMax}d, such as 400d");
 
     /// <summary>Days, as 400d.</summary>
     public static Codec<TimeSpan> Codec { get; } = Codecs.Text(2, 6).Convert(
@@ -25,5 +25,5 @@ public static class KeepTime
             text.AsSpan(..^1), NumberStyles.None, CultureInfo.InvariantCulture, out int days)
         && days is >= NodeLimits.KeepBlocksDaysMin and <= DaysMax
             ? TimeSpan.FromDays(days)
-            : throw new FormatException($"'{text}' is not a time to keep blocks: {s_allowed}.");
+            : throw new FormatException($"'{text}' is not a retention period. Use {s_allowed}.");
 }

@@ -6,16 +6,19 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Configuration;
 
-/// <summary>The broker for the company's devices.</summary>
-/// <param name="Mode">Whose process the broker is.</param>
-/// <param name="Listen">Embedded: where it listens.</param>
-/// <param name="Tls">Embedded: where it listens for TLS; default: nowhere.</param>
-/// <param name="WebSocket">Embedded: where it listens for WebSockets, at /mqtt; default:
-/// nowhere.</param>
-/// <param name="External">External: where it is and who the node is there.</param>
-/// <param name="Names">DNS names and addresses by which devices find the broker, for its
-/// certificate; this machine's own are there anyway. In each mode: <c>tomada broker</c> writes them
-/// into the certificate of one elsewhere.</param>
+/// <summary>The MQTT broker for the company's cars and charging stations.</summary>
+/// <param name="Mode">"embedded" runs the broker inside the node. "external" connects the node to
+/// an MQTT 5 broker that you run, such as Mosquitto.</param>
+/// <param name="Listen">The listener for unencrypted MQTT. Required in embedded mode and not
+/// allowed in external mode.</param>
+/// <param name="Tls">The listener for MQTT over TLS. Embedded mode only. Default: off.</param>
+/// <param name="WebSocket">An additional listener for unencrypted MQTT over WebSocket, at the path
+/// /mqtt. Embedded mode only. Default: off; http.listen also serves /mqtt.</param>
+/// <param name="External">The connection to the external broker. Required in external mode and not
+/// allowed in embedded mode.</param>
+/// <param name="Names">Additional DNS names and IP addresses for the broker's TLS certificate, in
+/// either mode. The certificate always includes this machine's name and addresses, and the host of
+/// advertise. Default: none.</param>
 public sealed record MqttConfig(
     MqttMode Mode,
     IPEndPoint? Listen,
@@ -24,7 +27,7 @@ public sealed record MqttConfig(
     ExternalMqttConfig? External = null,
     ImmutableArray<string>? Names = null)
 {
-    /// <summary>Most names; a configuration with more is refused.</summary>
+    /// <summary>The maximum number of names.</summary>
     public const int NamesMax = 16;
 
     private const int NameMax = 253;
@@ -33,9 +36,9 @@ public sealed record MqttConfig(
         text => Uri.CheckHostName(text)
             is UriHostNameType.Dns or UriHostNameType.IPv4 or UriHostNameType.IPv6
             ? text
-            : throw new FormatException($"'{text}' is neither a name nor an address."),
+            : throw new FormatException($"'{text}' is not a DNS name or an IP address."),
         text => text,
-        "DNS names and addresses without a port");
+        "DNS names and IP addresses without a port");
 
     public static Codec<MqttConfig> Codec { get; } = RecordCodec<MqttConfig>.Part()
         .Field(
@@ -56,12 +59,20 @@ public sealed record MqttConfig(
         bool isExternal = config.Mode == MqttMode.External;
         bool listens =
             config.Listen is not null || config.Tls is not null || config.WebSocket is not null;
-        return isExternal && (config.External is null || listens)
-            ? throw new FormatException(
-                "mode external needs external, and neither listen, tls nor webSocket.")
-            : !isExternal && (config.Listen is null || config.External is not null)
-            ? throw new FormatException("mode embedded needs listen, and no external.")
-            : config;
+        if (isExternal && (config.External is null || listens))
+        {
+            throw new FormatException(
+                "mode external needs 'external' and does not allow 'listen', 'tls' or "
+                + "'webSocket'.");
+        }
+
+        if (!isExternal && (config.Listen is null || config.External is not null))
+        {
+            throw new FormatException(
+                "mode embedded needs 'listen' and does not allow 'external'.");
+        }
+
+        return config;
     }
 }
 
@@ -71,21 +82,23 @@ public enum MqttMode
     /// <summary>In the node's own process.</summary>
     Embedded = 1,
 
-    /// <summary>Elsewhere: any MQTT 5 broker with shared subscriptions.</summary>
+    /// <summary>In another process: any MQTT 5 broker with shared subscriptions.</summary>
     External = 2,
 }
 
 /// <summary>
-/// A broker that is run elsewhere. Paths are those of the process, or start in the data directory.
+/// The connection to an external MQTT broker. Relative paths start in the data directory.
 /// </summary>
-/// <param name="Address">Where it listens for the node.</param>
-/// <param name="User">The node's user there; 1 to 200 characters.</param>
-/// <param name="PasswordFile">A file with its password and nothing else.</param>
-/// <param name="Authority">A PEM file with who may have signed the broker's certificate; default:
-/// no TLS.</param>
-/// <param name="Group">Of the shared subscription; default: one that only who knows the password
-/// can name. A device that knew it could join, and messages given to it would be lost.</param>
-/// <param name="Workers">Connections that share the work; 1 to 16, default 2.</param>
+/// <param name="Address">The broker's listener for the node.</param>
+/// <param name="User">The node's user name at the broker. It needs to read every up/ topic and
+/// write every dn/ topic of the company.</param>
+/// <param name="PasswordFile">The path of a file that contains only the user's password.</param>
+/// <param name="Authority">The path of a PEM file with the certificate authority that signed the
+/// broker's certificate. Default: no TLS, so use a private network.</param>
+/// <param name="Group">The name of the shared subscription. Keep it secret, because a client that
+/// joins the group takes messages away from the node. Default: derived from the password.</param>
+/// <param name="Workers">The number of connections that share the devices' messages. Default:
+/// 2.</param>
 public sealed record ExternalMqttConfig(
     HostPort Address,
     string User,
@@ -94,7 +107,7 @@ public sealed record ExternalMqttConfig(
     string? Group = null,
     int? Workers = null)
 {
-    /// <summary>The workers where no number is given.</summary>
+    /// <summary>The default number of workers.</summary>
     public const int UsualWorkers = 2;
 
     private const int PathMax = 4_096;
@@ -114,7 +127,7 @@ public sealed record ExternalMqttConfig(
             .OptionalValue(
                 6, "workers", x => x.Workers, Codecs.Int(1, ExternalBrokerOptions.WorkersMax));
 
-    /// <summary>What the node needs, with the files read.</summary>
+    /// <summary>Reads the password and certificate files.</summary>
     /// <param name="dataDirectory">Where relative paths start.</param>
     /// <exception cref="DataDirectoryException">A file cannot be read.</exception>
     public ExternalBrokerOptions Read(string dataDirectory)
@@ -145,7 +158,8 @@ public sealed record ExternalMqttConfig(
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
-            throw new DataDirectoryException($"{path} cannot be read: {unreadable.Message}");
+            throw new DataDirectoryException($"Cannot read {path}: {unreadable.Message} Check "
+                + "mqtt.external in tomada.json.");
         }
     }
 }

@@ -11,24 +11,30 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Configuration;
 
-/// <summary>What one company's node is told: <c>tomada.json</c> in its data directory.</summary>
-/// <param name="Company">The company's id.</param>
-/// <param name="Name">Its name for people.</param>
-/// <param name="Network">The network it belongs to, or founds.</param>
-/// <param name="Multicast">Where nodes of one network find each other; null: nowhere.</param>
-/// <param name="Peer">Where other companies' nodes connect.</param>
-/// <param name="Mqtt">Where the company's devices connect.</param>
-/// <param name="Http">Where the public API and the explorer listen.</param>
-/// <param name="Control">Where the company's own control API listens; loopback unless you know why
-/// not.</param>
-/// <param name="Seeds">Peer endpoints that are dialled without having been announced; at most
-/// <see cref="SeedsMax"/>; null: none.</param>
-/// <param name="Advertise">Where others shall connect, when that is not where the node listens:
-/// behind a router that translates addresses, or by name. Null: where it listens.</param>
-/// <param name="KeepBlocksFor">How long blocks are kept, by their own time; null: for ever.</param>
-/// <param name="Ocpp">Where the company's chargers connect that speak OCPP; null: nowhere.</param>
-/// <param name="Page">Where people open the company's pages, when a web proxy stands in front of
-/// <paramref name="Http"/>. Null: there, if others can reach it.</param>
+/// <summary>The settings of one company's node: <c>tomada.json</c> in its data directory.</summary>
+/// <param name="Company">The company's ID, such as br-aaa. It is the prefix of every EVSE ID of the
+/// company and cannot change after the company has joined a network.</param>
+/// <param name="Name">The company's display name.</param>
+/// <param name="Network">The network that this node creates or joins.</param>
+/// <param name="Multicast">Discovery of other nodes on the local IPv4 subnet. Default: off, so the
+/// node finds its peers through seeds.</param>
+/// <param name="Peer">The listener for other companies' nodes (TCP with mutual TLS 1.3).</param>
+/// <param name="Mqtt">The MQTT broker for the company's cars and charging stations.</param>
+/// <param name="Http">The listener for the public API, the explorer and the driver app. It serves
+/// plain HTTP, so use a reverse proxy for TLS.</param>
+/// <param name="Control">The listener for the control API and the staff app. It serves plain HTTP,
+/// so keep it on a loopback address.</param>
+/// <param name="Seeds">Peer addresses of other nodes, for networks that multicast does not reach.
+/// The list may include this node. Default: none.</param>
+/// <param name="Advertise">The address at which other nodes connect to this one. Set it behind NAT,
+/// or when peer.listen is 0.0.0.0. Default: the address of peer.listen.</param>
+/// <param name="KeepBlocksFor">How long to keep blocks, measured by block time. Older blocks are
+/// pruned. Default: keep every block.</param>
+/// <param name="Ocpp">The listener of the built-in gateway for OCPP charging stations. Default: the
+/// gateway is off.</param>
+/// <param name="Page">The public URL of the company's web apps behind a reverse proxy, such as
+/// https://aratu.example. The node publishes it on the ledger. Default: the address of http.listen,
+/// if that is a single IPv4 address that other machines can reach.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -44,13 +50,13 @@ public sealed record NodeConfig(
     ListenConfig? Ocpp = null,
     PageOrigin? Page = null)
 {
-    /// <summary>Most seeds; a configuration with more is refused.</summary>
+    /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
 
     /// <summary>The file's name in the data directory.</summary>
     public const string FileName = "tomada.json";
 
-    /// <summary>The file's form; nothing unknown, nothing twice.</summary>
+    /// <summary>The file format. Unknown and duplicate fields are rejected.</summary>
     public static Codec<NodeConfig> Codec { get; } = RecordCodec<NodeConfig>.Versioned(1)
         .Field(1, "company", x => x.Company, CompanyId.Codec)
         .Field(2, "name", x => x.Name, Codecs.Text(1, LedgerLimits.TextMax))
@@ -68,13 +74,13 @@ public sealed record NodeConfig(
         .Optional(13, "page", x => x.Page, PageOrigin.Codec);
 
     /// <summary>
-    /// How devices may find the company's broker from outside: as it says itself, and by the name
-    /// that other companies use.
+    /// The names by which devices reach the broker from other machines: the configured names and
+    /// the advertised host.
     /// </summary>
     public IReadOnlyList<string> DeviceNames =>
         [.. Mqtt.Names ?? [], .. Advertise is { } outside ? [outside.Host] : (string[])[]];
 
-    /// <summary>The same with the ports that were bound, for a node that opens anew.</summary>
+    /// <summary>Returns a copy with the bound ports, for a restart of the services.</summary>
     public NodeConfig ListeningAt(NodeEndpoints bound) => this with
     {
         Peer = new ListenConfig(IPEndPoint.Parse(bound.Peer!)),
@@ -87,7 +93,7 @@ public sealed record NodeConfig(
 
     /// <summary>Reads the text of a configuration.</summary>
     /// <param name="json">UTF-8.</param>
-    /// <param name="config">The configuration, when the answer is true.</param>
+    /// <param name="config">The configuration, if it is valid.</param>
     /// <param name="why">Otherwise the field and what is allowed there.</param>
     public static bool TryParse(
         ReadOnlyMemory<byte> json,
@@ -97,7 +103,7 @@ public sealed record NodeConfig(
         config = null;
         if (json.Length > NodeLimits.ConfigBytesMax)
         {
-            why = $"{json.Length} bytes are more than the {NodeLimits.ConfigBytesMax} allowed";
+            why = $"the file has {json.Length} bytes; the limit is {NodeLimits.ConfigBytesMax}";
             return false;
         }
 
@@ -132,13 +138,14 @@ public sealed record NodeConfig(
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
-            why = $"{path} cannot be read: {unreadable.Message} 'tomada init' writes one.";
+            why = $"{path} cannot be read: {unreadable.Message} Check --data, or create the data "
+                + "directory with 'tomada init'.";
             return false;
         }
     }
 
     /// <summary>
-    /// Writes <c>tomada.json</c>, indented for people; the directory is created if missing.
+    /// Writes <c>tomada.json</c>, indented; the directory is created if missing.
     /// </summary>
     public void Save(string dataDirectory)
     {
@@ -152,24 +159,27 @@ public sealed record NodeConfig(
         }
 
         text.WriteByte((byte)'\n');
-        // The code invites into the network, so the file is not for everybody's eyes.
+        // The file holds the invitation code, so only its owner may read it.
         AtomicFile.Replace(Path.Combine(dataDirectory, FileName), text.ToArray());
     }
 }
 
-/// <summary>The network a node belongs to.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Code">The invitation code that founders share; absent when only its hash is
-/// kept.</param>
-/// <param name="CodeHash">What the code and the name hash to; absent when the code is
-/// given.</param>
-/// <param name="Founders">How many companies found it; 1 to 100.</param>
-/// <param name="Simulated">Whether the network's clock may run faster than the world's; demos
-/// only.</param>
-/// <param name="Admission">Who lets newcomers in; the operator when absent.</param>
-/// <param name="FounderKeys">The identity keys of all founders, this company's too: then the code
-/// alone founds nothing. Null: whoever was invited. Not looked at once the network is
-/// founded.</param>
+/// <summary>The network that a node creates or joins.</summary>
+/// <param name="Name">The network's name. Every member must use the same one.</param>
+/// <param name="Code">The invitation code, a secret that all members share. Set exactly one of code
+/// and codeHash.</param>
+/// <param name="CodeHash">A hash of the network name and the invitation code, as written by
+/// <c>tomada init --hide-code</c>. Keep it as secret as the code.</param>
+/// <param name="Founders">The number of companies that create the network. Every founder must use
+/// the same number. It has no effect on a node that joins an existing network.</param>
+/// <param name="Simulated">Whether the members may speed up the ledger clock with the network rule
+/// clockFactor. Use true only for demos and tests. It is fixed when the network is created.</param>
+/// <param name="Admission">How this company votes on new members. With "operator", you vote by
+/// running <c>tomada network approve</c>. With "invited", the node votes for any company that
+/// proves the invitation code and was never a member. Default: operator.</param>
+/// <param name="FounderKeys">The identity keys of all founders, including this company. Only these
+/// companies can then create the network. It has no effect once the network exists. Default: any
+/// company that knows the invitation code can be a founder.</param>
 public sealed record NetworkConfig(
     string Name,
     string? Code,
@@ -179,7 +189,7 @@ public sealed record NetworkConfig(
     AdmissionPolicy? Admission = null,
     ImmutableArray<PublicKey>? FounderKeys = null)
 {
-    /// <summary>Shortest invitation code; whoever guesses it may take a founder's place.</summary>
+    /// <summary>The minimum code length. Guessing the code lets you be a founder.</summary>
     public const int CodeBytesMin = 8;
 
     public static Codec<NetworkConfig> Codec { get; } = RecordCodec<NetworkConfig>.Part()
@@ -201,37 +211,39 @@ public sealed record NetworkConfig(
         .Convert(RequireWhole, x => x);
 
     /// <summary>
-    /// What proves an invitation: the hash of name and code. As secret as the code.
+    /// The hash of the name and the code, which proves an invitation. As secret as the code.
     /// </summary>
     public Digest InvitationKey => CodeHash?.Hash ?? InvitationHash.Of(Name, Code!).Hash;
 
     private static NetworkConfig RequireWhole(NetworkConfig config) =>
         (config.Code is null) == (config.CodeHash is null)
             ? throw new FormatException(
-                "has both or neither of code and codeHash; exactly one is needed.")
+                "needs exactly one of code and codeHash.")
         : config.FounderKeys is { } keys && keys.Distinct().Count() != config.Founders
             ? throw new FormatException(
-                $"has {config.Founders} founders; founderKeys needs as many different keys.")
+                $"has {config.Founders} founders, so founderKeys must list {config.Founders} "
+                + "different keys.")
         : config;
 }
 
-/// <summary>Who lets newcomers into the network, as far as this company's vote goes.</summary>
+/// <summary>How this company decides its vote on a new member.</summary>
 public enum AdmissionPolicy
 {
-    /// <summary>Its operator, by <c>tomada network approve</c>.</summary>
+    /// <summary>The operator votes with <c>tomada network approve</c>.</summary>
     Operator = 1,
 
-    /// <summary>Whoever proves the invitation code, unless it was a member before.</summary>
+    /// <summary>Votes for any company that proves the code and was never a member.</summary>
     Invited = 2,
 }
 
-/// <summary>Where nodes announce themselves.</summary>
-/// <param name="Group">IPv4 multicast address, 224.0.0.0 to 239.255.255.255.</param>
-/// <param name="Port">UDP port shared by all nodes of the group; 1 to 65,535.</param>
-/// <param name="Interface">
-/// Name (lo, eth0) or IPv4 address of the local interface. There is no default: without one the
-/// system would pick the default route, which on a laptop is the café's network.
-/// </param>
+/// <summary>Discovery of other nodes by multicast announcements.</summary>
+/// <param name="Group">The multicast group. Every node must use the same one. <c>tomada init</c>
+/// writes 239.255.84.68.</param>
+/// <param name="Port">The UDP port. Every node must use the same one. <c>tomada init</c> writes
+/// 8468.</param>
+/// <param name="Interface">The name or IPv4 address of the local interface, such as eth0. Prefer
+/// the name, which keeps working when the address changes. There is no default, because the
+/// system's default route may lead to an untrusted network.</param>
 public sealed record MulticastConfig(IPAddress Group, int Port, string Interface)
 {
     public static Codec<MulticastConfig> Codec { get; } = RecordCodec<MulticastConfig>.Part()
@@ -240,8 +252,9 @@ public sealed record MulticastConfig(IPAddress Group, int Port, string Interface
         .Field(3, "interface", x => x.Interface, Codecs.Text(1, 64));
 }
 
-/// <summary>An endpoint to listen on.</summary>
-/// <param name="Listen">Address and port; port 0 takes a free one, told in endpoints.json.</param>
+/// <summary>An address to listen on.</summary>
+/// <param name="Listen">The IP address and port. Port 0 picks a free port at each start, which the
+/// node writes to endpoints.json.</param>
 public sealed record ListenConfig(IPEndPoint Listen)
 {
     public static Codec<ListenConfig> Codec { get; } = RecordCodec<ListenConfig>.Part()

@@ -79,20 +79,20 @@ internal sealed class NetworkActions(
     {
         if (_desk is not null || _founding is not { } founding)
         {
-            return "this node belongs to a network already";
+            return "this node already belongs to a network, so it cannot join one";
         }
 
         if (invitation.Name != config.Network.Name)
         {
-            return $"the invitation is for '{invitation.Name}', and tomada.json names "
-                + $"'{config.Network.Name}'";
+            return $"the invitation is for the network '{invitation.Name}', but tomada.json has "
+                + $"'{config.Network.Name}'; correct network.name and restart the node";
         }
 
         if (founding.IsBound)
         {
-            return "this company has signed the genesis of another network: "
-                + $"{founding.Status.Explain()}. When that will never be, give it up by "
-                + "'tomada network abandon', then join";
+            return "this company has signed the genesis of another network "
+                + $"({founding.Status.Explain()}). If that network will never be created, run "
+                + "'tomada network abandon' and then join again";
         }
 
         invitation.WriteTo(store);
@@ -105,7 +105,8 @@ internal sealed class NetworkActions(
     {
         if (_desk is not null || _founding is not { } founding)
         {
-            return "the network is founded; nothing is left to abandon";
+            return "the network already exists, so there is nothing to abandon; to leave it, run "
+                + "'tomada network leave'";
         }
 
         founding.AbandonByOperator();
@@ -159,7 +160,7 @@ internal sealed class NetworkActions(
             {
                 "RUNNING" => "",
                 "JOINING" when _founding?.IsBound != true =>
-                    "waits for a member that shows the network of the invitation",
+                    "waiting for a member of the network in the invitation to connect",
                 _ => _founding?.Status.Explain() ?? "",
             },
             Troubles = [.. peers.Troubles],

@@ -283,7 +283,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
                     asked.Answer.SetResult(_stations.Describe());
                     break;
                 case HandlerInput.Failed failed:
-                    throw new InvalidOperationException("A desk could not submit.", failed.Why);
+                    throw new InvalidOperationException("A handler could not submit its "
+                        + "transaction.", failed.Why);
                 case HandlerInput.Tick:
                     Tick(ct);
                     break;

@@ -78,7 +78,8 @@ public sealed class NodeKeys : IDisposable
         if (Exist(dataDirectory))
         {
             throw new DataDirectoryException(
-                $"{dataDirectory} already has keys; they are never overwritten.");
+                $"{dataDirectory} already has keys, and keys are never overwritten. Choose another "
+                + "directory.");
         }
 
         string folder = Path.Combine(dataDirectory, Folder);
@@ -124,8 +125,8 @@ public sealed class NodeKeys : IDisposable
             or FormatException or ArgumentException)
         {
             throw new DataDirectoryException(
-                $"The keys in {folder} cannot be read: {malformed.Message} Copy that folder whole, "
-                + "from its backup or from where this directory came.",
+                $"Cannot read the keys in {folder}: {malformed.Message} Restore the whole folder "
+                + "from a backup.",
                 malformed);
         }
     }
@@ -149,7 +150,8 @@ public sealed class NodeKeys : IDisposable
         catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
         {
             throw new DataDirectoryException(
-                $"The identity key cannot be read: {unread.Message}", unread);
+                $"Cannot read the identity key: {unread.Message} Check --data, and run the command "
+                + "as the node's user.", unread);
         }
     }
 
@@ -255,7 +257,7 @@ public sealed class NodeKeys : IDisposable
             && (File.GetUnixFileMode(path) & ~AtomicFile.OwnerOnly) is var open and not 0)
         {
             throw new DataDirectoryException(
-                $"{path} is open to others ({open}); keys are for their owner alone: "
+                $"The key file {path} has too many permissions ({open}). Restrict it to its owner: "
                 + $"chmod 600 {path}");
         }
 

@@ -10,10 +10,10 @@ internal static class PeerMetrics
 
     private static readonly Counter<long> s_datagrams = s_meter.CreateCounter<long>(
         "tomada.peer.datagrams.refused",
-        description: "Announcements that were malformed, forged or too many.");
+        description: "Announcements rejected as malformed, forged or too frequent.");
 
     private static readonly Counter<long> s_handshakes = s_meter.CreateCounter<long>(
-        "tomada.peer.handshakes.refused", description: "Connections refused, by reason.");
+        "tomada.peer.handshakes.refused", description: "Handshakes rejected, by reason.");
 
     private static readonly Counter<long> s_frames = s_meter.CreateCounter<long>(
         "tomada.peer.frames.refused",
@@ -21,7 +21,7 @@ internal static class PeerMetrics
 
     private static readonly Counter<long> s_held = s_meter.CreateCounter<long>(
         "tomada.peer.frames.held",
-        description: "Times that a stream was not read for a while, by reason: rate or queue.");
+        description: "Times that reading from a peer was paused, by reason: rate or queue.");
 
     private static readonly Counter<long> s_connections = s_meter.CreateCounter<long>(
         "tomada.peer.connections.refused",
@@ -32,7 +32,7 @@ internal static class PeerMetrics
 
     private static readonly Counter<long> s_silent = s_meter.CreateCounter<long>(
         "tomada.peer.links.silent",
-        description: "Links ended because the other side said nothing for too long.");
+        description: "Peer connections closed because the peer stopped responding.");
 
     public static void DatagramRefused(string reason) => s_datagrams.Add(1, Reason(reason));
 

@@ -27,13 +27,14 @@ public sealed class DataLock : IDisposable
         catch (UnauthorizedAccessException refused)
         {
             throw new DataDirectoryException(
-                $"{dataDirectory} cannot be written: {refused.Message}", refused);
+                $"Cannot write to {dataDirectory}: {refused.Message} Run the command as the user "
+                + "that owns the directory.", refused);
         }
         catch (IOException taken)
         {
             throw new DataDirectoryException(
-                $"{dataDirectory} is in use by another process: one node for each data directory "
-                + $"({taken.Message})", taken);
+                $"{dataDirectory} is in use by another process. Stop the node that uses it, or "
+                + $"choose another data directory. ({taken.Message})", taken);
         }
     }
 

@@ -110,10 +110,10 @@ internal static class Salvage
             {
                 throw new DataDirectoryException(
                     $"{path} is malformed ({why}), and the network's genesis cannot be read from "
-                    + "it. Nothing was changed. Take the disk as lost: move node.db, node.db-wal "
-                    + "and node.db-shm away and start the node; the chain comes from the peers and "
-                    + "the voting key is replaced. A company alone has no peers: put a backup "
-                    + "back.");
+                    + "it. Nothing was changed. Restore a backup, or move node.db, node.db-wal and "
+                    + "node.db-shm away and start the node. It then fetches the chain from its "
+                    + "peers and replaces its voting key, but you must enroll every device again. "
+                    + "A network with one member can only be restored from a backup.");
             }
 
             SalvagedRows.Mend(to);
@@ -143,9 +143,9 @@ internal static class Salvage
         }
 
         throw new DataDirectoryException(
-            $"{Path.Combine(dataDirectory, StoreFile.Name)} is malformed ({why}), and "
-            + $"{NodeLimits.SetAsideMax} such files lie in {all} already: this disk fails. "
-            + "Replace it, then remove that folder.");
+            $"{Path.Combine(dataDirectory, StoreFile.Name)} is malformed ({why}), and {all} "
+            + $"already holds {NodeLimits.SetAsideMax} malformed databases. The disk is probably "
+            + "failing. Replace it, then remove that folder.");
     }
 
     private static void Remove(string path)
@@ -165,8 +165,8 @@ internal static class Salvage
                 to.Select(Versions, row => row.GetString(0))))
             {
                 throw new DataDirectoryException(
-                    $"{path} is malformed, and another version of the program wrote it. Start "
-                    + "that one once, which takes over what can be read.");
+                    $"{path} is malformed and was written by another version of Tomada. Start that "
+                    + "version once, so that it recovers the readable records.");
             }
 
             return to.Select(Schema, row => row.GetString(0))

@@ -43,7 +43,8 @@ public sealed class StoreCorruptException : Exception
 
     public StoreCorruptException(string table, string key)
         : base(
-            $"The record {key} of table {table} does not match its checksum: the store is corrupt.")
+            $"The record {key} in table {table} does not match its checksum, so the database is "
+            + "corrupt. Keep a copy of the data directory, then restore a backup.")
     {
         Table = table;
         Key = key;

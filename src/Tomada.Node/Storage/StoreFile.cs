@@ -110,7 +110,8 @@ public sealed class StoreFile : IDisposable
                 _failure = new StoreFailedException(
                     Salvage.IsMalformed(failed)
                         ? NoteMalformed(failed)
-                        : $"{_path} cannot be written: {failed.Message}",
+                        : $"{_path} cannot be written: {failed.Message} Free some space or replace "
+                            + "the disk, then start the node again.",
                     failed);
                 _failed.TrySetException(_failure);
                 throw _failure;
@@ -243,7 +244,8 @@ public sealed class StoreFile : IDisposable
             if (TryOpen(path, extensions, false, out writer) is { } still)
             {
                 throw new DataDirectoryException(
-                    $"{path} is malformed as soon as it is written: {still}. Replace the disk.");
+                    $"{path} is malformed immediately after being written: {still}. Replace the "
+                    + "disk.");
             }
         }
 
@@ -292,8 +294,9 @@ public sealed class StoreFile : IDisposable
     /// <summary>Remembers that the file is malformed, and asks for the end of the node.</summary>
     private string NoteMalformed(SqliteException found)
     {
-        string why = $"{_path} is malformed ({found.Message}). Start the node again: it sets the "
-            + "file aside, takes over what can be read, and has the rest sent by its peers.";
+        string why = $"{_path} is malformed ({found.Message}). Start the node again. It will move "
+            + "the file aside, recover the readable records and fetch missing blocks from its "
+            + "peers.";
         try
         {
             File.WriteAllText(

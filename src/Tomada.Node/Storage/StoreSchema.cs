@@ -53,8 +53,9 @@ internal static class StoreSchema
             if (version > part.Migrations.Length)
             {
                 throw new DataDirectoryException(
-                    $"The store's part '{part.Name}' has version {version}; this program knows "
-                    + $"{part.Migrations.Length}. Use the newer program that wrote it.");
+                    $"The database schema '{part.Name}' has version {version}, but this version of "
+                    + $"Tomada supports only up to {part.Migrations.Length}. Install the newer "
+                    + "version that wrote the database.");
             }
 
             for (int next = version; next < part.Migrations.Length; next++)

@@ -45,10 +45,11 @@ internal static class UnfinishedCopy
             && file.Length < whole)
         {
             throw new DataDirectoryException(
-                $"{path} has {file.Length} of its {whole} bytes, as after a copy that was cut off. "
-                + "Nothing was changed. Copy the directory again, from a node that does not run. "
-                + "When there is no whole one left, move node.db away and start the node: the "
-                + "chain comes from the peers, and the voting key is replaced.");
+                $"{path} has only {file.Length} of its {whole} bytes, probably because a copy was "
+                + "interrupted. Nothing was changed. Copy the directory again from a stopped node. "
+                + "If no complete copy exists, move node.db away and start the node. It then "
+                + "fetches the chain from its peers and replaces its voting key, but you must "
+                + "enroll every device again.");
         }
     }
 }

@@ -83,7 +83,7 @@ public sealed class LedgerClientTests : IDisposable
         TransactionResult result = await submitted;
         Assert.Equal(TransactionEnd.Undecided, result.End);
         Assert.False(result.IsApplied);
-        Assert.Contains("no block decided it", result.Explain(), StringComparison.Ordinal);
+        Assert.Contains("timed out waiting for", result.Explain(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -126,7 +126,7 @@ public sealed class LogKeeperTests
 
         node.Start(Never);
         await node.GrowAsync(6);
-        while (!node.Said("cosigns no head any more"))
+        while (!node.Said("stopped cosigning checkpoints"))
         {
             await node.GrowAsync(node.Desk.State.Height + 1);
         }

@@ -71,7 +71,7 @@ public sealed class JoinTests : IDisposable
         NetworkActions desk = DeskOf(bound);
 
         string? refused = desk.Join(Invitation(Digest.Of([1])));
-        Assert.Contains("the signature of br-aaa", refused, StringComparison.Ordinal);
+        Assert.Contains("waiting for br-aaa to sign", refused, StringComparison.Ordinal);
         Assert.Contains("tomada network abandon", refused, StringComparison.Ordinal);
         Assert.Equal("FOUNDING", desk.Phase);
 

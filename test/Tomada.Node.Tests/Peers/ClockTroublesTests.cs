@@ -22,7 +22,7 @@ public class ClockTroublesTests
 
     [Fact]
     public void Where_all_others_agree_it_is_this_machine() => Assert.Equal(
-        ["this machine's clock is 10 min behind the others'"],
+        ["this machine's clock is 10 min behind the other nodes' clocks"],
         Explain(10 * Min, (10 * Min) + 2, (10 * Min) - 1));
 
     [Fact]

@@ -93,8 +93,9 @@ public sealed class PeerNetworkTests : IDisposable
         Room other = room with { Network = room.Network with { CodeHash = wrong } };
         await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
         await using TestPeer mistyped = await TestPeer.StartAsync(other, "br-ccc", Stop);
-        await UntilToldAsync(a, "br-ccc 'br-ccc' is here too, with another network name");
-        await UntilToldAsync(mistyped, "br-aaa 'br-aaa' is here too, with another network name");
+        await UntilToldAsync(a, "br-ccc (br-ccc) is on this subnet with a different network name");
+        await UntilToldAsync(
+            mistyped, "br-aaa (br-aaa) is on this subnet with a different network name");
 
         await using TestPeer b = await TestPeer.StartAsync(room, "br-bbb", Stop);
         await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
@@ -103,7 +104,7 @@ public sealed class PeerNetworkTests : IDisposable
         await b.StopAsync();
         await a.UntilReachableAsync(0, Stop);
         Assert.Equal([b.Company], a.Network.Silent);
-        await UntilToldAsync(a, "br-bbb does not answer since");
+        await UntilToldAsync(a, "br-bbb has been unreachable since");
         await b.StartAsync(Stop);
     }
 

@@ -44,7 +44,7 @@ public sealed class RateLimitTests
         Assert.Equal(PeerLimits.RefusalLogsMax, lines.All.Count);
         _wall.Advance(PeerLimits.RefusalLogPeriod);
         log.Handshake("br-aaa", PeerRefusal.Tag);
-        Assert.Contains("7 untold", lines.All[^1], StringComparison.Ordinal);
+        Assert.Contains("(7 earlier messages suppressed)", lines.All[^1], StringComparison.Ordinal);
         Assert.Contains("invitation codes", lines.All[^1], StringComparison.Ordinal);
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Ledger;
 using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 
@@ -62,6 +63,29 @@ public sealed class SeedTests : IDisposable
         await a.UntilReachableAsync(1, Stop);
         Assert.True(a.Network.TrySend(b.Company, new byte[] { 7 }));
         Assert.Equal([7], (await b.NextArrivedAsync(Stop)).Bytes.ToArray());
+    }
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, PeerRefusal.Self)]
+    public async Task A_node_ignores_a_connection_to_itself_but_rejects_a_copy_of_its_keys(
+        bool isSameProcess, PeerRefusal? expected)
+    {
+        Room room = Room.Random(founders: 1).Silent;
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
+        Hello? hello = null;
+        HandshakeMessage? response = null;
+        await Impostor.DialAsync(a.Network.EndPoint, a.Keys, async stream =>
+        {
+            // Sending the node's hello back is what it receives when it dials its own address.
+            hello = Assert.IsType<Hello>(await stream.ReadHandshakeAsync(Stop));
+            await stream.WriteAsync(
+                isSameProcess ? hello : hello with { Nonce = Digest.Zero }, Stop);
+            response = await stream.ReadHandshakeAsync(Stop);
+        }, Stop);
+
+        Assert.NotNull(hello);
+        Assert.Equal(expected is { } reason ? new Refused(reason) : null, response);
     }
 
     [Fact]

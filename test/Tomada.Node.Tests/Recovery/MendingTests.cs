@@ -113,8 +113,8 @@ public sealed class MendingTests
         await other.StopAsync();
         founder.Start(Never);
         other.Start(Never);
-        Assert.True(founder.Said("Blocks from 4 are missing"));
-        Assert.True(other.Said("Blocks from 6 are missing"));
+        Assert.True(founder.Said("Blocks are missing between block 4 and"));
+        Assert.True(other.Said("Blocks are missing between block 6 and"));
         founder.Reach(LoneNode.Peer);
         other.Reach(LoneNode.Self);
 

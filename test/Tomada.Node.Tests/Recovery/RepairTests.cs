@@ -36,7 +36,7 @@ public sealed class RepairTests
         VoteRecord left = Assert.Single(
             loop.LostKey.ReadVotes(node.Desk.State, LoneNode.Self), vote => vote.Height == 4);
         Assert.Equal(1, left.Kind);
-        Assert.True(node.Said("1 vote records from height 4 on do not match their checksum"));
+        Assert.True(node.Said("1 stored votes from height 4 on do not match their checksums"));
         Assert.Null(loop.LostKey.SignerOf(key));
         Assert.NotEmpty(loop.LostKey.WhyNotVoting(node.Desk));
         await node.StopAsync();
@@ -62,7 +62,7 @@ public sealed class RepairTests
         await node.StopAsync();
 
         node.Open(Never);
-        Assert.True(node.Said("The record of the largest cosigned head does not match"));
+        Assert.True(node.Said("The record of the last cosigned checkpoint does not match"));
         Assert.Null(node.Published.Record);
         await node.StopAsync();
         node.Start(Never);
@@ -128,8 +128,8 @@ public sealed class RepairTests
         Assert.Equal(tip, ((Ledger.Seal)Ledger.Entry.Codec.Decode(
             node.Store.Chain.ReadBlock(11)!.Decode().Entries[^1])).Previous);
         Assert.Equal(block.Value.ToArray(), node.Store.Chain.ReadBlock(height)!.Bytes);
-        Assert.True(node.Said("without a sound proof"));
-        Assert.True(node.Said($"Block {height} is back, from {LoneNode.Peer}."));
+        Assert.True(node.Said("without a valid certificate"));
+        Assert.True(node.Said($"Restored block {height} from {LoneNode.Peer}."));
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class SnapshotStartTests
         long snapshot = node.Store.Snapshots.ReadHeads()[0].Height;
         Assert.InRange(snapshot, 2, node.Desk.State.Height - 1);
         Assert.Equal((tip, root), (node.Desk.State.Tip, node.Desk.State.StateRoot));
-        Assert.True(node.Said($"executed what follows block {snapshot} in"));
+        Assert.True(node.Said($"replayed the blocks after {snapshot} in"));
         // What came from the snapshot takes part as before.
         await node.GrowAsync(node.Desk.State.Height + 3);
     }
@@ -36,14 +36,14 @@ public sealed class SnapshotStartTests
         Damage(directory.Path, "UPDATE parts SET bytes = x'00' "
             + "WHERE height = (SELECT max(height) FROM heads)");
         node.Start(snapshotEntriesMin: 1_000);
-        Assert.True(node.Said("is not used: part 0 is missing or damaged"));
+        Assert.True(node.Said("is unusable: part 0 is missing or damaged"));
         Assert.Equal(tip, node.Desk.State.Tip);
         Assert.Single(node.Store.Snapshots.ReadHeads());
         await node.StopAsync();
 
         Damage(directory.Path, "UPDATE heads SET bytes = x'00'");
         node.Start(snapshotEntriesMin: 1_000);
-        Assert.True(node.Said("executed what follows block 0 in"));
+        Assert.True(node.Said("replayed the blocks after 0 in"));
         Assert.Equal(tip, node.Desk.State.Tip);
     }
 
@@ -63,7 +63,7 @@ public sealed class SnapshotStartTests
         }
 
         node.Start(snapshotEntriesMin: 1_000);
-        Assert.True(node.Said("is not used: the rows' root is"));
+        Assert.True(node.Said("is unusable: the rows' root is"));
         Assert.Equal(tip, node.Desk.State.Tip);
     }
 
@@ -102,7 +102,7 @@ public sealed class SnapshotStartTests
         TornFile.BreakLeaf(directory.Path, "parts", SnapshotStore.FileName, isNewest);
 
         node.Start(snapshotEntriesMin: 1_000);
-        Assert.Equal(isNewest, node.Said("is not used: part 0 is missing or damaged"));
+        Assert.Equal(isNewest, node.Said("is unusable: part 0 is missing or damaged"));
         Assert.Equal(tip, node.Desk.State.Tip);
         if (!isNewest)
         {
@@ -157,7 +157,7 @@ public sealed class SnapshotStartTests
         await using LoneNode node = new(directory.Path);
         node.Hear = line =>
         {
-            if (line.StartsWith("Snapshot of block", StringComparison.Ordinal))
+            if (line.StartsWith("Wrote a snapshot of block", StringComparison.Ordinal))
             {
                 held.SetResult();
                 released.Wait(stop);

@@ -63,7 +63,7 @@ public sealed class StateSyncTests
         }
 
         Assert.Equal(0, behind.Desk.State.Height);
-        Assert.True(behind.Said("opens anew"));
+        Assert.True(behind.Said("Restarting services to load their snapshot"));
         await behind.StopAsync();
         founder.Forge = message => message;
         behind.Reach(LoneNode.Self);
@@ -248,7 +248,7 @@ public sealed class StateSyncTests
         if (lie == "silence")
         {
             // Who leaves is not waited for.
-            while (!newcomer.Said("Taking the snapshot"))
+            while (!newcomer.Said("Downloading the snapshot"))
             {
                 await Task.Yield();
             }
@@ -257,7 +257,7 @@ public sealed class StateSyncTests
         }
 
         await syncing;
-        Assert.True(newcomer.Said("is not used"));
+        Assert.True(newcomer.Said("Discarded the snapshot"));
         Assert.Equal(0, newcomer.Desk.State.Height);
         Assert.Equal(0, newcomer.Store.Chain.TipHeight);
         Assert.Empty(newcomer.Store.Snapshots.ReadHeads());

@@ -103,7 +103,7 @@ public sealed class OldBlocksTests
         File.Move(snapshots, snapshots + ".away");
 
         node.Open(long.MaxValue);
-        Assert.True(node.Said("snapshots.db back"));
+        Assert.True(node.Said("restore snapshots.db"));
         Assert.Equal((kept, tip), (node.Store.Chain.KeptHeight, node.Store.Chain.TipHeight));
         Rebuilt rebuilt =
             Rebuild.State(node.Store, node.Genesis, LoneNode.Self, (_, _, _) => { });

@@ -54,7 +54,7 @@ public sealed class SalvageTests
         {
             DataDirectoryException refused = Assert.Throws<DataDirectoryException>(
                 () => NodeStore.Open(directory.Path));
-            Assert.Contains("Take the disk as lost", refused.Message, StringComparison.Ordinal);
+            Assert.Contains("Restore a backup, or move", refused.Message, StringComparison.Ordinal);
         }
 
         Assert.Equal(before, File.ReadAllBytes(path));
@@ -106,7 +106,7 @@ public sealed class SalvageTests
         TornFile.BreakLeaf(directory.Path, "blocks");
         DataDirectoryException refused = Assert.Throws<DataDirectoryException>(
             () => NodeStore.Open(directory.Path));
-        Assert.Contains("this disk fails", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("disk is probably failing", refused.Message, StringComparison.Ordinal);
     }
 
     private static int Number(byte each) => each;

@@ -307,7 +307,7 @@ internal sealed partial class LogKeeper
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Block {Height} does not follow from where the log's tree ends; the tree is made "
-            + "again from the blocks.")]
+        Message = "Block {Height} does not continue the hash tree in log.db. Rebuilding the tree "
+            + "from the blocks.")]
     private static partial void LogMisfit(ILogger logger, long height);
 }

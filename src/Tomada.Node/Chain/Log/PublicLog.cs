@@ -369,31 +369,34 @@ public sealed partial class PublicLog
     }
 
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "{From} sent {Count} cosignatures that nobody signed.")]
+        Level = LogLevel.Warning, Message = "{From} sent {Count} invalid checkpoint cosignatures.")]
     private static partial void LogWrong(ILogger logger, CompanyId from, int count);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "{Company} cosigned a head of {Size} entries with root {Root}, which is not this "
-            + "log's. Keep this store: together with another cosignature it convicts.")]
+        Message = "{Company} cosigned a checkpoint of {Size} entries with root {Root}, which does "
+            + "not match this node's log. Keep this database. Together with a conflicting "
+            + "cosignature, it proves that the company is faulty.")]
     private static partial void LogForeign(
         ILogger logger, CompanyId company, long size, Digest root);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Guilty} cosigned two heads that cannot be of one log: {First} and {Second} "
+        Message = "{Guilty} cosigned two conflicting checkpoints, of {First} and {Second} "
             + "entries.")]
     private static partial void LogFound(
         ILogger logger, CompanyId guilty, long first, long second);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The record of the largest cosigned head does not match its checksum and is "
-            + "removed. Nothing is cosigned until a quorum has said what it holds of this "
-            + "company.")]
+        Message = "The record of the last cosigned checkpoint does not match its checksum and was "
+            + "removed. This node will not cosign until a quorum has reported which of its "
+            + "checkpoints they hold.")]
     private static partial void LogForgotten(ILogger logger);
 
     [LoggerMessage(
-        Level = LogLevel.Error, Message = "This company cosigns no head any more: {Why}.")]
+        Level = LogLevel.Error,
+        Message = "This node has stopped cosigning checkpoints: {Why}. Keep a copy of the data "
+            + "directory and compare logs with the other members.")]
     private static partial void LogBlocked(ILogger logger, string why);
 }

@@ -262,7 +262,9 @@ internal sealed partial class OutlookExchange
     private static TaskCompletionSource NewSignal() =>
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{From} said of its EVSEs: {Why}.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Rejected an availability forecast from {From}: {Why}.")]
     private static partial void LogRefused(ILogger logger, CompanyId from, string why);
 
     private sealed class PeerSecond

@@ -237,7 +237,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         if (result.ResultCode != MqttClientConnectResultCode.Success)
         {
             throw new MqttCommunicationException(
-                $"refused: {result.ResultCode} {result.ReasonString}");
+                $"the broker rejected the login: {result.ResultCode} {result.ReasonString}");
         }
 
         MqttClientSubscribeResult subscribed = await _client.SubscribeAsync(
@@ -247,7 +247,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
         if (subscribed.Items.Any(
             each => each.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2))
         {
-            throw new MqttCommunicationException($"{_filter} was refused");
+            throw new MqttCommunicationException("the broker rejected the subscription to "
+                + $"{_filter}");
         }
 
         _connected.TrySetResult();
@@ -338,16 +339,18 @@ internal sealed class BrokerWorker : IAsyncDisposable
 internal static partial class BrokerLog
 {
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "{Worker} has no connection to the broker: {Why}")]
+        Level = LogLevel.Warning,
+        Message = "{Worker} is not connected to the external MQTT broker and will retry: {Why}")]
     public static partial void Lost(ILogger logger, string worker, string why);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The broker's certificate ends soon and could not be made anew: {Why}")]
+        Message = "The broker's certificate expires soon and could not be renewed: {Why}")]
     public static partial void NotRenewed(ILogger logger, string why);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Device} is revoked and may still be connected to the broker: {Why}")]
+        Message = "{Device} is revoked but may still be connected to the broker. Reload the broker "
+            + "to disconnect it. Cause: {Why}")]
     public static partial void NotDisconnected(ILogger logger, string device, string why);
 }

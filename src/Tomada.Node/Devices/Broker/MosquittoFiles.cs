@@ -234,7 +234,8 @@ public sealed class MosquittoFiles
                 && long.TryParse(parts[3], CultureInfo.InvariantCulture, out long untilMs)
                 ? new Issued(parts[0], parts[1], parts[2], untilMs)
                 : throw new DataDirectoryException(
-                    $"{FolderName}/{Certificates}: '{line}' is not a certificate's line");
+                    $"{FolderName}/{Certificates} has a malformed line: '{line}'. Restore the file "
+                    + "from a backup.");
         }
 
         public override string ToString() => string.Create(

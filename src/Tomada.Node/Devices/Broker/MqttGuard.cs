@@ -98,7 +98,8 @@ internal static class MqttGuard
             if (_ended && !_consumed)
             {
                 BrokerMetrics.Refused("half-packet");
-                throw new ConnectionResetException("The peer closed in the middle of a packet.");
+                throw new ConnectionResetException("The client disconnected in the middle of a "
+                    + "packet.");
             }
         }
 
@@ -111,7 +112,7 @@ internal static class MqttGuard
             {
                 BrokerMetrics.Refused("packet-too-large");
                 throw new ConnectionAbortedException(
-                    $"A packet of more than {_limit} bytes was announced.");
+                    $"The packet exceeds the limit of {_limit} bytes.");
             }
 
             return result;

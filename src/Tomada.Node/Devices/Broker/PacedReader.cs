@@ -203,7 +203,8 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
     {
         if (DisconnectPacket.WantsWill(next))
         {
-            throw new MqttCommunicationException("The device left and wants its will to be said.");
+            throw new MqttCommunicationException("The device disconnected and requested its will "
+                + "message.");
         }
     }
 }

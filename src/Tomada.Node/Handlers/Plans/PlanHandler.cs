@@ -153,7 +153,7 @@ internal sealed partial class PlanHandler(
         Told = owners?.View(),
     };
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The plan from {From} to {To} failed")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Failed to plan a trip from {From} to {To}")]
     private static partial void LogFailed(
         ILogger logger, Exception defect, string from, string to);
 }

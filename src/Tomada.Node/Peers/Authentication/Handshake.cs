@@ -71,7 +71,8 @@ public abstract record HandshakeMessage
 /// <param name="Tag">The network's tag.</param>
 /// <param name="Network">The network id, once it exists for the sender.</param>
 /// <param name="Member">The sender's keys.</param>
-/// <param name="Nonce">32 random bytes, so that no proof serves twice.</param>
+/// <param name="Nonce">32 random bytes, so that no proof serves twice. The first 8 stay the same
+/// while a node runs, so that it can recognize a connection to itself.</param>
 public sealed record Hello(
     int Version, Digest Tag, NetworkId? Network, SignedMember Member, Digest Nonce)
     : HandshakeMessage

@@ -7,16 +7,21 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Peers.Authentication;
 
-/// <summary>The handshake over a stream, and its end when it fails.</summary>
+/// <summary>Runs the handshake over a stream and reports failures.</summary>
 /// <param name="self">This company's signed record.</param>
 /// <param name="keys">Its keys.</param>
-/// <param name="invitation">To the network.</param>
+/// <param name="invitation">The network's invitation secret.</param>
 /// <param name="links">How the ledger knows the others.</param>
-/// <param name="refusals">Told of each refusal.</param>
+/// <param name="refusals">Counts and logs each rejection.</param>
 internal sealed class HandshakeExchange(
     SignedMember self, NodeKeys keys, Invitation invitation, PeerLinks links, RejectionLog refusals)
 {
-    /// <summary>Who is on the other side; null when it was refused, or refuses.</summary>
+    /// <summary>Bytes of each nonce that identify this instance. The rest is fresh.</summary>
+    private const int InstanceBytes = 8;
+
+    private readonly byte[] _instance = RandomNumberGenerator.GetBytes(InstanceBytes);
+
+    /// <summary>Returns the peer, or null if either side rejected the handshake.</summary>
     public async Task<SignedMember?> RunAsync(PeerStream stream, CancellationToken ended)
     {
         using CancellationTokenSource inTime =
@@ -27,7 +32,7 @@ internal sealed class HandshakeExchange(
             invitation.Tag,
             links.Network,
             self,
-            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)));
+            NewNonce());
         Handshake handshake = new(mine, stream.IsDialer, invitation, links.KnownAs);
         await stream.WriteAsync(mine, inTime.Token).ConfigureAwait(false);
         if (await ExpectAsync<Hello>(stream, "?", inTime.Token).ConfigureAwait(false)
@@ -40,7 +45,13 @@ internal sealed class HandshakeExchange(
         string who = theirs.Member.Member.Company.Value;
         if (handshake.Judge(theirs, stream.PresentedKey) is { } refusal)
         {
-            await RefuseAsync(stream, who, refusal, inTime.Token).ConfigureAwait(false);
+            // A shared seed list includes this node, so dialing itself is normal. A second node
+            // with a copy of the keys has other nonces, and is reported.
+            if (refusal != PeerRefusal.Self || !IsOwn(theirs.Nonce))
+            {
+                await RefuseAsync(stream, who, refusal, inTime.Token).ConfigureAwait(false);
+            }
+
             return null;
         }
 
@@ -61,13 +72,18 @@ internal sealed class HandshakeExchange(
         return theirs.Member;
     }
 
-    /// <summary>Tells the other side why the stream ends.</summary>
+    /// <summary>Sends the peer the reason for closing the stream.</summary>
     public async Task RefuseAsync(
         PeerStream stream, string who, PeerRefusal reason, CancellationToken stop)
     {
         refusals.Handshake(who, reason);
         await stream.WriteAsync(new Refused(reason), stop).ConfigureAwait(false);
     }
+
+    private Digest NewNonce() =>
+        new([.. _instance, .. RandomNumberGenerator.GetBytes(Digest.Size - InstanceBytes)]);
+
+    private bool IsOwn(Digest nonce) => nonce.ToArray().AsSpan().StartsWith(_instance);
 
     private async Task<T?> ExpectAsync<T>(PeerStream stream, string who, CancellationToken stop)
         where T : HandshakeMessage

@@ -4,7 +4,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Peers.Authentication;
 
 /// <summary>
-/// Counts every refusal and logs some: whoever knocks all day must not fill the disk.
+/// Counts every rejected connection, and rate-limits their log messages to protect the disk.
 /// </summary>
 internal sealed partial class RejectionLog(ILogger log, TimeProvider wall)
 {
@@ -12,38 +12,38 @@ internal sealed partial class RejectionLog(ILogger log, TimeProvider wall)
     private readonly RateLimit _limit = new(
         1 / PeerLimits.RefusalLogPeriod.TotalSeconds, PeerLimits.RefusalLogsMax, wall);
 
-    private long _untold;
+    private long _suppressed;
 
     /// <summary>This side ended a handshake.</summary>
-    /// <param name="who">The company it claims to be; ? before it says.</param>
+    /// <param name="who">The company that the peer claims to be; "?" if not yet known.</param>
     /// <param name="reason">Why.</param>
     public void Handshake(string who, PeerRefusal reason)
     {
         PeerMetrics.HandshakeRefused(reason);
-        if (reason != PeerRefusal.Duplicate && MayLog(out long untold))
+        if (reason != PeerRefusal.Duplicate && MayLog(out string suppressed))
         {
-            LogRefused(log, who, reason, Explain(reason), untold);
+            LogRefused(log, who, reason, Explain(reason), suppressed);
         }
     }
 
     /// <summary>The other side ended a handshake.</summary>
     public void ByPeer(string who, PeerRefusal reason)
     {
-        if (reason != PeerRefusal.Duplicate && MayLog(out long untold))
+        if (reason != PeerRefusal.Duplicate && MayLog(out string suppressed))
         {
-            LogRefusedByPeer(log, who, reason, Explain(reason), untold);
+            LogRefusedByPeer(log, who, reason, Explain(reason), suppressed);
         }
     }
 
     /// <summary>A connection was closed before its handshake.</summary>
-    /// <param name="from">Whence it came.</param>
+    /// <param name="from">The remote address.</param>
     /// <param name="reason">tls, deadline or connections.</param>
     public void Connection(IPAddress from, string reason)
     {
         PeerMetrics.ConnectionRefused(reason);
-        if (MayLog(out long untold))
+        if (MayLog(out string suppressed))
         {
-            LogConnectionRefused(log, from, reason, untold);
+            LogConnectionRefused(log, from, reason, suppressed);
         }
     }
 
@@ -51,64 +51,77 @@ internal sealed partial class RejectionLog(ILogger log, TimeProvider wall)
     public void Founding(CompanyId from, string why)
     {
         PeerMetrics.FrameRefused("founding");
-        if (MayLog(out long untold))
+        if (MayLog(out string suppressed))
         {
-            LogMalformed(log, from, why, untold);
+            LogMalformed(log, from, why, suppressed);
         }
     }
 
-    /// <summary>For people; the same whichever side says it.</summary>
+    /// <summary>Describes a reason. The text suits both sides of the connection.</summary>
     public static string Explain(PeerRefusal reason) => reason switch
     {
-        PeerRefusal.Malformed => "not a message of the handshake, or not in time",
-        PeerRefusal.Version => "the two programs speak different versions of the protocol",
-        PeerRefusal.Tag => "the two have different network names or invitation codes, or releases "
-            + "that hash the code in different ways",
-        PeerRefusal.Network => "the two belong to networks with different genesis",
+        PeerRefusal.Malformed => "the handshake was malformed or timed out",
+        PeerRefusal.Version => "the nodes use different protocol versions; update the older one",
+        PeerRefusal.Tag => "the nodes have different network names or invitation codes, or "
+            + "versions that hash the code differently",
+        PeerRefusal.Network => "the nodes belong to different networks with the same name",
         PeerRefusal.Member => "the member record is not signed by its own identity key",
-        PeerRefusal.Certificate => "the TLS certificate is not the one the member record names",
-        PeerRefusal.Self => "both say that they are the same company",
-        PeerRefusal.Keys => "the ledger knows this company by another identity key",
-        PeerRefusal.Stranger => "the ledger does not know this company",
-        PeerRefusal.Proof => "the identity key or the invitation was not proven",
-        PeerRefusal.Taken => "another candidate already goes by this company's id",
-        PeerRefusal.Duplicate => "the two are connected already",
-        PeerRefusal.Full => "as many companies that are no members are connected as may be",
+        PeerRefusal.Certificate => "the TLS certificate does not match the member record",
+        PeerRefusal.Self => "another node is running as the same company; stop one of the two",
+        PeerRefusal.Keys => "the ledger has a different identity key for this company",
+        PeerRefusal.Stranger => "the company is not on the ledger and did not prove the invitation "
+            + "code",
+        PeerRefusal.Proof => "the proof of the identity key or invitation code is invalid",
+        PeerRefusal.Taken => "another candidate already uses this company ID",
+        PeerRefusal.Duplicate => "the nodes are already connected",
+        PeerRefusal.Full => "too many non-members are connected",
         _ => throw new System.Diagnostics.UnreachableException(reason.ToString()),
     };
 
-    private bool MayLog(out long untold)
+    /// <param name="suppressed">A suffix that counts the messages skipped since the last.</param>
+    private bool MayLog(out string suppressed)
     {
         lock (_gate)
         {
-            bool may = _limit.TryTake();
-            untold = may ? _untold : 0;
-            _untold = may ? 0 : _untold + 1;
-            return may;
+            suppressed = "";
+            if (!_limit.TryTake())
+            {
+                _suppressed++;
+                return false;
+            }
+
+            if (_suppressed > 0)
+            {
+                suppressed = $" ({_suppressed} earlier messages suppressed)";
+                _suppressed = 0;
+            }
+
+            return true;
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Refused a connection of {Company}: {Reason}, {Meaning} ({Untold} untold)")]
+        Message = "Rejected a connection with {Company} ({Reason}): {Meaning}{Suppressed}")]
     private static partial void LogRefused(
-        ILogger logger, string company, PeerRefusal reason, string meaning, long untold);
+        ILogger logger, string company, PeerRefusal reason, string meaning, string suppressed);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Company} refused the connection: {Reason}, {Meaning} ({Untold} untold)")]
+        Message = "{Company} rejected the connection ({Reason}): {Meaning}{Suppressed}")]
     private static partial void LogRefusedByPeer(
-        ILogger logger, string company, PeerRefusal reason, string meaning, long untold);
+        ILogger logger, string company, PeerRefusal reason, string meaning, string suppressed);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Closed a connection from {Address}: {Reason} ({Untold} untold)")]
+        Message = "Closed a connection from {Address} before the handshake (reason: "
+            + "{Reason}){Suppressed}")]
     private static partial void LogConnectionRefused(
-        ILogger logger, IPAddress address, string reason, long untold);
+        ILogger logger, IPAddress address, string reason, string suppressed);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "A founding message of {Company} is malformed: {Why} ({Untold} untold)")]
+        Message = "{Company} sent a malformed network creation message: {Why}{Suppressed}")]
     private static partial void LogMalformed(
-        ILogger logger, CompanyId company, string why, long untold);
+        ILogger logger, CompanyId company, string why, string suppressed);
 }

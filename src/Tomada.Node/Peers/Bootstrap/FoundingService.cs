@@ -246,13 +246,16 @@ public sealed partial class FoundingService : IAsyncDisposable
 
     private Timestamp Now() => new(_wall.GetUtcNow().ToUnixTimeMilliseconds());
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Network {Name} founded: {Network}")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Created network {Name} with ID {Network}")]
     private partial void LogFounded(string name, Digest network);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Founding: {Status}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Creating the network: {Status}")]
     private partial void LogStands(string status);
 
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "Did not sign the genesis that {Company} sent: {Why}")]
+        Level = LogLevel.Warning,
+        Message = "Declined to sign the genesis proposed by {Company}: {Why}")]
     private partial void LogDeclined(CompanyId company, string why);
 }

@@ -3,27 +3,28 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Bootstrap;
 
-/// <summary>Where founding stands, in words for the operator.</summary>
+/// <summary>Describes the progress of network creation for the operator.</summary>
 internal static class FoundingTexts
 {
-    /// <summary>
-    /// For whom or what it waits, and what can be done where waiting does not help.
-    /// </summary>
+    /// <summary>States what the node waits for, or what the operator must do.</summary>
     public static string Explain(this FoundingStatus status) => status switch
     {
         FoundingStatus.Waiting waiting => string.Join(
             "; ",
-            waiting.Apart.Select(each => $"{each.Company} does not count: {each.Why}")
-                .Prepend($"{waiting.Agreed} of {waiting.Needed} founders are here")),
+            waiting.Apart.Select(each => $"{each.Company} is not counted: {each.Why}")
+                .Prepend($"{waiting.Agreed} of {waiting.Needed} founders are connected")),
         FoundingStatus.Signing signing =>
-            $"waits for the signature of {Names(signing.Missing)}",
+            $"waiting for {Names(signing.Missing)} to sign the genesis",
         FoundingStatus.GivingUp givingUp =>
-            $"gives up a genesis that not all will sign; waits for {Names(givingUp.Missing)}",
-        FoundingStatus.Done done => $"founded {done.Network}",
+            "discarding a genesis that not every founder will sign; waiting for "
+            + $"{Names(givingUp.Missing)}",
+        FoundingStatus.Done done => $"created network {done.Network}",
         FoundingStatus.MustJoin must =>
-            $"others founded {must.Network}; join it by an invitation of a member",
+            $"other companies have already created network {must.Network}; ask a member for an "
+            + "invitation and run 'tomada network join'",
         FoundingStatus.Disturbed =>
-            "too many were begun in vain; choose a new invitation code and a new data directory",
+            "too many attempts failed; start again with a new invitation code and a new data "
+            + "directory",
         _ => throw new System.Diagnostics.UnreachableException(status.ToString()),
     };
 

@@ -53,14 +53,15 @@ public sealed record JoinInvitation(
         string trimmed = text?.Trim() ?? "";
         if (trimmed.Length > TextMax || !trimmed.StartsWith(Prefix, StringComparison.Ordinal))
         {
-            why = $"an invitation begins with {Prefix} and has at most {TextMax} characters";
+            why = $"this is not an invitation, which starts with {Prefix} and has at most "
+                + $"{TextMax} characters; ask a member to run 'tomada network invite'";
             return false;
         }
 
         ReadOnlySpan<char> body = trimmed.AsSpan(Prefix.Length);
         if (!Base64Url.IsValid(body))
         {
-            why = "the invitation is damaged; copy all of it";
+            why = "the invitation is damaged; copy the whole line and try again";
             return false;
         }
 

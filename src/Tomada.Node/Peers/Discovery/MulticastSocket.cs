@@ -26,7 +26,7 @@ internal sealed class MulticastSocket : IDisposable
         {
             throw new DataDirectoryException(
                 $"multicast: cannot use {config.Group}:{config.Port} on {config.Interface}: "
-                + taken.Message, taken);
+                + $"{taken.Message}. Check 'multicast' in tomada.json.", taken);
         }
     }
 
@@ -94,8 +94,8 @@ internal sealed class MulticastSocket : IDisposable
             {
                 (IPAddress address, int index) = LocalInterface.Find(config.Interface)
                     ?? throw new DataDirectoryException(
-                        $"multicast.interface: this machine has no '{config.Interface}' with an "
-                        + $"IPv4 address; there are {LocalInterface.Names}");
+                        $"multicast.interface: this machine has no interface '{config.Interface}' "
+                        + $"with an IPv4 address. Choose one of: {LocalInterface.Names}");
                 // Several nodes of one machine share the port.
                 Receiver.SetSocketOption(
                     SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);

@@ -93,7 +93,7 @@ internal sealed partial class PeerDiscovery(
                 {
                     // Once when it begins and once when it ends, however long it lasts.
                     trouble = now;
-                    LogMulticast(log, now.Length > 0 ? now : "works again");
+                    LogMulticast(log, now.Length > 0 ? now : "working again");
                 }
 
                 TimeSpan pause = count < PeerLimits.AnnounceFastCount

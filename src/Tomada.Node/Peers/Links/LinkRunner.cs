@@ -152,9 +152,9 @@ internal sealed partial class LinkRunner(
             _ => false,
         };
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Connected with {Company}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Connected to {Company}")]
     private static partial void LogConnected(ILogger logger, CompanyId company);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Connection with {Company} ended")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Disconnected from {Company}")]
     private static partial void LogEnded(ILogger logger, CompanyId company);
 }

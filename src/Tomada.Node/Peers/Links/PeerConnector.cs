@@ -151,7 +151,8 @@ internal sealed partial class PeerConnector(
         span * (0.5 + (Random.Shared.NextDouble() / 2));
 
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "{Setting} {Name} has no address: {Problem}")]
+        Level = LogLevel.Warning,
+        Message = "Cannot resolve the {Setting} address {Name}: {Problem}")]
     internal static partial void LogUnresolved(
         ILogger logger, string setting, HostPort name, string problem);
 

@@ -10,13 +10,13 @@ using Tomada.Replication;
 namespace Tomada.Node.Peers.Links;
 
 /// <summary>
-/// Names what is silent or wrong around this node, for its log and for the operator: nobody shall
-/// have to guess why nothing happens. From any thread.
+/// Detects unreachable members, wrong clocks and mismatched settings, and reports them in the log
+/// and the status. Thread-safe.
 /// </summary>
-/// <param name="config">The node's.</param>
-/// <param name="links">Who is connected.</param>
-/// <param name="wall">Clock.</param>
-/// <param name="log">Told of each trouble when it begins.</param>
+/// <param name="config">The node's configuration.</param>
+/// <param name="links">The current connections.</param>
+/// <param name="wall">The wall clock.</param>
+/// <param name="log">Receives each warning once, when it begins.</param>
 internal sealed partial class PeerWatch(
     NodeConfig config, PeerLinks links, TimeProvider wall, ILogger log)
 {
@@ -24,13 +24,13 @@ internal sealed partial class PeerWatch(
     private readonly SortedDictionary<CompanyId, Heard<string>> _others = [];
     private readonly SortedDictionary<CompanyId, Heard<TimeSpan>> _clocks = [];
     private readonly long _started = wall.GetTimestamp();
-    private ImmutableSortedSet<string> _told = [];
+    private ImmutableSortedSet<string> _logged = [];
 
-    /// <summary>What is wrong now, a sentence each; none when all is well.</summary>
+    /// <summary>The current warnings, one sentence each.</summary>
     public ImmutableArray<string> Troubles =>
         [.. Others(), .. ClockTroubles.Explain(Clocks()), .. Silent(), .. Alone()];
 
-    /// <summary>Tells the log what is new, until the node stops.</summary>
+    /// <summary>Logs new warnings until the node stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using PeriodicTimer timer = new(PeerLimits.AlivePeriod, wall);
@@ -39,12 +39,12 @@ internal sealed partial class PeerWatch(
             while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
             {
                 ImmutableSortedSet<string> now = [.. Troubles];
-                foreach (string each in now.Except(_told))
+                foreach (string each in now.Except(_logged))
                 {
                     LogTrouble(log, each);
                 }
 
-                _told = now;
+                _logged = now;
             }
         }
         catch (OperationCanceledException)
@@ -53,7 +53,7 @@ internal sealed partial class PeerWatch(
         }
     }
 
-    /// <summary>Somebody announces another network, or this one by another code.</summary>
+    /// <summary>Records an announcement with another network name or code.</summary>
     public void HearOther(ReadOnlyMemory<byte> datagram)
     {
         if (Announcement.TryReadSender(datagram, Ed25519.Verify, out MemberRecord? sender)
@@ -63,22 +63,22 @@ internal sealed partial class PeerWatch(
         }
     }
 
-    /// <summary>What a company's clock said when its word came.</summary>
-    /// <param name="company">Who said it here, not somebody who passed it on.</param>
-    /// <param name="ahead">Of this node's clock; negative: behind.</param>
+    /// <summary>Records the clock offset of a company's latest announcement.</summary>
+    /// <param name="company">The direct sender, not a company that relayed it.</param>
+    /// <param name="ahead">The offset from this node's clock; negative if behind.</param>
     public void HearClock(CompanyId company, TimeSpan ahead) =>
-        // Each word takes its own time, and what is told shall not change with that. Old ones may
-        // come late, or again: they only make a clock look slow.
+        // Network delay varies, and the warning must not change with it. Late or duplicate
+        // announcements can only make a clock look slow.
         Keep(_clocks, company, ahead, (now, before) =>
-            (now.Said - before.Said).Duration() <= PeerLimits.ClockWobble
+            (now.Value - before.Value).Duration() <= PeerLimits.ClockWobble
                 ? before with { At = now.At }
-                : now.Said > before.Said ? now : before);
+                : now.Value > before.Value ? now : before);
 
     private void Keep<T>(
-        SortedDictionary<CompanyId, Heard<T>> all, CompanyId company, T said,
+        SortedDictionary<CompanyId, Heard<T>> all, CompanyId company, T value,
         Func<Heard<T>, Heard<T>, Heard<T>> choose)
     {
-        Heard<T> now = new(said, wall.GetTimestamp());
+        Heard<T> now = new(value, wall.GetTimestamp());
         lock (_gate)
         {
             if (all.TryGetValue(company, out Heard<T>? before) && !IsOver(before))
@@ -102,7 +102,7 @@ internal sealed partial class PeerWatch(
                 all.Remove(each);
             }
 
-            return all.ToImmutableSortedDictionary(each => each.Key, each => each.Value.Said);
+            return all.ToImmutableSortedDictionary(each => each.Key, each => each.Value.Value);
         }
     }
 
@@ -113,16 +113,17 @@ internal sealed partial class PeerWatch(
 
     private IEnumerable<string> Others() => Read(_others)
         .Where(each => !links.IsConnected(each.Key))
-        .Select(each => $"{each.Key} '{each.Value}' is here too, with another network name or "
-            + "invitation code");
+        .Select(each => $"{each.Key} ({each.Value}) is on this subnet with a different network "
+            + "name or invitation code; compare tomada.json on both nodes");
 
     private IEnumerable<string> Silent() => links.Silent
         .Where(each => each.Since is not { } at || wall.GetUtcNow() - at > PeerLimits.SilenceMax)
         .Select(each => each.Since is { } since
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"{each.Company} does not answer since {since.UtcDateTime:yyyy-MM-dd HH:mm:ss}Z")
-            : $"{each.Company} was not reached since this node started");
+                $"{each.Company} has been unreachable since "
+                + $"{TimeZoneInfo.ConvertTime(since, wall.LocalTimeZone):yyyy-MM-dd HH:mm:ss zzz}")
+            : $"{each.Company} has not been reachable since this node started");
 
     private IEnumerable<string> Alone()
     {
@@ -132,26 +133,27 @@ internal sealed partial class PeerWatch(
             return [];
         }
 
-        string where = config.Multicast is { } air
-            ? $"on {air.Interface}, group {air.Group}, port {air.Port}"
-            : "at its seeds";
+        string where = config.Multicast is { } multicast
+            ? $"on {multicast.Interface}, group {multicast.Group}, port {multicast.Port}"
+            : "at the seed addresses";
         return
         [
-            $"this node is alone: nobody with its network name and code answers {where}. Do the "
-                + "others run, and is that the same wire? 'seeds' reaches further",
+            $"no other node with this network name and invitation code was found {where}; check "
+            + "that the others are running, and add 'seeds' to tomada.json if they are on another "
+            + "subnet",
         ];
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Trouble}")]
     private static partial void LogTrouble(ILogger logger, string trouble);
 
-    private sealed record Heard<T>(T Said, long At);
+    private sealed record Heard<T>(T Value, long At);
 }
 
-/// <summary>Whose clock is wrong, as far as the others tell.</summary>
+/// <summary>Works out whose clock is wrong from the measured offsets.</summary>
 internal static class ClockTroubles
 {
-    /// <summary>Founders refuse each other beyond this, and stations are told the time.</summary>
+    /// <summary>Founders reject each other beyond this offset.</summary>
     private static readonly TimeSpan s_apartMax =
         TimeSpan.FromMilliseconds(FoundingLimits.ClocksApartMaxMs, 0);
 
@@ -165,7 +167,7 @@ internal static class ClockTroubles
             && apart.Max(each => each.Value) - apart.Min(each => each.Value) <= s_apartMax)
         {
             // All others agree with each other.
-            return [$"this machine's clock is {Apart(-apart[0].Value)} the others'"];
+            return [$"this machine's clock is {Apart(-apart[0].Value)} the other nodes' clocks"];
         }
 
         return apart.Select(each =>

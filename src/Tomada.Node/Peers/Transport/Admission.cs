@@ -105,7 +105,7 @@ internal sealed class Admission : IDisposable
                 {
                     IsLate = true;
                     connection.Abort(
-                        new ConnectionAbortedException("No handshake in the time it may take."));
+                        new ConnectionAbortedException("The handshake timed out."));
                 }
             },
             null,
@@ -132,7 +132,7 @@ internal sealed class Admission : IDisposable
 
     /// <summary>Cuts the connection at once.</summary>
     public void Cut() =>
-        _connection.Abort(new ConnectionAbortedException("The other side fell silent."));
+        _connection.Abort(new ConnectionAbortedException("The peer stopped responding."));
 
     /// <summary>Its stream ended: as long as it takes to close, or to shake hands again.</summary>
     public void StreamEnded()

@@ -67,7 +67,8 @@ internal sealed class BareFrames(Stream secured)
         if (length > most)
         {
             PeerMetrics.FrameRefused(isHandshake ? "first" : "length");
-            throw new IOException($"A message of {length} bytes, where {most} are allowed.");
+            throw new IOException($"The peer sent a message of {length} bytes. The limit is "
+                + $"{most}.");
         }
 
         return (int)length;

@@ -67,7 +67,7 @@ internal sealed class FirstFrames(PipeReader inner) : PipeReader, IRequestBodyPi
             > PeerLimits.HandshakeBytesMax + PeerLimits.EnvelopeBytesMax)
         {
             PeerMetrics.FrameRefused("first");
-            throw new ConnectionAbortedException("A handshake has small messages.");
+            throw new ConnectionAbortedException("The handshake message is too large.");
         }
 
         return result;

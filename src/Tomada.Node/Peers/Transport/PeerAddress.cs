@@ -27,8 +27,8 @@ internal static partial class PeerAddress
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "peer.listen: this machine has {Address} no more; {Interface} has another "
-            + "address, so peers connect at {Moved}")]
+        Message = "peer.listen: this machine no longer has the address {Address}. Listening on "
+            + "{Moved}, the current address of {Interface}, instead.")]
     private static partial void LogMoved(
         ILogger logger, IPAddress address, string @interface, IPEndPoint moved);
 }

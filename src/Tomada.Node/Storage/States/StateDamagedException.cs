@@ -11,7 +11,7 @@ public sealed class StateDamagedException : Exception
     }
 
     public StateDamagedException(string path)
-        : base($"The history of states in {path} is damaged; 'tomada rebuild' makes it again.")
+        : base($"The state history in {path} is damaged. Stop the node and run 'tomada rebuild'.")
     {
     }
 
