@@ -69,11 +69,43 @@ public sealed class InterruptTests(OutsideNetwork network)
         }
         finally
         {
-            foreach (int left in StartedIn(temporary))
-            {
-                using Process process = Process.GetProcessById(left);
-                process.Kill();
-            }
+            KillStartedIn(temporary);
+        }
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task Play_ends_with_all_its_processes_at_SIGTERM_while_its_input_is_open()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string temporary = network.NewFolder();
+        await using OutsideProcess play = OutsideProcess.Start(
+            "dotnet", [OutsideProcess.Today, "play"], ("TMPDIR", temporary));
+        try
+        {
+            await play.WriteAsync("status\n", stop);
+            await Waiting.UntilAsync(
+                "the shell to answer",
+                () => play.HasExited || play.Output.Contains("battery", StringComparison.Ordinal),
+                stop);
+            play.Terminate();
+
+            // EndAsync closes the input, which would hide the fault.
+            await Waiting.UntilAsync("play to exit", () => play.HasExited, stop);
+            Assert.Empty(StartedIn(temporary));
+            Assert.Empty(Directory.EnumerateDirectories(temporary, "tomada-*"));
+        }
+        finally
+        {
+            KillStartedIn(temporary);
+        }
+    }
+
+    private static void KillStartedIn(string folder)
+    {
+        foreach (int left in StartedIn(folder))
+        {
+            using Process process = Process.GetProcessById(left);
+            process.Kill();
         }
     }
 

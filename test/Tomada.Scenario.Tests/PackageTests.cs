@@ -11,9 +11,6 @@ public sealed partial class PackageTests(OutsideNetwork network)
 {
     private const int TestMs = 4 * Waiting.TestMs;
 
-    /// <summary>The demo judges its own speed, and a machine may be busy for a while.</summary>
-    private const int DemosMax = 3;
-
     private const string Data = "/var/lib/tomada";
 
     [Fact(Timeout = TestMs)]
@@ -139,13 +136,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
     private static async Task DemoPassesAsync(string[] tomada, CancellationToken stop)
     {
         Assert.Matches(Version(), await Packages.PassAsync(stop, [.. tomada, "--version"]));
-        Ended demo;
-        int played = 0;
-        do
-        {
-            demo = await Packages.RunAsync(stop, [.. tomada, "demo", "--once"]);
-        }
-        while (demo.ExitCode != 0 && ++played < DemosMax);
+        Ended demo = await Packages.RunAsync(stop, [.. tomada, "demo", "--once"]);
         Assert.True(demo.ExitCode == 0, demo.ToString());
     }
 

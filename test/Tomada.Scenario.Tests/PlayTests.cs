@@ -2,7 +2,7 @@ using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
 
-/// <summary>A small living network for who tries things alone.</summary>
+/// <summary>The local network of <c>tomada play</c>.</summary>
 public sealed class PlayTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]
@@ -12,7 +12,7 @@ public sealed class PlayTests(OutsideNetwork network)
         string temporary = network.NewFolder();
         await using OutsideProcess play = OutsideProcess.Start(
             "dotnet", [OutsideProcess.Today, "play"], ("TMPDIR", temporary));
-        await SeenAsync("you drive car-1");
+        await SeenAsync("You are driving car-1");
         await play.WriteAsync("plan salvador recife --reserve 12%\nreserve 1\n", stop);
         await SeenAsync("confirmed on all");
 

@@ -12,14 +12,14 @@ async function opens(page: Page, read: () => Promise<string>): Promise<void> {
   const addresses = new Map<string, string>();
   while (addresses.size < 3) {
     const line = await read();
-    const [, whose, address] = /^\s+(everyone|driver|staff)\s+(http:\S+)$/.exec(line) ?? [];
+    const [, whose, address] = /^\s+(explorer|driver|staff)\s+(http:\S+)$/.exec(line) ?? [];
     if (whose !== undefined && address !== undefined) {
       addresses.set(whose, address);
     }
     // The first stop of the trip is planned much later.
-    expect(line).not.toContain('stations-online');
+    expect(line).not.toContain('connect over MQTT');
   }
-  await page.goto(addresses.get('everyone') ?? '');
+  await page.goto(addresses.get('explorer') ?? '');
   await expect(page.getByRole('link', { name: 'Blocks', exact: true })).toBeVisible();
   await page.goto(addresses.get('driver') ?? '');
   await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();

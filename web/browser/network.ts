@@ -22,7 +22,7 @@ const factor = 600;
 /** A loaded machine takes long; who waits longer has found a defect. */
 export const startLimitMs = 600_000;
 const endLimitMs = 20_000;
-const said = /^\s*[\d.]+ s\s+(.+): (http:\/\/[\d.:]+)\/ · --data (.+)$/;
+const said = /^\s+(.+?)\s+(http:\/\/[\d.:]+)\/\s+--data (.+)$/;
 
 // As ./tomada starts it: nothing stays behind in the temporary folder.
 export const environment = { ...process.env, DOTNET_EnableDiagnostics: '0' };

@@ -1,54 +1,57 @@
 using System.CommandLine;
-using System.Globalization;
 using Tomada.Demo.Scenario;
+using Tomada.Ledger;
 
 namespace Tomada.Cli.Commands;
 
 /// <summary><c>tomada demo</c>: three companies, one trip, on this machine.</summary>
 internal static class DemoCommand
 {
+    private const string Help = """
+        Run a three-company network and check one trip from end to end.
+
+        Starts three nodes with simulated charging stations and cars on this machine. A car reserves
+        a trip across all three companies and charges at each. The companies settle the bill, and an
+        auditor replays the ledger. Afterwards the network stays up until you press Ctrl-C.
+
+        On a slow machine the demo takes longer. It fails if a check fails or a process exits. With
+        --once, it also fails after 10 minutes without any progress.
+
+        Examples:
+          tomada demo
+          tomada demo --once --kill C --json results.json
+        """;
+
     public static Command Create()
     {
         Option<bool> once = new("--once")
         {
-            Description = "Exit after the table of criteria; 0 only if all passed.",
+            Description = "Exit after the results, with code 0 if every check passed.",
         };
         Option<string?> kill = new("--kill")
         {
-            Description =
-                "C: the node of company C is killed while it holds a leg, and comes back later.",
+            Description = "Kill the third company's node during a reservation, then restart it.",
         };
         kill.AcceptOnlyFromAmong("C");
         Option<FileInfo?> json =
-            new("--json") { Description = "Also write the criteria to this file as JSON." };
-        Option<int> factor = new("--factor")
-        {
-            Description = "How much faster the ledger clock runs during the drive; 60 to 7,200.",
-            DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
-        };
-        factor.Validators.Add(result =>
-        {
-            // What is no number is refused by the parser itself.
-            if (result.Tokens is [{ } token]
-                && int.TryParse(token.Value, CultureInfo.InvariantCulture, out int given)
-                && given is < 60 or > 7_200)
+            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<int> factor = Ranges.Between(
+            DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
             {
-                result.AddError("--factor is 60 to 7,200.");
-            }
-        });
-        Option<bool> keep =
-            new("--keep") { Description = "Keep the data directories and logs, and say where." };
+                Description = "Speed of the ledger clock during the drive, as a multiple of real "
+                    + "time; 60 to 7,200.",
+                DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
+            });
+        Option<bool> keep = Keep();
         Option<bool> ocpp = new("--ocpp")
         {
-            Description = "Company B has chargers that speak OCPP 1.6 and knows nothing of MQTT.",
+            Description = "Connect the second company's charging stations through OCPP 1.6.",
         };
-        Command command = new("demo", """
-        Runs three charging companies with stations and a car on this machine: they find each other,
-        found a network, and a car of one drives and charges at all three. Every step is checked.
-        """)
+        Option<bool> strict = new("--strict")
         {
-            once, kill, json, factor, keep, ocpp,
+            Description = "Also fail if a speed target is missed.",
         };
+        Command command = new("demo", Help) { once, kill, json, factor, keep, ocpp, strict };
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
             () => DemoRun.RunAsync(
@@ -58,9 +61,15 @@ internal static class DemoCommand
                     parsed.GetValue(json),
                     parsed.GetValue(factor),
                     parsed.GetValue(keep),
-                    parsed.GetValue(ocpp)),
+                    parsed.GetValue(ocpp),
+                    parsed.GetValue(strict)),
                 stop),
             CancellationToken.None));
         return command;
     }
+
+    public static Option<bool> Keep() => new("--keep")
+    {
+        Description = "Keep the data directories and logs, and print their location.",
+    };
 }

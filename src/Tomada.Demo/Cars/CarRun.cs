@@ -40,6 +40,7 @@ public sealed class CarRun
     private CarShell _shell = null!;
     private TextReader _lines = Console.In;
     private string _offline = "no answer";
+    private CancellationToken _stop;
     private int _number;
     private bool _isHeard;
 
@@ -71,8 +72,10 @@ public sealed class CarRun
     /// <summary>The exit code.</summary>
     public async Task<int> RunAsync(CancellationToken stop)
     {
-        using TextReader lines = Open();
-        _lines = lines;
+        // Standard input is never disposed: that would wait for a read that may never end.
+        using TextReader? script = OpenScript();
+        _lines = script ?? Console.In;
+        _stop = stop;
         await using CarClient car = SwitchOn();
         _shell = new CarShell(_options.Config, car, _voice, IsScript);
         using CancellationTokenSource ending =
@@ -109,11 +112,11 @@ public sealed class CarRun
         }
     }
 
-    private TextReader Open()
+    private TextReader? OpenScript()
     {
         try
         {
-            return _options.Script is null or "-" ? Console.In : File.OpenText(_options.Script);
+            return _options.Script is null or "-" ? null : File.OpenText(_options.Script);
         }
         catch (Exception missing) when (missing is IOException or UnauthorizedAccessException)
         {
@@ -241,11 +244,17 @@ public sealed class CarRun
                 + $"{CarText.Percent(_shell.Car.SocPermille)} > ");
         }
 
-        // A console cannot be read and stopped at once; a thread of its own waits for the line.
+        return await ReadLineAsync(stop);
+    }
+
+    private async Task<string?> ReadLineAsync(CancellationToken stop)
+    {
+        // A read from the console cannot be canceled, so it runs on a thread of its own.
         string? line = await Task.Run(_lines.ReadLine, stop).WaitAsync(stop);
-        if (line is null && _isTerminal)
+        if (CanAsk && (line is null || Console.IsInputRedirected))
         {
-            AnsiConsole.WriteLine();
+            // Only a terminal echoes its input.
+            AnsiConsole.WriteLine(line ?? "");
         }
 
         return line;
@@ -261,11 +270,12 @@ public sealed class CarRun
         if (_isTerminal)
         {
             TextPrompt<string> prompt = new(Markup.Escape(question));
-            return AnsiConsole.Prompt(known is null ? prompt : prompt.DefaultValue(known));
+            return await AnsiConsole.PromptAsync(
+                known is null ? prompt : prompt.DefaultValue(known), _stop);
         }
 
         AnsiConsole.Write(known is null ? $"{question} " : $"{question} [{known}] ");
-        string? line = await Task.Run(_lines.ReadLine);
+        string? line = await ReadLineAsync(_stop);
         return string.IsNullOrWhiteSpace(line) ? known : line.Trim();
     }
 

@@ -5,7 +5,7 @@ using Tomada.Routing;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>The piece of Brazil that the demo plays in.</summary>
+/// <summary>The region of Brazil in which the demo takes place.</summary>
 public sealed record DemoData(
     ImmutableArray<Place> Places,
     SitesFile Sites,
@@ -17,7 +17,15 @@ public sealed record DemoData(
     public static DemoData Load() => new(
         RegionData.Places, RegionData.Sites, RegionData.DemoCars, RegionData.Trip);
 
-    /// <summary>What the company publishes of its price lists.</summary>
+    /// <summary>Returns the name of a place, such as "Propriá" for "propria".</summary>
+    public string NameOf(string place) => Places.Single(each => each.Id.Value == place).Name;
+
+    public ChargingSite SiteOf(EvseId evse) =>
+        Sites.Sites.Single(site => site.Evses.Any(each => each.Id == evse));
+
+    public string TownOf(EvseId evse) => NameOf(SiteOf(evse).Place.Value);
+
+    /// <summary>Returns the transactions that publish a company's tariffs.</summary>
     public IEnumerable<PutTariff> TariffsOf(CompanyId company) =>
         Sites.Tariffs.Where(each => each.Id.Company == company).Select(each => new PutTariff(
             each.Id,

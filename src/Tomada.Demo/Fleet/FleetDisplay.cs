@@ -1,5 +1,7 @@
 using System.Globalization;
 using Spectre.Console;
+using Tomada.Demo.Cars;
+using Tomada.Demo.Scenario;
 using Tomada.Devices;
 
 namespace Tomada.Demo.Fleet;
@@ -27,7 +29,24 @@ internal sealed class FleetDisplay(IAnsiConsole console, FleetOptions options, F
         }
     }
 
-    /// <summary>Shows what happens until told that it is over.</summary>
+    /// <summary>Prints the checks and the counts. A count has no verdict.</summary>
+    public void Summary(IEnumerable<Criterion> criteria)
+    {
+        Table table = CarTables.New("result", "value", "", "detail");
+        foreach (Criterion each in criteria)
+        {
+            string verdict = each.Passed ? "[green]pass[/]" : "[red]FAIL[/]";
+            table.AddRow(
+                each.Id,
+                Number((long)each.Measured),
+                each.Limit is null ? "" : verdict,
+                Markup.Escape(each.Detail));
+        }
+
+        console.Write(table);
+    }
+
+    /// <summary>Shows the counts until it is canceled.</summary>
     public async Task FollowAsync(CancellationToken over)
     {
         if (console.Profile.Out.IsTerminal)

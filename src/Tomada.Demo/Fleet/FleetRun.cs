@@ -1,4 +1,3 @@
-using Spectre.Console;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -26,7 +25,7 @@ public sealed class FleetRun(FleetOptions options)
     /// <summary>Until the work is done, or Ctrl-C where there is no end to it.</summary>
     public async Task<int> RunAsync(CancellationToken interrupted)
     {
-        FleetDisplay display = new(AnsiConsole.Console, options, _counts);
+        FleetDisplay display = new(TextLayout.OpenConsole(), options, _counts);
         using CancellationTokenSource noMore =
             CancellationTokenSource.CreateLinkedTokenSource(interrupted);
         bool isOpen = options is { For: null, Charges: null };
@@ -46,7 +45,7 @@ public sealed class FleetRun(FleetOptions options)
         }
 
         AddCounts();
-        new DemoDisplay(AnsiConsole.Console).Summary(_criteria);
+        display.Summary(_criteria);
         if (options.JsonFile is { } file)
         {
             CriteriaFile.Write(file.FullName, _criteria, exit == ExitCodes.Passed, "fleet");

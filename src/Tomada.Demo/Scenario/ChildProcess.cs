@@ -4,8 +4,7 @@ using System.Threading.Channels;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// A process of this program with another command, or of another program. Its lines can be read;
-/// it never outlives its owner's <see cref="DisposeAsync"/>.
+/// A child process whose output is logged and can be read. <see cref="DisposeAsync"/> ends it.
 /// </summary>
 public sealed class ChildProcess : IAsyncDisposable
 {
@@ -14,8 +13,9 @@ public sealed class ChildProcess : IAsyncDisposable
 
     private static readonly TimeSpan s_graceful = TimeSpan.FromSeconds(5);
 
-    private static readonly string s_assembly = Path.Combine(
-        AppContext.BaseDirectory, $"{typeof(ChildProcess).Assembly.GetName().Name}.dll");
+    // Not the entry assembly: the benchmarks also start nodes, from a program of their own.
+    private static readonly string s_assembly =
+        Path.Combine(AppContext.BaseDirectory, "tomada.dll");
 
     private readonly Process _process;
     private readonly Task _pumping;
@@ -23,6 +23,7 @@ public sealed class ChildProcess : IAsyncDisposable
     private ChildProcess(Process process, string logFile)
     {
         _process = process;
+        LogFile = logFile;
         Channel<string> lines = Channel.CreateBounded<string>(
             new BoundedChannelOptions(LinesMax) { FullMode = BoundedChannelFullMode.DropOldest });
         Lines = lines.Reader;
@@ -31,6 +32,8 @@ public sealed class ChildProcess : IAsyncDisposable
 
     /// <summary>What it prints on standard output; ends when it ends.</summary>
     public ChannelReader<string> Lines { get; }
+
+    public string LogFile { get; }
 
     public int Id => _process.Id;
 
@@ -83,13 +86,13 @@ public sealed class ChildProcess : IAsyncDisposable
     {
         if (!_process.HasExited)
         {
-            using CancellationTokenSource patience = new(s_graceful);
+            using CancellationTokenSource timeout = new(s_graceful);
             try
             {
-                // A car waits for its next command and hears nothing else.
+                // A car that waits for a command exits when its input ends.
                 _process.StandardInput.Close();
                 Terminate();
-                await _process.WaitForExitAsync(patience.Token);
+                await _process.WaitForExitAsync(timeout.Token);
             }
             catch (OperationCanceledException)
             {
@@ -103,7 +106,7 @@ public sealed class ChildProcess : IAsyncDisposable
 
     private void Terminate()
     {
-        // A frozen process hears only this after it is thawed.
+        // A stopped process handles SIGTERM only after SIGCONT.
         Signals.Send(_process.Id, Signals.Continue);
         Signals.Send(_process.Id, Signals.Terminate);
     }

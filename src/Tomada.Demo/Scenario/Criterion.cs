@@ -4,15 +4,15 @@ using System.Text.Json;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>One thing that the demo promises, and what was measured.</summary>
-/// <param name="Id">Stable name.</param>
-/// <param name="Measured">The number.</param>
-/// <param name="Limit">What is promised; null when nothing is.</param>
-/// <param name="Unit">Of both numbers.</param>
-/// <param name="Passed">Whether the promise was kept.</param>
-/// <param name="Detail">For people: what was seen.</param>
-/// <param name="Peer">The system it is compared with; null when with none.</param>
-/// <param name="Ratio">Measured through what the peer measured.</param>
+/// <summary>A check or a measurement, with its result.</summary>
+/// <param name="Id">A stable name for programs.</param>
+/// <param name="Measured">The measured value.</param>
+/// <param name="Limit">The expected value or upper limit; null for a plain measurement.</param>
+/// <param name="Unit">The unit of both numbers.</param>
+/// <param name="Passed">Whether the value meets the limit.</param>
+/// <param name="Detail">A description for people.</param>
+/// <param name="Peer">The system that it is compared with, if any.</param>
+/// <param name="Ratio">The measured value divided by the peer's value.</param>
 public sealed record Criterion(
     string Id,
     double Measured,
@@ -23,6 +23,18 @@ public sealed record Criterion(
     string? Peer = null,
     double? Ratio = null)
 {
+    /// <summary>A label for the demo's table; null leaves a passed check out of it.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>Whether missing the limit is only reported, and does not fail the run.</summary>
+    public bool IsAdvisory { get; init; }
+
+    public bool FailsRun => !Passed && !IsAdvisory;
+
+    /// <summary>A value that has no limit.</summary>
+    public static Criterion Measurement(string id, double measured, string unit, string title) =>
+        new(id, measured, null, unit, true, title) { Title = title };
+
     /// <summary>A count that must be reached exactly.</summary>
     public static Criterion Exactly(
         string id, int measured, int expected, string unit, string detail) =>
@@ -33,7 +45,7 @@ public sealed record Criterion(
         new(id, Math.Round(measuredMs, 1), limitMs, "ms", measuredMs <= limitMs, detail);
 }
 
-/// <summary>What a command measured, as a file for programs.</summary>
+/// <summary>Writes a command's results as JSON.</summary>
 public static class CriteriaFile
 {
     public static void Write(
@@ -71,6 +83,11 @@ public static class CriteriaFile
             }
 
             json.WriteBoolean("pass", each.Passed);
+            if (each.IsAdvisory)
+            {
+                json.WriteBoolean("advisory", true);
+            }
+
             json.WriteEndObject();
         }
 
@@ -100,7 +117,7 @@ public sealed class Latencies
     }
 
     /// <summary>
-    /// The smallest value that so many hundredths of all do not exceed; 0 when there are none.
+    /// Returns a percentile in milliseconds, or 0 if nothing was measured.
     /// </summary>
     public double Percentile(int hundredths)
     {

@@ -5,11 +5,11 @@ using Ed25519 = Tomada.Audit.Ed25519;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>All three companies tell the same story, and all of it.</summary>
+/// <summary>Checks that all three companies have the same, complete ledger.</summary>
 internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
 {
     /// <summary>
-    /// What is promised of a decision, in ms: with all companies up, and with one of three down.
+    /// The speed targets for a decision in ms: with all nodes up, and with one of three down.
     /// </summary>
     private const double DecisionLimitMs = 2_000;
 
@@ -17,7 +17,7 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
 
     public async Task RunAsync(CancellationToken stop)
     {
-        world.Display.Title("The audit");
+        world.Display.Chapter("Anyone can audit the ledger");
         StatusAnswer[] statuses = await world.UntilAsync(
             "all companies to reach the same block",
             () => world.StatusesAsync(stop),
@@ -28,26 +28,24 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             statuses.Select(each => each.StateRoot).Distinct().Count(),
             1,
             "state root",
-            $"at block {statuses[0].Height}: {statuses[0].StateRoot[..16]}…"));
+            $"All three companies have the same state at block {statuses[0].Height}."));
         await CompleteAsync(stop);
-        await VerifyAsync(stop);
-        world.Prove(Criterion.Within(
+        await world.Watchdog.WaitAsync("the audit", VerifyAsync(stop));
+        world.Record(world.Target(
             "consensus-p95",
+            "Decide a transaction (p95)",
             world.Decisions.Percentile(95),
-            world.Options.Kill ? DegradedDecisionLimitMs : DecisionLimitMs,
-            $"submit to answer over HTTP: {world.Decisions}"));
-        world.Prove(new Criterion(
+            world.Options.Kill ? DegradedDecisionLimitMs : DecisionLimitMs));
+        world.Record(Criterion.Measurement(
             "node-memory",
             world.Companies.Max(each => each.NodeMemory()) / (1024 * 1024),
-            null,
             "MiB",
-            true,
-            "largest resident node"));
+            "Memory of the largest node"));
     }
 
     /// <summary>
-    /// What a stranger would do: copies the log of every company, runs the whole of it again
-    /// without asking anybody, and looks for two companies that show different ones.
+    /// Acts as an outside auditor: copies each company's log, replays one offline, and compares
+    /// the copies.
     /// </summary>
     private async Task VerifyAsync(CancellationToken stop)
     {
@@ -74,12 +72,13 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             reports.Sum(each => each.Findings.Length),
             0,
             "finding",
-            $"{entries} entries run again offline, cosigned, the same at all three companies"));
+            $"An outside auditor copies all three logs, compares them, and replays {entries} "
+            + "entries offline."));
     }
 
     /// <summary>
-    /// What the blocks count is what the list of transactions shows, at every company, and both
-    /// trips are in it: the confirmed one and the refused one.
+    /// Checks at every company that the transaction list matches the blocks' counts, and that it
+    /// contains both the confirmed trip and the rejected one.
     /// </summary>
     private async Task CompleteAsync(CancellationToken stop)
     {
@@ -106,6 +105,7 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             missing,
             0,
             "missing",
-            $"{first!.Count} transactions, {refused} refused, the same at all three companies"));
+            $"They list the same {first!.Count} transactions, including the {refused} that were "
+            + "rejected."));
     }
 }

@@ -1,47 +1,47 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using Tomada.Api.Control;
-using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>A car of the demo: a process that is told what to do and says what happens.</summary>
-internal sealed class DemoCar
+/// <summary>Controls a <c>tomada car --events</c> process.</summary>
+internal sealed class DemoCar(DemoWorld world, ChildProcess process)
 {
-    private readonly ChildProcess _process;
-    private readonly Action<JsonElement> _seen;
+    /// <summary>The longest connection timeout that the car accepts, in seconds.</summary>
+    private const string ConnectTimeoutS = "3600";
 
-    private DemoCar(ChildProcess process, Action<JsonElement> seen)
-    {
-        _process = process;
-        _seen = seen;
-    }
-
-    /// <param name="home">Its company.</param>
-    /// <param name="id">Its name there.</param>
-    /// <param name="data">Its model and state of charge.</param>
-    /// <param name="cables">The folder that it shares with stations.</param>
-    /// <param name="seen">Told every event, in order.</param>
-    /// <param name="stop">Stops waiting for it.</param>
+    /// <summary>Starts a car of a company, and waits until it is connected.</summary>
     public static async Task<DemoCar> StartAsync(
-        DemoCompany home,
-        string id,
-        DemoData data,
-        string cables,
-        Action<JsonElement> seen,
-        CancellationToken stop)
+        DemoWorld world, DemoCompany home, string id, CancellationToken stop)
     {
-        (_, string file) = await ConfigureAsync(home, id, data, cables, stop);
-        DemoCar car = new(home.StartDevices("car", file, "--events"), seen);
-        await car.WaitForAsync("Ready", stop);
+        (_, string file) = await ConfigureAsync(home, id, world.Data, world.Cables, stop);
+        DemoCar car =
+            new(world, home.StartDevices("car", file, "--events", "--patience", ConnectTimeoutS));
+        await car.WaitForAsync("a car to connect", ["Ready"], stop);
         return car;
     }
 
-    /// <summary>Enrols a car; what 'tomada car' reads, and in which file.</summary>
+    /// <summary>Whether a reply code means only that someone did not respond in time.</summary>
+    public static bool IsTimeout(ReplyCode code) =>
+        code is ReplyCode.Expired or ReplyCode.Unavailable or ReplyCode.Busy;
+
+    /// <summary>Returns the body of an answer that must be a success.</summary>
+    /// <param name="answer">The car's answer.</param>
+    /// <param name="what">The subject of the error message, such as "The reservation".</param>
+    public static JsonElement Require(JsonElement answer, string what) =>
+        answer.GetProperty("ok").GetBoolean()
+            ? answer.GetProperty("body")
+            : throw DemoWorld.Failure(
+                $"{what} failed with {answer.GetProperty("code")} ({answer.GetProperty("why")}).");
+
+    /// <summary>Enrolls a car and writes its configuration file.</summary>
     public static async Task<(CarConfig Config, string File)> ConfigureAsync(
         DemoCompany home, string id, DemoData data, string cables, CancellationToken stop)
     {
@@ -61,76 +61,127 @@ internal sealed class DemoCar
         return (config, file);
     }
 
-    /// <summary>Asks for plans of the demo's trip.</summary>
-    public Task<JsonElement> PlanAsync(
-        DemoData data, IEnumerable<CompanyId> avoid, CancellationToken stop)
+    /// <summary>Returns the best plan for the demo's trip.</summary>
+    public async Task<PlanBody> PlanAsync(IEnumerable<CompanyId> avoid, CancellationToken stop)
     {
+        ExampleTrip trip = world.Data.Trip;
         string avoided = string.Concat(avoid.Select(each => $" --avoid {each}"));
-        string reserve = CarText.Percent(data.Trip.ReserveSocPermille).Replace(" ", "");
-        return AskAsync(
-            $"plan {data.Trip.From} {data.Trip.To} --reserve {reserve}{avoided}", "Plan", stop);
+        string reserve = CarText.Percent(trip.ReserveSocPermille).Replace(" ", "");
+        JsonElement answer = await RetryAsync(
+            $"plan {trip.From} {trip.To} --reserve {reserve}{avoided}", "Plan", "a plan", stop);
+        return Require(answer, "Planning the trip").Deserialize(PlanReply.Json)!.Plans[0];
     }
 
-    public Task<JsonElement> ReserveAsync(int decideWithinS, CancellationToken stop) =>
-        AskAsync($"reserve --within {decideWithinS}", "Reserve", stop);
+    /// <summary>Reserves the best plan.</summary>
+    public Task<JsonElement> ReserveAsync(CancellationToken stop) =>
+        RetryAsync("reserve", "Reserve", "a reservation", stop);
 
-    /// <param name="legs">Each as EVSE,FROM,UNTIL,WH.</param>
+    /// <summary>Reserves the best plan with a short deadline, and does not retry.</summary>
+    public Task<JsonElement> ReserveOnceAsync(int decideWithinS, CancellationToken stop) =>
+        AskAsync($"reserve --within {decideWithinS}", "Reserve", "a reservation", stop);
+
+    /// <param name="legs">Each in the form EVSE,FROM,UNTIL,WH.</param>
     /// <param name="stop">Stops waiting.</param>
     /// <param name="more">Further options of the command.</param>
     public Task<JsonElement> ReserveLegsAsync(
         IEnumerable<string> legs, CancellationToken stop, string more = "") =>
-        AskAsync(
+        RetryAsync(
             $"reserve{string.Concat(legs.Select(each => $" --leg {each}"))}{more}",
             "Reserve",
+            "a reservation",
             stop);
 
-    /// <summary>Takes back its newest trip.</summary>
+    /// <summary>Cancels the car's newest trip.</summary>
     public Task<JsonElement> CancelAsync(CancellationToken stop) =>
-        AskAsync("cancel", "Cancel", stop);
+        AskAsync("cancel", "Cancel", "a cancellation", stop);
 
-    /// <summary>Charges without a reservation, from now on.</summary>
-    public Task<JsonElement> ChargeAsync(string evse, int kwh, CancellationToken stop) =>
-        AskAsync(
+    /// <summary>Charges now, without a reservation.</summary>
+    public Task<JsonElement> ChargeAsync(EvseId evse, int kwh, CancellationToken stop) =>
+        RetryAsync(
             string.Create(CultureInfo.InvariantCulture, $"charge {evse} --kwh {kwh}"),
             "Charge",
+            "a charging session",
             stop);
 
-    public async Task DriveAsync(CancellationToken stop)
+    /// <summary>Drives the reserved trip, and yields each departure, arrival and charge.</summary>
+    public async IAsyncEnumerable<JsonElement> DriveAsync(
+        [EnumeratorCancellation] CancellationToken stop)
     {
-        JsonElement answer = await AskAsync("drive", "Drive", stop);
-        if (!answer.GetProperty("ok").GetBoolean())
+        await process.WriteLineAsync("drive");
+        while (true)
         {
-            throw UserException.Failed(
-                $"the car could not go on: {answer.GetProperty("why").GetString()}");
+            JsonElement next = await WaitForAsync(
+                "the car to drive on", ["Departed", "Arrived", "Charged", "Drive"], stop);
+            if (NameOf(next) == "Drive")
+            {
+                Require(next, "The drive");
+                yield break;
+            }
+
+            yield return next;
         }
     }
 
-    private async Task<JsonElement> AskAsync(string command, string answer, CancellationToken stop)
+    /// <summary>
+    /// Repeats a command that timed out, as a driver would. A node gives a station a few seconds
+    /// to respond, which a busy machine can exceed.
+    /// </summary>
+    private async Task<JsonElement> RetryAsync(
+        string command, string answerName, string what, CancellationToken stop)
     {
-        await _process.WriteLineAsync(command);
-        return await WaitForAsync(answer, stop);
-    }
-
-    private async Task<JsonElement> WaitForAsync(string name, CancellationToken stop)
-    {
-        await foreach (string line in _process.Lines.ReadAllAsync(stop))
+        for (int attempt = 1; ; attempt++)
         {
-            using JsonDocument document = JsonDocument.Parse(line);
-            JsonElement happened = document.RootElement.Clone();
-            _seen(happened);
-            string @event = happened.GetProperty("event").GetString()!;
-            if (@event == name)
+            JsonElement answer = await AskAsync(command, answerName, what, stop);
+            if (!IsTimeout(answer) || attempt == DemoWorld.AttemptsMax)
             {
-                return happened;
+                return answer;
             }
 
-            if (@event == "Command")
+            world.Display.Notice($"The request for {what} timed out. Trying again…");
+        }
+    }
+
+    // A rejection by the ledger's rules has an outcome, and would be the same again.
+    private static bool IsTimeout(JsonElement answer) =>
+        Enum.TryParse(answer.GetProperty("code").GetString(), true, out ReplyCode code)
+        && IsTimeout(code)
+        && !(answer.GetProperty("body") is { ValueKind: JsonValueKind.Object } body
+            && body.TryGetProperty("outcome", out _));
+
+    private async Task<JsonElement> AskAsync(
+        string command, string answerName, string what, CancellationToken stop)
+    {
+        await process.WriteLineAsync(command);
+        return await WaitForAsync(what, [answerName], stop);
+    }
+
+    private Task<JsonElement> WaitForAsync(string what, string[] names, CancellationToken stop) =>
+        world.Watchdog.WaitAsync(what, ReadUntilAsync(names, stop));
+
+    private async Task<JsonElement> ReadUntilAsync(string[] names, CancellationToken stop)
+    {
+        await foreach (string line in process.Lines.ReadAllAsync(stop))
+        {
+            JsonElement next = JsonElement.Parse(line);
+            string name = NameOf(next);
+            if (names.Contains(name))
             {
-                throw UserException.Failed(
-                    $"the car does not understand: {happened.GetProperty("why").GetString()}");
+                return next;
+            }
+
+            if (name == "Command")
+            {
+                Require(next, "A command to the car");
+            }
+
+            if (name is "Passed" or "Charging")
+            {
+                world.Watchdog.Progress();
             }
         }
 
-        throw UserException.Failed("the car's process ended");
+        throw DemoWorld.Failure("The car's process exited unexpectedly.");
     }
+
+    private static string NameOf(JsonElement line) => line.GetProperty("event").GetString()!;
 }

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
-using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Ocpp;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>A company whose chargers speak OCPP: a gateway, and who knows only it.</summary>
+/// <summary>Runs a company's charging stations as OCPP clients behind a gateway.</summary>
 internal static class DemoChargers
 {
     public static async Task StartAsync(
@@ -25,12 +24,12 @@ internal static class DemoChargers
             file, Encoding.UTF8.GetString(GatewayConfig.Codec.EncodeJson(config)), stop);
         ChildProcess gateway = company.StartDevices("ocpp", file);
         string address = await ListeningAsync(gateway, stop);
-        company.Devices.Add(ChildProcess.Start(
+        company.Adopt(ChildProcess.Start(
             Path.Combine(company.Folder, "chargers.log"),
             "ocpp", "simulate", "--config", file, "--gateway", address, "--cables", cables));
     }
 
-    /// <summary>Whether one of them served its leg of the trip.</summary>
+    /// <summary>Checks that one of them served a stop of the trip.</summary>
     public static void Prove(DemoWorld world)
     {
         int served;
@@ -44,7 +43,7 @@ internal static class DemoChargers
 
         world.Prove(Criterion.Exactly(
             "ocpp-sessions", served, 1, "sessions",
-            $"at chargers of {world.B.Name} that speak OCPP 1.6 and nothing else"));
+            $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));
     }
 
     private static async Task<string> ListeningAsync(ChildProcess gateway, CancellationToken stop)
@@ -58,6 +57,6 @@ internal static class DemoChargers
             }
         }
 
-        throw UserException.Failed("the gateway for chargers ended; see its log");
+        throw DemoWorld.Failure("The OCPP gateway exited before it was listening.");
     }
 }

@@ -15,6 +15,8 @@ namespace Tomada.Demo.Scenario;
 public sealed class DemoCompany : IAsyncDisposable
 {
     private readonly string _logFolder;
+    private readonly Lock _gate = new();
+    private readonly List<ChildProcess> _devices = [];
     private ChildProcess? _node;
 
     public DemoCompany(CompanyId id, string name, string folder)
@@ -35,16 +37,16 @@ public sealed class DemoCompany : IAsyncDisposable
 
     public NodeEndpoints Endpoints => NodeEndpoints.TryLoad(DataDirectory)
         ?? throw UserException.Failed(
-            $"{Id} has no {NodeEndpoints.FileName}: its node does not run");
+            $"The node of {Name} is not running: {NodeEndpoints.FileName} is missing.");
 
     public ControlClient Control => field ??= ControlClient.Open(DataDirectory);
 
     public PublicClient Public => field ??= new PublicClient(Endpoints.Http!);
 
-    /// <summary>Stations and, at the home company, cars: they live on when the node dies.</summary>
-    public List<ChildProcess> Devices { get; } = [];
+    /// <summary>The process that runs the charging stations, or their OCPP gateway.</summary>
+    public ChildProcess Stations => _devices[0];
 
-    /// <summary>Writes configuration and keys: no address of anybody else is in them.</summary>
+    /// <summary>Writes the configuration, which contains no peer address, and the keys.</summary>
     public void Init(NetworkConfig network, MulticastConfig multicast)
     {
         IPEndPoint any = new(IPAddress.Loopback, 0);
@@ -82,12 +84,17 @@ public sealed class DemoCompany : IAsyncDisposable
     public void StartNode() => _node = ChildProcess.Start(
         Path.Combine(_logFolder, $"{Id}-node.log"), "node", "--data", DataDirectory);
 
+    /// <exception cref="UserException">One of the company's processes has exited.</exception>
     public void RequireRunning()
     {
-        if (_node is { HasExited: true })
+        lock (_gate)
         {
-            throw UserException.Failed(
-                $"the node of {Id} ended; see {_logFolder}/{Id}-node.log");
+            if (_devices.Prepend(_node).FirstOrDefault(each => each?.HasExited == true) is { } dead)
+            {
+                throw DemoWorld.Failure(
+                    $"A process of {Name} exited unexpectedly. Its log is "
+                    + $"{Path.GetRelativePath(_logFolder, dead.LogFile)}.");
+            }
         }
     }
 
@@ -105,16 +112,21 @@ public sealed class DemoCompany : IAsyncDisposable
     /// <summary>SIGKILL to the node; its devices live on.</summary>
     public async Task KillNodeAsync()
     {
-        // Its devices know these ports; a node that comes back listens where it did.
+        // The devices know these ports, so the restarted node must use them again.
         KeepPorts();
-        await _node!.KillAsync();
-        await _node.DisposeAsync();
-        _node = null;
-        // A killed process leaves this behind; what is in it is not true any more.
+        ChildProcess node;
+        lock (_gate)
+        {
+            (node, _node) = (_node!, null);
+        }
+
+        await node.KillAsync();
+        await node.DisposeAsync();
+        // A killed node leaves a stale file behind.
         File.Delete(Path.Combine(DataDirectory, NodeEndpoints.FileName));
     }
 
-    /// <summary>Signs a car in on the driver's page.</summary>
+    /// <summary>Creates a sign-in link for the driver app.</summary>
     public async Task<Uri> LinkAsync(string car, CancellationToken stop) => DriverLink.Of(
         Public.Address, Id, car, (await Control.TokenAsync("car", car, stop)).Secret);
 
@@ -125,22 +137,30 @@ public sealed class DemoCompany : IAsyncDisposable
         SubmitAnswer answer = await latencies.MeasureAsync(() => Control.SubmitAsync(body, stop));
         return answer.Outcome == nameof(OutcomeCode.Applied)
             ? answer
-            : throw UserException.Failed($"{Id}: {body.Kind} was {answer.Explanation}");
+            : throw UserException.Failed(
+                $"The ledger rejected {body.Kind} from {Name}: {answer.Explanation}");
     }
 
     /// <summary>Starts a process of the company's devices.</summary>
     public ChildProcess StartDevices(
-        string command, string configFile, params ReadOnlySpan<string> more)
+        string command, string configFile, params ReadOnlySpan<string> more) => Adopt(
+        ChildProcess.Start(
+            Path.ChangeExtension(configFile, ".log"), [command, "--config", configFile, .. more]));
+
+    /// <summary>Watches a device process, and ends it together with the company.</summary>
+    public ChildProcess Adopt(ChildProcess devices)
     {
-        ChildProcess devices = ChildProcess.Start(
-            Path.ChangeExtension(configFile, ".log"), [command, "--config", configFile, .. more]);
-        Devices.Add(devices);
+        lock (_gate)
+        {
+            _devices.Add(devices);
+        }
+
         return devices;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await Task.WhenAll(Devices.Select(each => each.DisposeAsync().AsTask()));
+        await Task.WhenAll(_devices.Select(each => each.DisposeAsync().AsTask()));
         if (_node is not null)
         {
             await _node.DisposeAsync();

@@ -1,104 +1,125 @@
 using System.Globalization;
-using System.Text.Json;
 using Spectre.Console;
+using Tomada.Common;
+using Tomada.Demo.Cars;
+using Tomada.DeviceApi;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>The demo's side for people: steps as they are proven, then the table.</summary>
-public sealed class DemoDisplay(IAnsiConsole console)
+/// <summary>Prints the demo as a story, followed by a table of results. Thread-safe.</summary>
+internal sealed class DemoDisplay(IAnsiConsole console)
 {
-    private readonly long _started = System.Diagnostics.Stopwatch.GetTimestamp();
+    private const string Indent = "  ";
+    private const int TitleColumns = 52;
+    private const int ValueColumns = 10;
 
-    public void Title(string text) =>
-        console.Write(new Rule($"[bold]{Markup.Escape(text)}[/]").LeftJustified());
+    private readonly Lock _gate = new();
+    private bool _hasChapter;
 
-    public void Step(string text) =>
-        console.MarkupLine($"[grey]{Elapsed()}[/]  {Markup.Escape(text)}");
-
-    /// <summary>Whole, however narrow the terminal is: people copy it.</summary>
-    public void Page(string whose, Uri address) =>
-        console.Profile.Out.Writer.WriteLine($"         {whose,-8}  {address}");
-
-    public void Proven(Criterion criterion) => console.MarkupLine(
-        $"[grey]{Elapsed()}[/]  {(criterion.Passed ? "[green]✓[/]" : "[red]✗[/]")} "
-        + $"[bold]{Markup.Escape(criterion.Id)}[/]  {Markup.Escape(criterion.Detail)}");
-
-    public void Route(JsonElement plan)
+    public void Chapter(string title)
     {
-        Table table = new Table().Border(TableBorder.Rounded)
-            .AddColumns(
-                "stop", "owner", "EVSE", "arrive", "SoC", "leave", "SoC", "energy", "price");
-        foreach (JsonElement stop in plan.GetProperty("stops").EnumerateArray())
+        lock (_gate)
         {
-            string evse = stop.GetProperty("evse").GetString()!;
-            table.AddRow(
-                Markup.Escape(stop.GetProperty("place").GetString()!),
-                evse[..6],
-                Markup.Escape(evse[7..]),
-                Clock(stop, "arrival"),
-                Percent(stop, "arrivalSocPermille"),
-                Clock(stop, "departure"),
-                Percent(stop, "departureSocPermille"),
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{stop.GetProperty("energyWh").GetInt64() / 1000m:F1} kWh"),
-                Price(stop.GetProperty("price")));
-        }
+            if (_hasChapter)
+            {
+                console.WriteLine();
+            }
 
-        console.Write(table);
+            _hasChapter = true;
+            console.MarkupLine($"[bold]{Markup.Escape(title)}[/]");
+        }
     }
 
+    public void Step(string text) => Write(Indent, text);
+
+    public void Notice(string text) => Write(Indent, text, "grey");
+
+    public void Check(Criterion criterion) =>
+        Write(criterion.FailsRun ? "[red]✗[/] " : "[green]✓[/] ", criterion.Detail);
+
+    /// <summary>Prints a link or a command on one line, so that it can be copied.</summary>
+    public void Copyable(string text)
+    {
+        lock (_gate)
+        {
+            console.Profile.Out.Writer.WriteLine($"{Indent}{Indent}{text}");
+        }
+    }
+
+    public void Route(PlanBody plan, DemoWorld world)
+    {
+        Row("Stop", "Operator", "Charging", "Battery", "Energy", "Price");
+        foreach (StopBody stop in plan.Stops)
+        {
+            Row(
+                world.Data.TownOf(stop.Evse),
+                world.Company(stop.Evse.Company).Name,
+                $"{Display.Clock(stop.Arrival)} to {Display.Clock(stop.Departure)}",
+                $"{stop.ArrivalSocPermille / 10}% to {stop.DepartureSocPermille / 10}%",
+                CarText.Energy(stop.EnergyWh),
+                stop.Price.ToString());
+        }
+
+        void Row(string town, string cpo, string time, string soc, string energy, string price) =>
+            Copyable($"{town,-14} {cpo,-20} {time,-15} {soc,-11} {energy,8} {price,10}");
+    }
+
+    /// <summary>Prints the speeds and measurements, and the number of checks that passed.</summary>
     public void Summary(IReadOnlyList<Criterion> criteria)
     {
-        Table table = new Table().Border(TableBorder.Rounded)
-            .AddColumns("criterion", "measured", "limit", "", "what was seen");
-        foreach (Criterion each in criteria)
+        Chapter("Results");
+        Row("", "Measured", "Target", "");
+        foreach (Criterion each in criteria.Where(each => each.Title is not null)
+            .OrderBy(each => each.Limit is null))
         {
-            table.AddRow(
-                Markup.Escape(each.Id),
-                string.Create(CultureInfo.InvariantCulture, $"{each.Measured:0.#} {each.Unit}"),
-                each.Limit is { } limit
-                    ? string.Create(CultureInfo.InvariantCulture, $"{limit:0.#}")
-                    : "",
-                each.Passed ? "[green]pass[/]" : "[red]FAIL[/]",
-                Markup.Escape(each.Detail));
+            string limit = each.Limit is { } most ? Value(most, each.Unit) : "";
+            Row(each.Title!, Value(each.Measured, each.Unit), limit, Verdict(each));
         }
 
-        console.Write(table);
+        Criterion[] checks = [.. criteria.Where(each => each.Title is null)];
+        Step($"{checks.Count(each => each.Passed)} of {checks.Length} checks passed.");
+        if (criteria.Where(each => each.FailsRun).ToArray() is [_, ..] failed)
+        {
+            Step($"Failed: {string.Join(", ", failed.Select(each => each.Id))}. "
+                + DemoWorld.KeepAdvice);
+        }
+
+        if (criteria.Any(each => !each.Passed && each.IsAdvisory))
+        {
+            Step("A missed speed target usually means a busy machine. It fails the demo only "
+                + "with --strict.");
+        }
+
+        void Row(string title, string measured, string limit, string verdict) => console.MarkupLine(
+            $"{Indent}{title,-TitleColumns}{measured,ValueColumns}{limit,ValueColumns}  {verdict}"
+                .TrimEnd());
     }
 
-    public void Car(JsonElement happened)
+    private static string Verdict(Criterion criterion) => criterion switch
     {
-        string text = happened.GetProperty("event").GetString() switch
+        { Limit: null } => "",
+        { Passed: true } => "[green]ok[/]",
+        { IsAdvisory: true } => "[yellow]slow[/]",
+        _ => "[red]FAIL[/]",
+    };
+
+    private static string Value(double value, string unit) => unit == "ms"
+        ? string.Create(CultureInfo.InvariantCulture, $"{value / 1_000:F2} s")
+        : string.Create(CultureInfo.InvariantCulture, $"{value:F0} {unit}");
+
+    /// <param name="mark">Two columns of markup before the first line.</param>
+    /// <param name="text">Wrapped to the console's width.</param>
+    /// <param name="style">The style of the text.</param>
+    private void Write(string mark, string text, string style = "default")
+    {
+        int columns = Math.Min(console.Profile.Width, TextLayout.Columns) - Indent.Length;
+        lock (_gate)
         {
-            "Departed" => $"the car leaves {Text(happened, "from")} for {Text(happened, "to")}",
-            "Arrived" => $"the car arrives at {Text(happened, "place")} "
-                + $"with {Percent(happened, "socPermille")}",
-            "Charged" => $"charged at {Text(happened, "evse")}: "
-                + $"{happened.GetProperty("energyWh").GetInt64()} Wh, "
-                + $"now {Percent(happened, "socPermille")}",
-            _ => "",
-        };
-        if (text.Length > 0)
-        {
-            Step(text);
+            foreach (string line in TextLayout.Wrap(text, columns))
+            {
+                console.MarkupLine($"{mark}[{style}]{Markup.Escape(line)}[/]");
+                mark = Indent;
+            }
         }
     }
-
-    private static string Text(JsonElement element, string name) =>
-        element.GetProperty(name).GetString() ?? "";
-
-    private static string Clock(JsonElement element, string name) => Text(element, name)[11..16];
-
-    private static string Percent(JsonElement element, string name) =>
-        string.Create(
-            CultureInfo.InvariantCulture, $"{element.GetProperty(name).GetInt32() / 10m:F1} %");
-
-    private static string Price(JsonElement money) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{money.GetProperty("amount").GetInt64() / 100m:F2} {Text(money, "currency")}");
-
-    private string Elapsed() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{System.Diagnostics.Stopwatch.GetElapsedTime(_started).TotalSeconds,5:F1} s");
 }

@@ -2,69 +2,89 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using Tomada.Api;
 using Tomada.Api.Control;
-using Tomada.Common;
+using Tomada.DeviceApi;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>Company C dies while it holds a leg; the others go on; C comes back.</summary>
+/// <summary>Kills company C's node during a reservation, and restarts it later.</summary>
 internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
 {
-    /// <summary>Time that the owners have in the trip that C will not answer.</summary>
-    private const int DecideWithinS = 4;
+    /// <summary>
+    /// The deadline of the trip that C will not answer. C rejects the trip by itself after half of
+    /// it, so the demo has that long to kill C.
+    /// </summary>
+    private const int DecideWithinS = 10;
 
     public async Task RunAsync(CancellationToken stop)
     {
-        world.Display.Title("Company C is killed while it holds a leg");
-        await trip.PlanAsync([], stop);
-        // C's stations are frozen, so C cannot answer before it dies.
-        Freeze(world.C.Devices[0]);
-        Task<JsonElement> answer = trip.Car.ReserveAsync(DecideWithinS, stop);
-        JsonElement held = await world.UntilAsync(
-            "every leg to be held", () =>
-                NewestTripAsync(stop), seen => State(seen) == "HELD", stop);
-        string id = held.GetProperty("id").GetString()!;
+        world.Display.Chapter($"{world.C.Name} crashes during a reservation");
+        await trip.Alice.PlanAsync([], stop);
+        // With its stations frozen, C cannot accept the trip before it is killed.
+        Freeze(world.C.Stations);
+        (string id, Task<JsonElement> answer) = await HoldAsync(stop);
         await world.C.KillNodeAsync();
-        Thaw(world.C.Devices[0]);
-        world.Display.Step("SIGKILL to the node of company C");
-        JsonElement ended = await answer;
-        JsonElement expired = await DemoWorld.TripAsync(world.A, id, stop);
+        Thaw(world.C.Stations);
+        world.Display.Step(
+            $"Alice asks for a stop at each company. The node of {world.C.Name} is killed "
+            + "(SIGKILL) while the stops are held.");
+        bool isConfirmed = (await answer).GetProperty("ok").GetBoolean();
+        JsonElement expired =
+            await world.TripAsync(world.A, id, seen => State(seen) != "HELD", stop);
         int free = expired.GetProperty("legs").EnumerateArray()
             .Count(leg => leg.GetProperty("state").GetString() == "RELEASED");
         world.Prove(Criterion.Exactly(
             "killed-trip-expires",
-            State(expired) == "EXPIRED" && !ended.GetProperty("ok").GetBoolean() ? free : -1,
+            State(expired) == "EXPIRED" && !isConfirmed ? free : -1,
             expired.GetProperty("legs").GetArrayLength(),
             "legs free",
-            "the deadline in block time released every leg; the car was told"));
+            "At the deadline the ledger releases every stop, and her car is notified."));
         await WithoutCAsync(stop);
         await ReturnAsync(stop);
     }
 
+    /// <summary>Starts a reservation, and returns while its stops are held.</summary>
+    private async Task<(string Id, Task<JsonElement> Answer)> HoldAsync(CancellationToken stop)
+    {
+        for (int attempt = 0; attempt < DemoWorld.AttemptsMax; attempt++)
+        {
+            Task<JsonElement> answer = trip.Alice.ReserveOnceAsync(DecideWithinS, stop);
+            JsonElement held = await world.UntilAsync(
+                "the stops to be held",
+                () => NewestTripAsync(stop),
+                seen => answer.IsCompleted || State(seen) == "HELD",
+                stop);
+            if (!answer.IsCompleted)
+            {
+                return (held.GetProperty("id").GetString()!, answer);
+            }
+        }
+
+        throw DemoWorld.Failure("Each reservation ended before the node could be killed.");
+    }
+
     private async Task WithoutCAsync(CancellationToken stop)
     {
-        JsonElement plan = await trip.PlanAsync([world.C.Id], stop);
-        string id = DemoTrip.RequireConfirmed(await trip.Car.ReserveAsync(20, stop));
-        int owners = plan.GetProperty("stops").EnumerateArray()
-            .Select(each => each.GetProperty("evse").GetString()![..6]).Distinct().Count();
-        JsonElement confirmed = await DemoWorld.TripAsync(world.B, id, stop);
+        PlanBody plan = await trip.Alice.PlanAsync([world.C.Id], stop);
+        string id = DemoTrip.RequireConfirmed(await trip.Alice.ReserveAsync(stop));
+        await world.TripAsync(world.B, id, "CONFIRMED", stop);
         world.Prove(Criterion.Exactly(
             "trip-without-c",
-            State(confirmed) == "CONFIRMED" ? owners : -1,
+            plan.Stops.Select(each => each.Evse.Company).Distinct().Count(),
             2,
             "owners",
-            "A and B planned and confirmed a trip while C was down"));
+            "The other two companies carry on, and confirm a trip that uses only their stations."));
     }
 
     private async Task ReturnAsync(CancellationToken stop)
     {
         world.C.StartNode();
         await world.UntilAsync(
-            "the node of C to run again",
+            "the node to restart",
             () => Task.FromResult(NodeEndpoints.TryLoad(world.C.DataDirectory)),
             endpoints => endpoints is { Http: not null, Mqtt: not null },
             stop);
         StatusAnswer[] statuses = await world.UntilAsync(
-            "C to catch up",
+            "the restarted node to catch up",
             () => world.StatusesAsync(stop),
             all => all.Select(each => (each.Height, each.StateRoot)).Distinct().Count() == 1,
             stop);
@@ -73,10 +93,11 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             statuses.Select(each => each.StateRoot).Distinct().Count(),
             1,
             "state root",
-            $"C came back at block {statuses[2].Height} with the state of the others"));
+            $"{world.C.Name} restarts and catches up with the others at block "
+            + $"{statuses[2].Height}."));
         int stations = world.Data.SitesOf(world.C.Id).Count();
         await world.UntilAsync(
-            "the stations of C to be back",
+            "its charging stations to reconnect",
             () => world.C.Control.StationsAsync(stop),
             all => all.Count(each => each.Online) == stations,
             stop);
@@ -85,7 +106,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
     private async Task<JsonElement> NewestTripAsync(CancellationToken stop)
     {
         JsonElement trips = await world.A.Public.GetAsync("/v1/trips?limit=1", stop)
-            ?? throw UserException.Failed("/v1/trips is not found");
+            ?? throw DemoWorld.Failure($"The node of {world.A.Name} did not find /v1/trips.");
         return trips.GetProperty("items").EnumerateArray().FirstOrDefault();
     }
 
@@ -97,7 +118,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
     private static void Thaw(ChildProcess process) => Signals.Send(process.Id, Signals.Continue);
 }
 
-/// <summary>Signals to processes of our own, by id.</summary>
+/// <summary>Sends signals to child processes.</summary>
 internal static class Signals
 {
     public const int Terminate = 15;

@@ -6,23 +6,25 @@ using Tomada.Node.Configuration;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// Three processes that know a name, a code and a number become one network with stations.
+/// Starts three nodes, waits until they form a network, and starts their charging stations.
 /// </summary>
 internal sealed class DemoNetwork(DemoWorld world)
 {
     public async Task FormAsync(CancellationToken stop)
     {
-        world.Display.Title("Three companies find each other");
+        world.Display.Chapter("Three companies create a network");
         long lastStarted = StartNodes();
         await DiscoverAsync(stop);
-        await FoundAsync(stop);
+        await CreateAsync(stop);
         if (!world.IsLasting)
         {
-            world.Display.Step("watch in a browser what happens from here on:");
-            await world.Pages.SayAsync(stop);
+            world.Display.Step("Follow along in a browser:");
+            await world.Pages.PrintLinksAsync(stop);
         }
 
-        await Task.WhenAll(PublishAsync(stop), FirstBlockAsync(lastStarted, stop));
+        await Task.WhenAll(
+            world.Watchdog.WaitAsync("the charge points to be published", PublishAsync(stop)),
+            FirstBlockAsync(lastStarted, stop));
         await StationsAsync(stop);
     }
 
@@ -37,8 +39,8 @@ internal sealed class DemoNetwork(DemoWorld world)
         }
 
         world.Display.Step(
-            $"network '{network.Name}', group {multicast.Group}:{multicast.Port}, "
-            + "no addresses configured");
+            $"{world.A.Name}, {world.B.Name} and {world.C.Name} each start a node on this "
+            + "machine.");
         return Stopwatch.GetTimestamp();
     }
 
@@ -47,7 +49,7 @@ internal sealed class DemoNetwork(DemoWorld world)
         foreach (DemoCompany company in world.Companies)
         {
             await world.UntilAsync(
-                $"the control API of {company.Id}",
+                $"the node of {company.Name} to start",
                 () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
                 endpoints => endpoints?.Control is not null,
                 stop);
@@ -55,7 +57,7 @@ internal sealed class DemoNetwork(DemoWorld world)
 
         int others = world.Companies.Count - 1;
         StatusAnswer[] statuses = await world.UntilAsync(
-            "every node to meet the others",
+            "the nodes to find each other",
             () => world.StatusesAsync(stop),
             all => all.All(each => each.Reachable.Length == others),
             stop);
@@ -65,19 +67,19 @@ internal sealed class DemoNetwork(DemoWorld world)
             statuses.Sum(each => each.Reachable.Length),
             pairs,
             "found",
-            "by multicast on loopback"));
+            "The nodes find each other by multicast, with no addresses configured."));
         world.Prove(Criterion.Exactly(
             "handshake",
             statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
             pairs,
             "proven",
-            "mutual TLS bound to each company's identity key, both ways"));
+            "They authenticate each other with mutual TLS and each company's identity key."));
     }
 
-    private async Task FoundAsync(CancellationToken stop)
+    private async Task CreateAsync(CancellationToken stop)
     {
         StatusAnswer[] statuses = await world.UntilAsync(
-            "the genesis",
+            "the network to be created",
             () => world.StatusesAsync(stop),
             all => all.All(each => each.Phase == "RUNNING"),
             stop);
@@ -87,11 +89,11 @@ internal sealed class DemoNetwork(DemoWorld world)
             networks.Length,
             1,
             "network",
-            $"signed by all three: {networks[0][..16]}…"));
+            "All three sign the same genesis block, which starts their shared ledger."));
         foreach (DemoCompany company in world.Companies)
         {
             await world.UntilAsync(
-                $"the public API of {company.Id}",
+                $"the public API of {company.Name}",
                 () => Task.FromResult(company.Endpoints),
                 endpoints => endpoints is { Http: not null, Mqtt: not null },
                 stop);
@@ -105,8 +107,8 @@ internal sealed class DemoNetwork(DemoWorld world)
             company, world.Options.Ocpp && company == world.B, stop)));
         foreach (DemoCompany company in world.IsLasting ? [] : world.Companies)
         {
-            // Ends with the process; what it collects is read when the drive is over.
-            _ = world.CollectAsync(company.Devices[0]);
+            // This ends with the process. The events are checked after the drive.
+            _ = world.CollectAsync(company.Stations);
         }
     }
 
@@ -115,20 +117,18 @@ internal sealed class DemoNetwork(DemoWorld world)
         await world.UntilAsync(
             "the first block", () =>
                 world.StatusesAsync(stop), all => all.All(each => each.Height > 0), stop);
-        world.Prove(new Criterion(
+        world.Record(Criterion.Measurement(
             "first-block",
             Math.Round(Stopwatch.GetElapsedTime(lastStarted).TotalMilliseconds),
-            null,
             "ms",
-            true,
-            "from the last node's start until all three have it"));
+            "From starting the nodes to the first block"));
     }
 
     private async Task StationsAsync(CancellationToken stop)
     {
         int expected = world.Data.Sites.Sites.Length;
         StationAnswer[][] online = await world.UntilAsync(
-            "every station to be online",
+            "the charging stations to connect",
             () => Task.WhenAll(
                 world.Companies.Select(company => company.Control.StationsAsync(stop))),
             all => all.Sum(each => each.Count(station => station.Online)) == expected,
@@ -138,7 +138,7 @@ internal sealed class DemoNetwork(DemoWorld world)
             online.Sum(each => each.Count(station => station.Online)),
             expected,
             "stations",
-            $"over MQTT, with {world.Data.Sites.Sites.Sum(site => site.Evses.Length)} EVSEs "
-            + "on the ledger"));
+            $"They publish {world.Data.Sites.Sites.Sum(site => site.Evses.Length)} charge points "
+            + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
     }
 }

@@ -6,18 +6,23 @@ using Tomada.Settlement.Banks;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// The payments of a period go through a bank that makes mistakes: it pays the first in two parts,
-/// the others twice, and the last not at all until it is overdue. Files go there and back as
-/// between a company and a real one.
+/// Sends a period's payments through a bank that makes mistakes. It pays the first in two parts
+/// and the others twice, and it delays the last until it is overdue. The companies and the bank
+/// exchange real ISO 20022 files.
 /// </summary>
 internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
 {
-    /// <summary>How long a payment may take: eight hours, which the fastest clock has in 4 s.
+    /// <summary>A payment is overdue after eight hours: four seconds at top speed.</summary>
+    public const long DueAfterMs = 8L * 60 * 60 * 1_000;
+
+    /// <summary>
+    /// The payment time once the period has closed. An overdue payment becomes a loss after this
+    /// long, so it must outlast any delay in slowing the clock down again.
     /// </summary>
-    public const long WindowMs = 8L * 60 * 60 * 1_000;
+    public const long LossAfterMs = 90L * 24 * 60 * 60 * 1_000;
 
     private readonly DemoBank _bank = new(TimeProvider.System);
-    private readonly Dictionary<CompanyId, BankNotifications> _told = [];
+    private readonly Dictionary<CompanyId, BankNotifications> _notifications = [];
     private string _network = "";
 
     public async Task RunAsync(CancellationToken stop)
@@ -31,7 +36,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         ];
         foreach (DemoCompany company in world.Companies)
         {
-            _told[company.Id] = new BankNotifications();
+            _notifications[company.Id] = new BankNotifications();
         }
 
         Dictionary<string, BankTransfer> asked = [];
@@ -48,8 +53,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         int made = all.Length == 0 ? 0 : 1 + (2 * (all.Length - 1));
         world.Prove(Criterion.Exactly(
             "bank-mistakes", seen, made, "mistakes",
-            "the bank paid in parts, late and twice; each payee saw it, and confirmed nothing "
-            + "before all had come"));
+            "The payees notice each of the bank's mistakes in their bank statements."));
     }
 
     /// <summary>The payer writes its file, and the bank reads it.</summary>
@@ -70,7 +74,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         return DemoBank.Take(await File.ReadAllBytesAsync(file, stop));
     }
 
-    /// <summary>Two days of bookings; how many mistakes the payees noticed.</summary>
+    /// <summary>Books the payments, and returns how many mistakes the payees noticed.</summary>
     private async Task<int> PayBadlyAsync(
         ImmutableArray<CreditTransfer> all,
         Dictionary<string, BankTransfer> asked,
@@ -88,9 +92,11 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
 
             ImmutableArray<BankFinding> first = await FindAsync(all[i], all[i].Payment.To, stop);
             seen += first.Length == 0 || first.Any(each => each.Word == BankWord.TooLittle) ? 1 : 0;
-            Tell(first);
             if (i == 0)
             {
+                world.Display.Step(
+                    $"A simulated bank pays {Company(all[i].Payment.To).Name} only {part} at "
+                    + "first, and the rest later.");
                 Book(all[i], whole with { Amount = whole.Amount - part });
                 await SettleAsync(all[i], stop);
                 continue;
@@ -104,51 +110,49 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             Book(all[i], whole, whole);
             ImmutableArray<BankFinding> then = await FindAsync(all[i], all[i].Payment.To, stop);
             seen += then.Any(each => each.Word == BankWord.Twice) ? 1 : 0;
-            Tell(then.Where(each => each.NeedsCare));
+            world.Display.Step(
+                $"The bank then pays {Company(all[i].Payment.To).Name} {whole.Amount} twice.");
             await SettleAsync(all[i], stop);
         }
 
         return seen;
     }
 
-    /// <summary>Nothing comes until the rules call it overdue: its debtor gets no credit.</summary>
+    /// <summary>Lets a payment become overdue, which blocks its payer's reservations.</summary>
     private async Task LetBeLateAsync(Payment payment, CancellationToken stop)
     {
-        await trip.SetClockAsync(LedgerLimits.ClockFactorMax, stop);
+        await world.Clock.SetAsync(LedgerLimits.ClockFactorMax, stop);
         await world.UntilAsync(
-            "a payment to be overdue",
+            "a payment to become overdue",
             () => world.A.Control.PeriodAsync(period, stop),
             seen => seen.Payments[payment.Number - 1].State == PaymentState.Overdue,
             stop);
-        await trip.SetClockAsync(1, stop);
+        await world.Clock.SetAsync(1, stop);
         string why = (await trip.AskOnceMoreAsync(stop)).TryGetProperty("why", out var said)
             ? said.GetString() ?? ""
             : "";
         world.Prove(Criterion.Exactly(
             "late-payment",
-            why.Contains("overdue", StringComparison.Ordinal) ? 1 : 0,
+            why.Contains("overdue", StringComparison.OrdinalIgnoreCase) ? 1 : 0,
             1,
             "refusal",
-            $"the bank did not pay {payment.Amount} to {Company(payment.To).Name} in time; a "
-            + $"driver of {Company(payment.From).Name} was told: {why}"));
+            $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
+            + $"customers of {Company(payment.From).Name} cannot reserve at other companies."));
     }
 
-    /// <summary>Each says on the ledger what its own bank told it.</summary>
+    /// <summary>Has the payer report the payment and the payee confirm it.</summary>
     private async Task SettleAsync(CreditTransfer transfer, CancellationToken stop)
     {
         Payment payment = transfer.Payment;
-        await SayAsync(transfer, payment.From, BankWord.ToReport, stop);
-        await SayAsync(transfer, payment.To, BankWord.ToConfirm, stop);
-        world.Display.Step(
-            $"{Company(payment.From).Name} paid {Company(payment.To).Name}; both said so on the "
-            + "ledger");
+        await SubmitAsync(transfer, payment.From, BankWord.ToReport, stop);
+        await SubmitAsync(transfer, payment.To, BankWord.ToConfirm, stop);
     }
 
-    private async Task SayAsync(
+    private async Task SubmitAsync(
         CreditTransfer transfer, CompanyId company, BankWord word, CancellationToken stop)
     {
         ImmutableArray<BankFinding> found = await world.UntilAsync(
-            $"the ledger to wait for {company}'s word on a payment",
+            $"{Company(company).Name} to match a payment",
             () => FindAsync(transfer, company, stop),
             all => all.Any(each => each.Word == word),
             stop);
@@ -164,24 +168,16 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             Company(company).Control,
             company,
             _network,
-            [.. _told[company].Entries.Where(each => each.Reference == transfer.Reference)],
+            [.. _notifications[company].Entries.Where(each => each.Reference == transfer.Reference)],
             stop);
 
-    /// <summary>The bank books it on both accounts, and tells both.</summary>
+    /// <summary>Books a transfer on both accounts, and notifies both companies.</summary>
     private void Book(CreditTransfer transfer, params BankTransfer[] booked)
     {
         Payment payment = transfer.Payment;
-        _told[payment.From].Add(_bank.Tell(payment.From.Value, booked, isCredit: false));
-        _told[payment.To].Add(_bank.Tell(payment.To.Value, booked, isCredit: true));
+        _notifications[payment.From].Add(_bank.Tell(payment.From.Value, booked, isCredit: false));
+        _notifications[payment.To].Add(_bank.Tell(payment.To.Value, booked, isCredit: true));
     }
 
-    private void Tell(IEnumerable<BankFinding> found)
-    {
-        foreach (BankFinding each in found)
-        {
-            world.Display.Step(BankFindings.Words(each));
-        }
-    }
-
-    private DemoCompany Company(CompanyId id) => world.Companies.Single(each => each.Id == id);
+    private DemoCompany Company(CompanyId id) => world.Company(id);
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Devices;
@@ -10,17 +9,16 @@ using Tomada.Routing;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// A plug breaks under a reservation: its owner says so on the ledger and owes for it, and the
-/// driver charges elsewhere. An owner gives a plug some time to be mended, so this goes on beside
-/// the rest of the demo, with a station and a car of its own.
+/// A reserved EVSE fails. Its operator owes a penalty, and the driver reserves another one. The
+/// operator first waits to see whether the fault clears, so this runs alongside the rest of the
+/// demo with its own station and car.
 /// </summary>
 internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
 {
     private const double ReplacedLimitMs = 5_000;
     private const int EnergyWh = 20_000;
 
-    /// <summary>Company A opens it where B has a charger, and a driver of C wants to charge.
-    /// </summary>
+    /// <summary>A location of company A, next to one of company B.</summary>
     private static readonly LocationId s_site = LocationId.Parse("br-aaa/estancia-centro");
 
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/estancia-centro-1");
@@ -71,52 +69,54 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         await Task.WhenAll(
             car.WaitForNetworkAsync(stop),
             world.UntilAsync(
-                $"the station of {s_evse}",
+                "one more charging station to connect",
                 () => world.A.Control.StationsAsync(stop),
                 all => all.Any(each => each.Online && each.Id == s_site.Name),
                 stop));
 
-        // The next window but one: its lead has begun, and the driver can still come.
+        // Skip one slot, so that the lead time has begun but the driver can still arrive.
         long gridMs = Rules.Default.GridMs;
         Timestamp from = new(((car.Clock.Now.UnixMs / gridMs) + 2) * gridMs);
         TimeWindow window = new(from, from.Plus(TimeSpan.FromHours(1)));
         await ReserveAsync(s_evse, window, null, stop);
         station.SetFault(s_evse, "the plug is broken");
-        world.Display.Step(
-            $"meanwhile {s_evse} fails, which a driver of {world.C.Name} has reserved; its owner "
-            + "waits a little whether it is mended");
 
-        // The driver takes the best of what he is offered, at once.
-        LegBrokenBody lost = await broken.WaitAsync(stop);
+        // The driver takes the best alternative at once.
+        LegBrokenBody lost = await world.Watchdog.WaitAsync(
+            "the operator to report a faulty charge point", broken.WaitAsync(stop));
         AlternativeBody best = lost.Alternatives.FirstOrDefault()
-            ?? throw UserException.Failed($"nothing was offered instead of {lost.Leg}");
+            ?? throw DemoWorld.Failure($"The driver was offered no alternative to {lost.Evse}.");
         TripId instead = await ReserveAsync(best.Evse, best.Window, ReplacedTrip.Of(lost), stop);
-        return Criterion.Within(
+        return world.Target(
             "leg-replaced",
+            "Replace a faulty charge point",
             await ReplacedAfterMsAsync(instead, stop),
             ReplacedLimitMs,
-            $"from the owner's BreakLeg of {lost.Evse} until the driver had {best.Evse} instead; "
-            + $"{world.A.Name} owes {lost.Penalty} for it");
+            $"A charge point that Carla has reserved in {world.Data.TownOf(best.Evse)} breaks "
+            + $"down. She gets another one from {world.Company(best.Evse.Company).Name}, and "
+            + $"{world.A.Name} owes a penalty of {lost.Penalty}.");
     }
 
     private async Task<TripId> ReserveAsync(
         EvseId evse, TimeWindow window, ReplacedTrip? replaces, CancellationToken stop)
     {
-        Reply reply = await car.ReserveAsync(
-            new ReserveRequest([new LegBody(evse, window, EnergyWh)]), stop, replaces: replaces);
+        ReserveRequest request = new([new LegBody(evse, window, EnergyWh)]);
+        Reply reply;
+        int attempts = 0;
+        do
+        {
+            reply = await car.ReserveAsync(request, stop, replaces: replaces);
+        }
+        while (DemoCar.IsTimeout(reply.Code) && ++attempts < DemoWorld.AttemptsMax);
         return reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
             ? reserved.Trip!.Value
-            : throw UserException.Failed($"{evse} was not confirmed: {reply.Why}");
+            : throw DemoWorld.Failure($"The reservation of {evse} failed ({reply.Why}).");
     }
 
-    /// <summary>In block time, as the third company's ledger has it.</summary>
+    /// <summary>Measures the time to the replacement in block time.</summary>
     private async Task<long> ReplacedAfterMsAsync(TripId instead, CancellationToken stop)
     {
-        JsonElement trip = await world.UntilAsync(
-            $"{world.B.Id} to have the driver's other stop",
-            () => world.B.Public.GetAsync($"/v1/trips/{instead}", stop),
-            each => each?.GetProperty("state").GetString() == "CONFIRMED",
-            stop) ?? default;
+        JsonElement trip = await world.TripAsync(world.B, instead.ToString(), "CONFIRMED", stop);
         string confirming = trip.GetProperty("legs")[0].GetProperty("transactions")
             .EnumerateArray().Last().GetString()!;
         JsonElement breaks = await GetAsync("/v1/transactions?kind=BreakLeg&limit=1", stop);
@@ -126,7 +126,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
 
     private async Task<JsonElement> GetAsync(string path, CancellationToken stop) =>
         await world.B.Public.GetAsync(path, stop)
-        ?? throw UserException.Failed($"{world.B.Id} does not know {path}");
+        ?? throw DemoWorld.Failure($"The node of {world.B.Name} did not find {path}.");
 
     private static Timestamp TimeOf(JsonElement transaction) =>
         Timestamp.Parse(transaction.GetProperty("time").GetString()!);

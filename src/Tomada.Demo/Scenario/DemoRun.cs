@@ -3,17 +3,18 @@ using Tomada.Common;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>
-/// The demo from first process to last: three companies, one trip, every step checked.
-/// </summary>
+/// <summary>Runs the demo: three companies and one trip, with every step checked.</summary>
 public static class DemoRun
 {
+    /// <summary>The speed target for the whole demo.</summary>
+    private static readonly TimeSpan s_totalTarget = TimeSpan.FromSeconds(90);
+
     public static async Task<int> RunAsync(DemoOptions options, CancellationToken interrupted)
     {
         DemoWorld world = DemoWorld.Create("demo", options);
         try
         {
-            await PlayAsync(world, interrupted);
+            await world.WatchAsync(stop => PlayAsync(world, stop), interrupted);
             world.Display.Summary(world.Criteria);
             if (options.JsonFile is { } file)
             {
@@ -33,51 +34,36 @@ public static class DemoRun
         }
     }
 
-    private static async Task PlayAsync(DemoWorld world, CancellationToken interrupted)
+    private static async Task PlayAsync(DemoWorld world, CancellationToken stop)
     {
-        using CancellationTokenSource watchdog =
-            CancellationTokenSource.CreateLinkedTokenSource(interrupted);
         long started = Stopwatch.GetTimestamp();
-        if (world.Options.Once)
-        {
-            // Else somebody looks at its pages, and a slow machine is no reason to take them away.
-            watchdog.CancelAfter(DemoOptions.Watchdog);
-        }
-
+        await new DemoNetwork(world).FormAsync(stop);
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task<Criterion?> plug = world.Options.Kill
+            ? Task.FromResult<Criterion?>(null)
+            : DemoPlug.RunAsync(world, ending.Token);
         try
         {
-            await new DemoNetwork(world).FormAsync(watchdog.Token);
-            Task<Criterion?> plug = world.Options.Kill
-                ? Task.FromResult<Criterion?>(null)
-                : DemoPlug.RunAsync(world, watchdog.Token);
-            try
-            {
-                await TravelAsync(world, plug, watchdog.Token);
-            }
-            finally
-            {
-                // It writes into the folder that is deleted next.
-                await watchdog.CancelAsync();
-                await ((Task)plug).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-
-            world.Prove(Criterion.Within(
-                "total-time",
-                Stopwatch.GetElapsedTime(started).TotalMilliseconds,
-                DemoOptions.Watchdog.TotalMilliseconds,
-                "from the first node's start to here"));
+            await TravelAsync(world, plug, stop);
         }
-        catch (OperationCanceledException) when (!interrupted.IsCancellationRequested)
+        finally
         {
-            throw UserException.Failed(
-                $"the demo took longer than {DemoOptions.Watchdog.TotalSeconds} s; "
-                + "run it with --keep and read its logs");
+            // It writes into the directory that is deleted next.
+            await ending.CancelAsync();
+            await ((Task)plug).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        world.Record(world.Target(
+            "total-time",
+            "Whole demo",
+            Stopwatch.GetElapsedTime(started).TotalMilliseconds,
+            s_totalTarget.TotalMilliseconds));
     }
 
-    /// <param name="world">With its network.</param>
-    /// <param name="plug">What goes on beside it while the clock has its usual speed.</param>
-    /// <param name="stop">Stops it.</param>
+    /// <param name="world">The running network.</param>
+    /// <param name="plug">A side story that must end before the clock speeds up.</param>
+    /// <param name="stop">Stops the demo.</param>
     private static async Task TravelAsync(
         DemoWorld world, Task<Criterion?> plug, CancellationToken stop)
     {
@@ -88,6 +74,7 @@ public static class DemoRun
         }
 
         await trip.ReserveAsync(stop);
+        world.Display.Chapter("Other drivers compete for charge points");
         await trip.RefuseSecondAsync(stop);
         await trip.PassOnAsync(stop);
         if (!world.Options.Kill)
@@ -100,36 +87,31 @@ public static class DemoRun
             world.Prove(replaced);
         }
 
-        await trip.DriveAsync(stop);
-        if (world.Options.Ocpp)
-        {
-            DemoChargers.Prove(world);
-        }
-
+        await new DemoDrive(world, trip).RunAsync(stop);
         await new DemoSettlement(world, trip).RunAsync(stop);
         await new DemoAudit(world, trip).RunAsync(stop);
     }
 
     private static async Task StayUpAsync(DemoWorld world, CancellationToken interrupted)
     {
-        world.Display.Title("The network stays up; Ctrl-C stops everything");
+        world.Display.Chapter("The network stays up until you press Ctrl-C");
+        world.Display.Step("Each company serves the ledger explorer and the public API:");
         foreach (DemoCompany company in world.Companies)
         {
-            world.Display.Step(
-                $"{company.Name}: explorer {company.Public.Address} "
-                + $"· API {company.Public.Address}openapi/v1.json");
+            Uri address = company.Public.Address;
+            world.Display.Copyable($"{company.Name,-20}  {address}  {address}openapi/v1.json");
         }
 
         try
         {
-            world.Display.Step($"the pages of {world.A.Name}, to try them yourself:");
-            await world.Pages.SayAsync(interrupted);
-            world.Pages.SayMore();
+            world.Display.Step($"Try the web apps of {world.A.Name}:");
+            await world.Pages.PrintLinksAsync(interrupted);
+            world.Pages.PrintLinkCommands();
             await Task.Delay(Timeout.Infinite, interrupted);
         }
         catch (OperationCanceledException)
         {
-            // Ctrl-C is how this ends.
+            // Ctrl-C is the normal way to end it.
         }
     }
 }

@@ -1,34 +1,45 @@
 using System.Text.Json;
-using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// From CDRs to money: one is disputed, the rules end the period, and it is paid in the end.
+/// Turns CDRs into payments: disputes one CDR, closes the period, and pays the balances.
 /// </summary>
 internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
 {
     private const int Period = 1;
 
-    /// <summary>Periods of a minute take a second.</summary>
+    private const long PeriodMs = 60_000;
+
+    /// <summary>At this speed, the period ends within a second.</summary>
     private const int ClosingFactor = 60;
 
     public async Task RunAsync(CancellationToken stop)
     {
-        world.Display.Title("Settlement");
-        await CdrsAsync(stop);
-        await DisputeAsync(stop);
-        await CloseByRuleAsync(stop);
+        world.Display.Chapter("The companies settle up");
+        await DisputeAsync(await CdrsAsync(stop), stop);
+        ProveSums(await CloseByRuleAsync(stop));
         await new DemoPayments(world, trip, Period).RunAsync(stop);
 
         JsonElement final = await world.UntilAsync(
-            "the period to be final",
+            "the last payment to be confirmed",
             () => SettlementAsync(stop),
             seen => seen.GetProperty("state").GetString() == "FINAL",
             stop);
-        JsonElement[] positions = [.. final.GetProperty("positions").EnumerateArray()];
+        world.Prove(Criterion.Exactly(
+            "payments-confirmed",
+            final.GetProperty("payments").EnumerateArray().Count(
+                each => each.GetProperty("state").GetString() == "CONFIRMED"),
+            final.GetProperty("payments").GetArrayLength(),
+            "payments",
+            "Each payment is reported by its payer and confirmed by its payee on the ledger."));
+    }
+
+    private void ProveSums(JsonElement closed)
+    {
+        JsonElement[] positions = [.. closed.GetProperty("positions").EnumerateArray()];
         var currencies = positions.GroupBy(
             each => each.GetProperty("net").GetProperty("currency").GetString());
         world.Prove(Criterion.Exactly(
@@ -36,22 +47,23 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             currencies.Count(each => each.Sum(position => AmountOf(position, "net")) == 0),
             currencies.Count(),
             "currencies",
-            string.Join(", ", positions.Select(Describe))));
-        world.Prove(Criterion.Exactly(
-            "payments-confirmed",
-            final.GetProperty("payments").EnumerateArray().Count(
-                each => each.GetProperty("state").GetString() == "CONFIRMED"),
-            final.GetProperty("payments").GetArrayLength(),
-            "payments",
-            "reported by the debtor and confirmed by the creditor"));
+            "The settlement period ends, and netting leaves balances that add up to zero:"));
+        foreach (JsonElement position in positions)
+        {
+            CompanyId company = CompanyId.Parse(position.GetProperty("company").GetString()!);
+            long net = AmountOf(position, "net");
+            world.Display.Copyable(
+                $"{world.Company(company).Name,-20} {(net < 0 ? "pays" : "receives"),-8} "
+                + $"{new Money(Math.Abs(net), Currency.Brl),10}");
+        }
     }
 
     /// <summary>
-    /// The home company admits half of a charge, its owner stands by it, and the third decides.
+    /// The eMSP admits half of a CDR, the CPO upholds it, and the third company decides.
     /// </summary>
-    private async Task DisputeAsync(CancellationToken stop)
+    private async Task DisputeAsync(JsonElement[] legs, CancellationToken stop)
     {
-        JsonElement leg = Legs(await DemoWorld.TripAsync(world.B, trip.Id, stop)).First(each =>
+        JsonElement leg = legs.First(each =>
             EvseId.Parse(each.GetProperty("evse").GetString()!).Company != world.A.Id);
         CompanyId owner = EvseId.Parse(leg.GetProperty("evse").GetString()!).Company;
         SessionId session = SessionId.Parse($"{trip.Id}/{leg.GetProperty("number").GetInt32()}/1");
@@ -62,55 +74,50 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             new DisputeCdr(session, DisputeReason.LessEnergy, evidence, admitted),
             world.Decisions,
             stop);
-        await world.Companies.Single(each => each.Id == owner).SubmitAsync(
+        await world.Company(owner).SubmitAsync(
             new UpholdCdr(session, evidence), world.Decisions, stop);
         DemoCompany judge =
             world.Companies.Single(each => each.Id != owner && each.Id != world.A.Id);
         await judge.SubmitAsync(new VoteDispute(session, false), world.Decisions, stop);
-        JsonElement after = await world.UntilAsync(
-            "the dispute to be decided",
-            () => DemoWorld.TripAsync(world.B, trip.Id, stop),
-            seen => Legs(seen).Any(IsCredited),
-            stop);
+        JsonElement after =
+            await world.TripAsync(world.B, trip.Id, seen => Legs(seen).Any(IsCredited), stop);
         world.Prove(Criterion.Exactly(
             "dispute-decided",
             Legs(after).Count(IsCredited),
             1,
             "charge",
-            $"{world.A.Name} admitted {admitted} of {total}, and {judge.Name}, which is no party, "
-            + "agreed"));
+            $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
+            + $"{judge.Name}, which is not involved, decides that only {admitted} is due."));
     }
 
     private static bool IsCredited(JsonElement leg) =>
         CdrOf(leg)?.GetProperty("state").GetString() == "CREDITED";
 
-    /// <summary>Nobody closes the period: a quorum has said how long one is.</summary>
-    private async Task CloseByRuleAsync(CancellationToken stop)
+    /// <summary>Lets the period end by itself, after a vote on its length.</summary>
+    private async Task<JsonElement> CloseByRuleAsync(CancellationToken stop)
     {
-        trip.PeriodMs = 60_000;
-        trip.PaymentMs = DemoPayments.WindowMs;
-        await trip.SetClockAsync(ClosingFactor, stop);
-        await world.UntilAsync(
-            "the rules to end the period",
+        world.Clock.PeriodMs = PeriodMs;
+        world.Clock.PaymentMs = DemoPayments.DueAfterMs;
+        await world.Clock.SetAsync(ClosingFactor, stop);
+        JsonElement closed = await world.UntilAsync(
+            "the settlement period to end",
             () => SettlementAsync(stop),
             seen => seen.GetProperty("state").GetString() == "CLOSED",
             stop);
-        // Hours will pass in seconds while a payment is awaited: no period is to end in them.
-        trip.PeriodMs = null;
-        await trip.SetClockAsync(1, stop);
-        world.Display.Step("the period has ended by the rules, and all debts are netted");
+        // Hours will pass in seconds while a payment is late. No period may end during them.
+        world.Clock.PeriodMs = null;
+        world.Clock.PaymentMs = DemoPayments.LossAfterMs;
+        await world.Clock.SetAsync(1, stop);
+        return closed;
     }
 
-    /// <summary>
-    /// Every leg has a CDR within its price cap, accepted by the company that pays it.
-    /// </summary>
-    private async Task CdrsAsync(CancellationToken stop)
+    /// <summary>Checks that every leg has an accepted CDR within its price cap.</summary>
+    private async Task<JsonElement[]> CdrsAsync(CancellationToken stop)
     {
-        JsonElement seen = await world.UntilAsync(
-            "every CDR to be accepted",
-            () => DemoWorld.TripAsync(world.B, trip.Id, stop),
-            all => Legs(all).All(leg => CdrOf(leg) is { } cdr
-                && cdr.GetProperty("state").GetString() == "ACCEPTED"),
+        JsonElement seen = await world.TripAsync(
+            world.B,
+            trip.Id,
+            all => Legs(all).All(leg => CdrOf(leg)?.GetProperty("state").GetString() == "ACCEPTED"),
             stop);
         JsonElement[] legs = [.. Legs(seen)];
         long total = legs.Sum(leg => AmountOf(CdrOf(leg)!.Value, "total"));
@@ -119,12 +126,15 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             legs.Count(leg => AmountOf(CdrOf(leg)!.Value, "total") <= AmountOf(leg, "priceCap")),
             legs.Length,
             "CDRs",
-            $"computed by the rules, within each cap: {new Money(total, Currency.Brl)} in all"));
+            $"Every node computes the same {legs.Length} charge detail records (CDRs) for Alice's "
+            + "trip. Each is within its reserved price, and they total "
+            + $"{new Money(total, Currency.Brl)}."));
+        return legs;
     }
 
     private async Task<JsonElement> SettlementAsync(CancellationToken stop) =>
         await world.A.Public.GetAsync($"/v1/settlements/{Period}", stop)
-        ?? throw UserException.Failed($"period {Period} is not on the ledger");
+        ?? throw DemoWorld.Failure($"Settlement period {Period} is not on the ledger.");
 
     private static JsonElement.ArrayEnumerator Legs(JsonElement trip) =>
         trip.GetProperty("legs").EnumerateArray();
@@ -135,8 +145,4 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
 
     private static long AmountOf(JsonElement element, string name) =>
         element.GetProperty(name).GetProperty("amount").GetInt64();
-
-    private static string Describe(JsonElement position) =>
-        $"{position.GetProperty("company").GetString()} "
-        + $"{new Money(AmountOf(position, "net"), Currency.Brl)}";
 }

@@ -1,28 +1,36 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Spectre.Console;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
-using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>What every step of the demo works with.</summary>
-public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string folder)
+/// <summary>The companies, processes and results that all steps of the demo share.</summary>
+internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string folder)
 {
-    private const int RedirectedColumns = 200;
+    public const string KeepAdvice = "Run it again with --keep to read the logs.";
+
+    /// <summary>How often a reservation is tried if a busy machine makes it time out.</summary>
+    public const int AttemptsMax = 5;
 
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_watchInterval = TimeSpan.FromMilliseconds(500);
     private readonly List<Criterion> _criteria = [];
 
     public DemoOptions Options => options;
 
-    /// <summary>It runs for hours: nothing of what its stations say is kept.</summary>
+    /// <summary>Whether it runs for hours, in which case station events are not kept.</summary>
     public bool IsLasting { get; init; }
 
     public DemoDisplay Display => display;
+
+    // Without --once a person is watching, and can decide when to give up.
+    public DemoWatchdog Watchdog { get; } =
+        new(TimeProvider.System, display.Notice) { FailsOnStall = options.Once };
+
+    public DemoClock Clock => field ??= new DemoClock(this);
 
     public DemoPages Pages => field ??= new DemoPages(this);
 
@@ -32,9 +40,7 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
 
     public DemoData Data { get; } = DemoData.Load();
 
-    /// <summary>
-    /// From submitting a transaction until its block is known to who submitted it.
-    /// </summary>
+    /// <summary>Times from submitting a transaction until its result is returned.</summary>
     public Latencies Decisions { get; } = new();
 
     public DemoCompany A { get; } = new(CompanyId.Parse("br-aaa"), "Aratu Energia", folder);
@@ -47,25 +53,18 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
 
     public IReadOnlyList<Criterion> Criteria => _criteria;
 
-    public bool Passed => _criteria.TrueForAll(each => each.Passed);
+    public bool Passed => _criteria.TrueForAll(each => !each.FailsRun);
 
-    /// <summary>Stations' events, as their processes tell them.</summary>
+    /// <summary>The events that the station processes have printed.</summary>
     public List<JsonElement> StationEvents { get; } = [];
 
-    /// <summary>In a new folder below the machine's temporary one.</summary>
-    /// <param name="name">What is run.</param>
-    /// <param name="options">How.</param>
+    /// <summary>Creates the world in a new temporary directory.</summary>
+    /// <param name="name">The command, for the directory's name.</param>
+    /// <param name="options">Its options.</param>
     /// <param name="isLasting">Whether it runs for hours.</param>
     public static DemoWorld Create(string name, DemoOptions options, bool isLasting = false)
     {
-        if (Console.IsOutputRedirected)
-        {
-            // A file or pipe has no width; tables that wrap at 80 columns are hard to read.
-            AnsiConsole.Profile.Width = RedirectedColumns;
-        }
-
-        string folder = MakeFolder(name);
-        DemoWorld world = new(options, new DemoDisplay(AnsiConsole.Console), folder)
+        DemoWorld world = new(options, new DemoDisplay(TextLayout.OpenConsole()), MakeFolder(name))
         {
             IsLasting = isLasting,
         };
@@ -73,16 +72,11 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
         return world;
     }
 
-    /// <summary>
-    /// The usual rules with another clock. Owners have as long to answer as on a slow one, as far
-    /// as the rules can say it.
-    /// </summary>
-    public static SetRules RulesAt(int factor, int version) => new(Rules.Default with
-    {
-        Version = version,
-        ClockFactor = factor,
-        DecisionMaxMs = Math.Min(Rules.DecisionMostMs, Rules.Default.DecisionMaxMs * factor),
-    });
+    /// <summary>Creates the error for a step that went wrong.</summary>
+    public static UserException Failure(string sentence) =>
+        UserException.Failed($"{sentence} {KeepAdvice}");
+
+    public DemoCompany Company(CompanyId id) => Companies.Single(each => each.Id == id);
 
     private static string MakeFolder(string name)
     {
@@ -96,17 +90,18 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             throw UserException.Configuration(
-                $"{refused.Message} TMPDIR can name a folder that may be written to.");
+                $"Cannot create the directory {folder}: {refused.Message} Set TMPDIR to a "
+                + "writable directory.");
         }
     }
 
-    /// <summary>Stops every process, and removes the folder unless it shall be kept.</summary>
+    /// <summary>Stops every process, and deletes the directory unless --keep was given.</summary>
     public async Task EndAsync()
     {
         await Task.WhenAll(Companies.Select(company => company.DisposeAsync().AsTask()));
         if (options.KeepFolder)
         {
-            await Console.Error.WriteLineAsync($"Kept: {folder}");
+            await Console.Error.WriteLineAsync($"The data directories and logs are in {folder}");
         }
         else
         {
@@ -114,40 +109,74 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
         }
     }
 
+    /// <summary>Records a result and prints it as a line of the story.</summary>
     public void Prove(Criterion criterion)
     {
-        _criteria.Add(criterion);
-        display.Proven(criterion);
+        Record(criterion);
+        display.Check(criterion);
     }
 
-    /// <summary>
-    /// Looks again and again until it is so; how long that may take is the watchdog's.
-    /// </summary>
-    public async Task<T> UntilAsync<T>(
-        string what, Func<Task<T>> look, Func<T, bool> isSo, CancellationToken stop)
+    /// <summary>Records a result for the final table only.</summary>
+    public void Record(Criterion criterion)
     {
-        try
+        _criteria.Add(criterion);
+        Watchdog.Progress();
+    }
+
+    /// <summary>Creates a speed target. It fails the demo only with --strict.</summary>
+    public Criterion Target(
+        string id, string title, double measuredMs, double limitMs, string story = "") =>
+        Criterion.Within(id, measuredMs, limitMs, story) with
+        {
+            Title = title,
+            IsAdvisory = !options.IsStrict,
+        };
+
+    /// <summary>Runs work for as long as it makes progress and every child process lives.</summary>
+    public async Task WatchAsync(Func<CancellationToken, Task> work, CancellationToken interrupted)
+    {
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(interrupted);
+        Task working = work(ending.Token);
+        Task watching = KeepWatchAsync(ending.Token);
+        Task first = await Task.WhenAny(working, watching);
+        await ending.CancelAsync();
+        await Task.WhenAll(working, watching)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Ctrl-C also reaches the child processes, whose exit is then not a failure.
+        interrupted.ThrowIfCancellationRequested();
+        if (!first.IsCompletedSuccessfully)
+        {
+            // A dead process explains more than the request that failed because of it.
+            RequireRunning();
+        }
+
+        await (first.IsCanceled ? throw Failure("A request to a node timed out.") : first);
+    }
+
+    /// <summary>Polls until a condition holds. The watchdog ends a wait that never does.</summary>
+    /// <param name="what">Completes the sentence "Still waiting for …".</param>
+    /// <param name="read">Reads the current value.</param>
+    /// <param name="isReady">The condition.</param>
+    /// <param name="stop">Stops waiting.</param>
+    public Task<T> UntilAsync<T>(
+        string what, Func<Task<T>> read, Func<T, bool> isReady, CancellationToken stop)
+    {
+        return Watchdog.WaitAsync(what, PollAsync());
+
+        async Task<T> PollAsync()
         {
             while (true)
             {
-                foreach (DemoCompany company in Companies)
+                T value = await read();
+                if (isReady(value))
                 {
-                    company.RequireRunning();
-                }
-
-                T seen = await look();
-                if (isSo(seen))
-                {
-                    return seen;
+                    return value;
                 }
 
                 await Task.Delay(s_poll, stop);
             }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            display.Step($"stopped while waiting for: {what}");
-            throw;
         }
     }
 
@@ -167,9 +196,38 @@ public sealed class DemoWorld(DemoOptions options, DemoDisplay display, string f
         }
     }
 
-    /// <summary>A trip as a company's public API shows it.</summary>
-    public static async Task<JsonElement> TripAsync(
-        DemoCompany company, string trip, CancellationToken stop) =>
-        await company.Public.GetAsync($"/v1/trips/{trip}", stop)
-        ?? throw UserException.Failed($"{company.Id} does not know trip {trip}");
+    /// <summary>Waits until a company's public API shows a trip that meets a condition.</summary>
+    public async Task<JsonElement> TripAsync(
+        DemoCompany company, string trip, Func<JsonElement, bool> isReady, CancellationToken stop)
+    {
+        JsonElement? found = await UntilAsync(
+            $"the trip to be updated at {company.Name}",
+            () => company.Public.GetAsync($"/v1/trips/{trip}", stop),
+            seen => seen is { } known && isReady(known),
+            stop);
+        return found!.Value;
+    }
+
+    /// <summary>The same for a state such as "CONFIRMED".</summary>
+    public Task<JsonElement> TripAsync(
+        DemoCompany company, string trip, string state, CancellationToken stop) =>
+        TripAsync(company, trip, seen => seen.GetProperty("state").GetString() == state, stop);
+
+    private async Task KeepWatchAsync(CancellationToken stop)
+    {
+        using PeriodicTimer timer = new(s_watchInterval);
+        while (await timer.WaitForNextTickAsync(stop))
+        {
+            RequireRunning();
+            Watchdog.Check();
+        }
+    }
+
+    private void RequireRunning()
+    {
+        foreach (DemoCompany company in Companies)
+        {
+            company.RequireRunning();
+        }
+    }
 }

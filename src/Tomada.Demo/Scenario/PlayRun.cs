@@ -9,20 +9,25 @@ using Tomada.Routing;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// The demo's companies, living on: cars of all three come and go, offers are renewed, and a person
-/// commands a car of his own.
+/// Runs the demo's companies until they are stopped, with simulated customers and a car shell.
 /// </summary>
-public sealed class PlayRun(DemoWorld world, int factor)
+public sealed class PlayRun
 {
+    public const int DefaultClockFactor = 60;
+
     private const string OwnCar = "car-1";
 
-    /// <summary>Offers hold for twenty days of the ledger clock; well before that they are said
-    /// again.</summary>
+    /// <summary>Availability is renewed this often in ledger time, well before it ends.</summary>
     private static readonly TimeSpan s_renewal = TimeSpan.FromDays(8);
 
     private static readonly TimeSpan s_offer = TimeSpan.FromDays(20);
 
     private static readonly TimeSpan s_stay = TimeSpan.FromMinutes(30);
+
+    private readonly DemoWorld _world;
+    private readonly int _factor;
+
+    private PlayRun(DemoWorld world, int factor) => (_world, _factor) = (world, factor);
 
     public static async Task<int> RunAsync(int factor, bool keeps, CancellationToken stop)
     {
@@ -36,7 +41,7 @@ public sealed class PlayRun(DemoWorld world, int factor)
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Ctrl-C is how this ends.
+            // Ctrl-C is the normal way to end it.
         }
         finally
         {
@@ -48,26 +53,25 @@ public sealed class PlayRun(DemoWorld world, int factor)
 
     private async Task LiveAsync(CancellationToken stop)
     {
-        await new DemoNetwork(world).FormAsync(stop);
-        await SetClockAsync(stop);
+        await _world.WatchAsync(FormAsync, stop);
         (CarConfig own, _) =
-            await DemoCar.ConfigureAsync(world.A, OwnCar, world.Data, world.Cables, stop);
+            await DemoCar.ConfigureAsync(_world.A, OwnCar, _world.Data, _world.Cables, stop);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task[] living =
         [
             RenewAsync(ending.Token),
             .. await Task.WhenAll(
-                world.Companies.Select((each, i) => ComeAndGoAsync(each, i, ending.Token))),
+                _world.Companies.Select((each, i) => ComeAndGoAsync(each, i, ending.Token))),
         ];
         try
         {
-            await SayAsync(stop);
+            await PrintIntroductionAsync(stop);
             CarRun car = new(new CarRunOptions(own, null, false, null, TimeSpan.FromMinutes(1)));
             await car.RunAsync(stop);
             if (!car.IsQuit)
             {
-                world.Display.Step("nothing more is typed; the network lives on until Ctrl-C");
+                _world.Display.Step("End of input. The network runs until you press Ctrl-C.");
                 await Task.Delay(Timeout.Infinite, stop);
             }
         }
@@ -78,47 +82,43 @@ public sealed class PlayRun(DemoWorld world, int factor)
         }
     }
 
-    private async Task SayAsync(CancellationToken stop)
+    private async Task FormAsync(CancellationToken stop)
     {
-        world.Display.Title($"The ledger clock runs {factor} times as fast; quit ends everything");
-        foreach (DemoCompany company in world.Companies)
+        await new DemoNetwork(_world).FormAsync(stop);
+        await _world.Clock.SetAsync(_factor, stop);
+    }
+
+    private async Task PrintIntroductionAsync(CancellationToken stop)
+    {
+        _world.Display.Chapter(
+            $"The network is running, with its clock at {_factor} times real time");
+        _world.Display.Step("Other tomada commands work with these data directories:");
+        foreach (DemoCompany company in _world.Companies)
         {
-            world.Display.Step(
-                $"{company.Name}: {company.Public.Address} · --data "
-                    + ShellWord.Of(company.DataDirectory));
+            _world.Display.Copyable(
+                $"{company.Name,-20}  {company.Public.Address}  --data "
+                + ShellWord.Of(company.DataDirectory));
         }
 
-        world.Display.Step($"the pages of {world.A.Name}:");
-        await world.Pages.SayAsync(stop);
-        world.Pages.SayMore();
-        world.Display.Step(
-            "the driver's car plugs in with: tomada car plug EVSE CODE --cables "
-                + ShellWord.Of(world.Cables) + " --data " + ShellWord.Of(world.A.DataDirectory));
-        world.Display.Step($"you drive {OwnCar} of {world.A.Name}: 'plan salvador recife'");
+        _world.Display.Step($"The web apps of {_world.A.Name}:");
+        await _world.Pages.PrintLinksAsync(stop);
+        _world.Pages.PrintLinkCommands();
+        _world.Display.Step("To charge at a stop that you reserved in the driver app:");
+        _world.Display.Copyable(
+            $"tomada car plug EVSE CODE --cables {ShellWord.Of(_world.Cables)} \\");
+        _world.Display.Copyable($"  --data {ShellWord.Of(_world.A.DataDirectory)}");
+        _world.Display.Chapter($"You are driving {OwnCar}, a customer of {_world.A.Name}");
+        _world.Display.Step("Try 'plan salvador recife', then 'reserve 1', then 'drive'.");
     }
 
-    private async Task SetClockAsync(CancellationToken stop)
-    {
-        SetRules rules = DemoWorld.RulesAt(factor, Rules.Default.Version + 1);
-        await Task.WhenAll(
-            world.A.SubmitAsync(rules, world.Decisions, stop),
-            world.B.SubmitAsync(rules, world.Decisions, stop));
-        await world.UntilAsync(
-            "the fast clock",
-            () => world.StatusesAsync(stop),
-            all => all.All(each => each.ClockFactor == factor),
-            stop);
-    }
-
-    /// <summary>A car of the company that charges somewhere, again and again. It runs when this
-    /// returns.</summary>
+    /// <summary>Starts a simulated customer, and returns the task that runs it.</summary>
     private async Task<Task> ComeAndGoAsync(DemoCompany home, int seed, CancellationToken stop)
     {
         (CarConfig config, _) =
-            await DemoCar.ConfigureAsync(home, "visitor", world.Data, world.Cables, stop);
+            await DemoCar.ConfigureAsync(home, "visitor", _world.Data, _world.Cables, stop);
         ImmutableArray<EvseId> strong =
         [
-            .. world.Data.Sites.Sites.SelectMany(site => site.Evses)
+            .. _world.Data.Sites.Sites.SelectMany(site => site.Evses)
                 .Where(evse => evse.Connectors.Any(each => each.PowerType == PowerType.Dc))
                 .Select(evse => evse.Id),
         ];
@@ -133,14 +133,14 @@ public sealed class PlayRun(DemoWorld world, int factor)
 
     private async Task RenewAsync(CancellationToken stop)
     {
-        using PeriodicTimer timer = new(s_renewal / factor);
+        using PeriodicTimer timer = new(s_renewal / _factor);
         while (await timer.WaitForNextTickAsync(stop))
         {
-            Timestamp until = Timestamp.Parse((await world.A.Control.StatusAsync(stop)).LedgerNow)
+            Timestamp until = Timestamp.Parse((await _world.A.Control.StatusAsync(stop)).LedgerNow)
                 .Plus(s_offer);
-            foreach (DemoCompany company in world.Companies)
+            foreach (DemoCompany company in _world.Companies)
             {
-                foreach (PlannerEvse evse in world.Data.SitesOf(company.Id)
+                foreach (PlannerEvse evse in _world.Data.SitesOf(company.Id)
                     .SelectMany(site => site.Evses))
                 {
                     await company.Control.SubmitAsync(

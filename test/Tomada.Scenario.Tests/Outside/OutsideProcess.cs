@@ -11,6 +11,7 @@ internal sealed class OutsideProcess : IAsyncDisposable
 {
     private const int LinesMax = 20_000;
     private const int Interrupt = 2;
+    private const int Termination = 15;
 
     private readonly Process _process;
     private readonly Task _reading;
@@ -103,6 +104,8 @@ internal sealed class OutsideProcess : IAsyncDisposable
 
     /// <summary>SIGINT: what Ctrl-C sends.</summary>
     public void PressControlC() => Assert.Equal(0, Kill(_process.Id, Interrupt));
+
+    public void Terminate() => Assert.Equal(0, Kill(_process.Id, Termination));
 
     /// <summary>SIGKILL: what a power cut does to a process.</summary>
     public async Task KillAsync()

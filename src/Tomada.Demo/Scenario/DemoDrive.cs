@@ -1,0 +1,118 @@
+using System.Text.Json;
+using Tomada.Common;
+using Tomada.Demo.Cars;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Demo.Scenario;
+
+/// <summary>Alice drives her trip on a fast ledger clock, and charges at each stop.</summary>
+internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
+{
+    public async Task RunAsync(CancellationToken stop)
+    {
+        world.Display.Chapter("Alice drives and charges");
+        world.Display.Step(
+            "The companies vote to speed up the ledger clock "
+            + $"{Display.Count(world.Options.ClockFactor, "time")}.");
+        bool hasLeft = false;
+        await foreach (JsonElement next in trip.Alice.DriveAsync(stop))
+        {
+            // The clock speeds up only once the car has left. The car counts each step from the
+            // one before, but at this speed a late start of one second would be half an hour.
+            if (!hasLeft)
+            {
+                await world.Clock.SetAsync(world.Options.ClockFactor, stop);
+            }
+
+            if (!hasLeft || Text(next, "event") != "Departed")
+            {
+                world.Display.Copyable(
+                    $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
+            }
+
+            hasLeft = true;
+        }
+
+        await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
+        JsonElement ended = await world.TripAsync(
+            world.A, trip.Id, seen => Text(seen, "state") is "COMPLETED" or "PARTIAL", stop);
+        Prove([.. ended.GetProperty("legs").EnumerateArray()]);
+        await new DemoCharge(world, trip.Bruno).RunAsync(stop);
+        await world.Clock.SetAsync(1, stop);
+    }
+
+    private string Describe(JsonElement next)
+    {
+        string name = Text(next, "event");
+        if (name == "Departed")
+        {
+            return $"Leaves {world.Data.NameOf(Text(next, "from"))}";
+        }
+
+        string battery = $"{next.GetProperty("socPermille").GetInt32() / 10}%";
+        if (name == "Arrived")
+        {
+            return $"Arrives in {world.Data.NameOf(Text(next, "place"))} with {battery} battery";
+        }
+
+        CompanyId cpo = EvseId.Parse(Text(next, "evse")).Company;
+        return $"Finishes charging at {world.Company(cpo).Name}: "
+            + $"{CarText.Energy(next.GetProperty("energyWh").GetInt64())}, battery at {battery}";
+    }
+
+    private void Prove(JsonElement[] legs)
+    {
+        world.Prove(Criterion.Exactly(
+            "station-state-over-mqtt",
+            legs.Count(ShowedItsStates),
+            legs.Length,
+            "stations",
+            "Each charge point showed RESERVED shortly before her arrival, and then CHARGING."));
+        world.Prove(Criterion.Exactly(
+            "sessions",
+            legs.Count(leg => Text(leg, "state") == "FULFILLED"),
+            legs.Length,
+            "sessions",
+            $"All {legs.Length} sessions are on the ledger with meter readings signed by the "
+            + $"stations: {CarText.Energy(legs.Sum(EnergyOf))}."));
+        if (world.Options.Ocpp)
+        {
+            DemoChargers.Prove(world);
+        }
+    }
+
+    /// <summary>
+    /// Checks that the station showed RESERVED, no earlier than the lead time, and CHARGING.
+    /// </summary>
+    private bool ShowedItsStates(JsonElement leg)
+    {
+        string id = $"{trip.Id}/{leg.GetProperty("number").GetInt32()}";
+        Timestamp from = Timestamp.Parse(Text(leg.GetProperty("window"), "from"));
+        Timestamp earliest = from.Plus(TimeSpan.FromMilliseconds(-Rules.Default.LeadMs, 0));
+        return FindStatus("RESERVED", id) is { } reserved
+            && Timestamp.Parse(Text(reserved, "at")) >= earliest
+            && FindStatus("CHARGING", id) is not null;
+    }
+
+    private JsonElement? FindStatus(string status, string leg)
+    {
+        lock (world.StationEvents)
+        {
+            return world.StationEvents.Where(each => Text(each, "event") == "StatusChanged"
+                && string.Equals(Text(each, "status"), status, StringComparison.OrdinalIgnoreCase)
+                && each.TryGetProperty("reservation", out JsonElement reservation)
+                && reservation.ValueKind == JsonValueKind.String && reservation.GetString() == leg)
+                .Cast<JsonElement?>().FirstOrDefault();
+        }
+    }
+
+    private static long EnergyOf(JsonElement leg) =>
+        leg.TryGetProperty("session", out JsonElement session)
+            && session.ValueKind == JsonValueKind.Object
+            ? session.GetProperty("energyWh").GetInt64()
+            : 0;
+
+    private static string Text(JsonElement element, string name) =>
+        element.GetProperty(name).GetString() ?? "";
+}

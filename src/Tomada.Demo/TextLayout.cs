@@ -1,0 +1,40 @@
+using System.Text;
+using Spectre.Console;
+
+namespace Tomada.Demo;
+
+/// <summary>Fits text for people into a fixed width.</summary>
+public static class TextLayout
+{
+    /// <summary>The width of output that goes to a file or a pipe.</summary>
+    public const int Columns = 100;
+
+    /// <summary>Returns the console. Redirected output has no width, so it gets one.</summary>
+    public static IAnsiConsole OpenConsole()
+    {
+        if (Console.IsOutputRedirected)
+        {
+            AnsiConsole.Profile.Width = Columns;
+        }
+
+        return AnsiConsole.Console;
+    }
+
+    /// <summary>Breaks a text at spaces. A longer word, such as a path, stays whole.</summary>
+    public static IEnumerable<string> Wrap(string text, int columns = Columns)
+    {
+        StringBuilder line = new();
+        foreach (string word in text.Split(' '))
+        {
+            if (line.Length > 0 && line.Length + 1 + word.Length > columns)
+            {
+                yield return line.ToString();
+                line.Clear();
+            }
+
+            line.Append(line.Length > 0 ? " " : "").Append(word);
+        }
+
+        yield return line.ToString();
+    }
+}
