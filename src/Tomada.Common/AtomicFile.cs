@@ -19,11 +19,11 @@ public static class AtomicFile
 
     /// <summary>Writes beside the file, syncs, renames over it, syncs the name.</summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
-    public static void Replace(string path, ReadOnlySpan<byte> content)
+    public static void Replace(string path, ReadOnlySpan<byte> content, bool isPrivate = true)
     {
         string beside = path + ".new";
         File.Delete(beside);
-        using (FileStream file = new(beside, Options(FileMode.CreateNew)))
+        using (FileStream file = new(beside, Options(FileMode.CreateNew, isPrivate)))
         {
             file.Write(content);
             file.Flush(flushToDisk: true);
@@ -60,11 +60,11 @@ public static class AtomicFile
         }
     }
 
-    private static FileStreamOptions Options(FileMode mode)
+    private static FileStreamOptions Options(FileMode mode, bool isPrivate)
     {
         FileStreamOptions options =
             new() { Mode = mode, Access = FileAccess.Write, Share = FileShare.None };
-        if (!OperatingSystem.IsWindows())
+        if (isPrivate && !OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = OwnerOnly;
         }

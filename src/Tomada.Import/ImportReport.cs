@@ -1,120 +1,110 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Import.Ocpi;
 
 namespace Tomada.Import;
 
+/// <summary>How often one rule applied.</summary>
+/// <param name="Rule">The rule, worded the same every time.</param>
+/// <param name="Count">How often it applied.</param>
+/// <param name="First">The first record that it applied to.</param>
+public sealed record ReportEntry(string Rule, long Count, string First);
+
 /// <summary>
-/// What an import read and wrote, and how often each rule had to act: nothing is left out silently.
+/// Counts what an import read, wrote, corrected and rejected, so that nothing is lost silently.
 /// </summary>
-/// <param name="what">What is counted as read and written: locations, ways.</param>
+/// <param name="what">The unit of <see cref="Read"/>: records or ways.</param>
 public sealed class ImportReport(string what)
 {
-    /// <summary>Longest words about a kind's first case, in characters; then cut.</summary>
+    /// <summary>The length at which a description of a record is cut, in characters.</summary>
     private const int FirstMax = 160;
 
-    private readonly Dictionary<string, (long Count, string First)> _corrected =
-        new(StringComparer.Ordinal);
-
-    private readonly Dictionary<string, (long Count, string First)> _refused =
-        new(StringComparer.Ordinal);
-
-    private readonly Dictionary<string, (long Count, string First)> _kept =
-        new(StringComparer.Ordinal);
-
-    private readonly HashSet<string> _parts = new(StringComparer.Ordinal);
+    private readonly Tally _corrected = new();
+    private readonly Tally _refused = new();
+    private readonly Tally _ignored = new();
+    private readonly Tally _warnings = new();
+    private readonly HashSet<string> _skippedParts = new(StringComparer.Ordinal);
     private readonly List<(string Name, long Value)> _results = [];
 
-    /// <summary>Records that the input held.</summary>
+    public string What => what;
+
+    /// <summary>Records in the input.</summary>
     public long Read { get; set; }
 
-    /// <summary>Records that are in the output, corrected or not.</summary>
+    /// <summary>Records in the output, corrected or not.</summary>
     public long Written { get; set; }
 
-    /// <summary>Records that are not, each counted once.</summary>
+    /// <summary>Records that were rejected, each counted once.</summary>
     public long Refused { get; private set; }
 
-    /// <summary>How often each rule corrected something; a record may need several.</summary>
-    public IEnumerable<KeyValuePair<string, long>> Corrections =>
-        _corrected.Select(each => KeyValuePair.Create(each.Key, each.Value.Count));
+    /// <summary>Totals of the output, such as the number of EVSEs.</summary>
+    public IReadOnlyList<(string Name, long Value)> Results => _results;
 
-    /// <summary>How many records were refused, by reason.</summary>
-    public IEnumerable<KeyValuePair<string, long>> Refusals =>
-        _refused.Select(each => KeyValuePair.Create(each.Key, each.Value.Count));
+    /// <summary>Corrected values and skipped parts. One record can have several.</summary>
+    public IReadOnlyList<ReportEntry> Corrections => _corrected.Entries;
 
-    /// <summary>How often each field was there that has no say here.</summary>
-    public IEnumerable<KeyValuePair<string, long>> NotApplied =>
-        _kept.Select(each => KeyValuePair.Create(each.Key, each.Value.Count));
+    /// <summary>Rejected records, by reason.</summary>
+    public IReadOnlyList<ReportEntry> Refusals => _refused.Entries;
 
-    /// <summary>What is not in the output, records and parts of them, by reason.</summary>
-    public IEnumerable<KeyValuePair<string, long>> LeftOut =>
-        Refusals.Concat(Corrections.Where(each => _parts.Contains(each.Key)));
+    /// <summary>Fields that were present but have no effect.</summary>
+    public IReadOnlyList<ReportEntry> NotApplied => _ignored.Entries;
 
-    /// <summary>A part of a record is left out; the rest of it stays.</summary>
-    public void LeaveOut(string reason, string first)
+    /// <summary>Problems with a feed as a whole.</summary>
+    public IReadOnlyList<ReportEntry> Warnings => _warnings.Entries;
+
+    /// <summary>Records and parts of records that are missing from the output.</summary>
+    public IEnumerable<ReportEntry> LeftOut =>
+        Refusals.Concat(Corrections.Where(each => _skippedParts.Contains(each.Rule)));
+
+    /// <summary>Counts a skipped part of a record that is otherwise imported.</summary>
+    public void Skip(string reason, string record)
     {
-        _parts.Add(reason);
-        Add(_corrected, reason, first);
+        _skippedParts.Add(reason);
+        _corrected.Add(reason, record);
     }
 
-    /// <summary>A field was there that has no say here.</summary>
-    public void Keep(string field, string first) => Add(_kept, field, first);
+    /// <summary>Counts a field that has no effect.</summary>
+    public void Ignore(string field, string record) => _ignored.Add(field, record);
 
-    /// <summary>A rule corrected a value.</summary>
-    /// <param name="rule">The rule, in the same words every time.</param>
-    /// <param name="first">Where, said for the first case of it.</param>
-    public void Correct(string rule, string first) => Add(_corrected, rule, first);
+    public void Warn(FeedWarning warning) => _warnings.Add(warning.Rule, warning.Detail);
 
-    /// <summary>A record is left out.</summary>
-    /// <param name="reason">Why, in the same words every time.</param>
-    /// <param name="first">Which, said for the first case of it.</param>
-    public void Refuse(string reason, string first)
+    /// <summary>Counts a corrected value.</summary>
+    public void Correct(string rule, string record) => _corrected.Add(rule, record);
+
+    /// <summary>Counts a correction of a map object, and describes only the first.</summary>
+    public void Correct(string rule, string kind, long id, string? detail = null)
+    {
+        if (!_corrected.TryIncrement(rule))
+        {
+            _corrected.Add(rule, Describe(kind, id, detail));
+        }
+    }
+
+    /// <summary>Counts a rejected record.</summary>
+    public void Refuse(string reason, string record)
     {
         Refused++;
-        Add(_refused, reason, first);
+        _refused.Add(reason, record);
     }
 
-    /// <summary>The same, of an object with a number: words are made for the first alone.</summary>
-    public void Correct(string rule, string kind, long id, string? more = null)
+    /// <summary>Counts a rejected map object, and describes only the first.</summary>
+    public void Refuse(string reason, string kind, long id, string? detail = null)
     {
-        if (!TryCount(_corrected, rule))
+        Refused++;
+        if (!_refused.TryIncrement(reason))
         {
-            Correct(rule, Words(kind, id, more));
+            _refused.Add(reason, Describe(kind, id, detail));
         }
     }
 
-    /// <summary>The same, of an object with a number.</summary>
-    public void Refuse(string reason, string kind, long id, string? more = null)
-    {
-        if (TryCount(_refused, reason))
-        {
-            Refused++;
-        }
-        else
-        {
-            Refuse(reason, Words(kind, id, more));
-        }
-    }
-
-    /// <summary>How much of something came out.</summary>
+    /// <summary>Adds a total. Its name is a field of the JSON report, so keep it stable.</summary>
     public void Result(string name, long value) => _results.Add((name, value));
 
-    public void Show()
+    public ReadOnlySpan<byte> ToJson()
     {
-        Console.WriteLine($"{what}: {Read} read, {Written} written, {Refused} refused");
-        foreach ((string name, long value) in _results)
-        {
-            Console.WriteLine($"{value,10}  {name}");
-        }
-
-        Show("corrected or left aside", _corrected);
-        Show("refused", _refused);
-        Show("not applied", _kept);
-    }
-
-    public void Write(FileInfo target)
-    {
-        using FileStream stream = target.Create();
-        using Utf8JsonWriter json = new(stream, new JsonWriterOptions { Indented = true });
+        ArrayBufferWriter<byte> bytes = new();
+        using Utf8JsonWriter json = new(bytes, new JsonWriterOptions { Indented = true });
         json.WriteStartObject();
         json.WriteString("what", what);
         json.WriteNumber("read", Read);
@@ -127,72 +117,65 @@ public sealed class ImportReport(string what)
         }
 
         json.WriteEndObject();
-        Write(json, "corrections", _corrected);
-        Write(json, "refusals", _refused);
-        Write(json, "notApplied", _kept);
+        Write(json, "corrections", Corrections);
+        Write(json, "refusals", Refusals);
+        Write(json, "notApplied", NotApplied);
+        Write(json, "warnings", Warnings);
         json.WriteEndObject();
+        json.Flush();
+        return bytes.WrittenSpan;
     }
 
-    private static string Words(string kind, long id, string? more) => more is null
+    private static string Describe(string kind, long id, string? detail) => detail is null
         ? string.Create(CultureInfo.InvariantCulture, $"{kind} {id}")
-        : string.Create(CultureInfo.InvariantCulture, $"{kind} {id}: {more}");
+        : string.Create(CultureInfo.InvariantCulture, $"{kind} {id}: {detail}");
 
-    private static bool TryCount(
-        Dictionary<string, (long Count, string First)> counts, string rule)
-    {
-        bool isKnown = counts.TryGetValue(rule, out (long Count, string First) known);
-        if (isKnown)
-        {
-            counts[rule] = known with { Count = known.Count + 1 };
-        }
-
-        return isKnown;
-    }
-
-    private static void Add(
-        Dictionary<string, (long Count, string First)> counts, string rule, string first)
-    {
-        (long count, string known) = counts.GetValueOrDefault(rule, (0, Cut(first)));
-        counts[rule] = (count + 1, known);
-    }
-
-    private static string Cut(string text)
-    {
-        string plain = string.Concat(text.Select(each => char.IsControl(each) ? ' ' : each));
-        return plain.Length <= FirstMax ? plain : plain[..FirstMax] + "…";
-    }
-
-    private static void Show(
-        string title, Dictionary<string, (long Count, string First)> counts)
-    {
-        if (counts.Count > 0)
-        {
-            Console.WriteLine($"{title}:");
-        }
-
-        foreach ((string rule, (long count, string first)) in counts.OrderBy(
-            each => each.Key, StringComparer.Ordinal))
-        {
-            Console.WriteLine($"{count,10}  {rule} (first: {first})");
-        }
-    }
-
-    private static void Write(
-        Utf8JsonWriter json,
-        string name,
-        Dictionary<string, (long Count, string First)> counts)
+    private static void Write(Utf8JsonWriter json, string name, IEnumerable<ReportEntry> entries)
     {
         json.WriteStartArray(name);
-        foreach ((string rule, (long count, string first)) in counts.OrderBy(
-            each => each.Key, StringComparer.Ordinal))
+        foreach (ReportEntry entry in entries)
         {
             json.WriteStartObject();
-            json.WriteString("rule", rule);
-            json.WriteNumber("count", count);
-            json.WriteString("first", first);
+            json.WriteString("rule", entry.Rule);
+            json.WriteNumber("count", entry.Count);
+            json.WriteString("first", entry.First);
             json.WriteEndObject();
         }
 
         json.WriteEndArray();
+    }
+
+    private sealed class Tally
+    {
+        private readonly Dictionary<string, (long Count, string First)> _counts =
+            new(StringComparer.Ordinal);
+
+        public IReadOnlyList<ReportEntry> Entries =>
+        [
+            .. _counts.OrderBy(each => each.Key, StringComparer.Ordinal)
+                .Select(each => new ReportEntry(each.Key, each.Value.Count, each.Value.First)),
+        ];
+
+        public bool TryIncrement(string rule)
+        {
+            bool isKnown = _counts.TryGetValue(rule, out (long Count, string First) known);
+            if (isKnown)
+            {
+                _counts[rule] = known with { Count = known.Count + 1 };
+            }
+
+            return isKnown;
+        }
+
+        public void Add(string rule, string record)
+        {
+            if (TryIncrement(rule))
+            {
+                return;
+            }
+
+            string plain = string.Concat(record.Select(each => char.IsControl(each) ? ' ' : each));
+            _counts[rule] = (1, plain.Length <= FirstMax ? plain : plain[..FirstMax] + "…");
+        }
     }
 }

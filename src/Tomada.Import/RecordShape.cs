@@ -5,8 +5,8 @@ using Tomada.Import.Ocpi;
 namespace Tomada.Import;
 
 /// <summary>
-/// The fields of one kind of object in a feed: which have a say here, and which are for people and
-/// other programs and are counted as not applied.
+/// The fields of one kind of object in a feed: those that Tomada applies, and those that it only
+/// keeps and reports as having no effect.
 /// </summary>
 internal sealed class RecordShape
 {
@@ -24,10 +24,9 @@ internal sealed class RecordShape
     }
 
     /// <summary>
-    /// Takes fields that are null out, as they say nothing, and gives those their name that only
-    /// spell it in another way (<c>dayOfWeek</c>).
+    /// Removes null fields and corrects the spelling of names such as <c>dayOfWeek</c>.
     /// </summary>
-    public void Tidy(JsonObject record, Mending mending)
+    public void Tidy(JsonObject record, RecordLog log)
     {
         List<KeyValuePair<string, JsonNode?>>? odd = null;
         foreach (KeyValuePair<string, JsonNode?> each in record)
@@ -49,23 +48,23 @@ internal sealed class RecordShape
             {
                 record.Remove(name);
                 record[known] = value;
-                mending.Did($"{_kind}: a field was spelled in another way than '{known}'", name);
+                log.Correct($"{_kind}: field renamed to '{known}'", name);
             }
         }
     }
 
-    /// <summary>The fields that no rule of OCPI names.</summary>
+    /// <summary>Returns the fields that OCPI does not define.</summary>
     public IEnumerable<string> Unknown(JsonObject record) =>
         record.Select(each => each.Key).Where(each => !IsKnown(each));
 
-    /// <summary>Counts every field that has no say here.</summary>
-    public void CountKept(JsonObject record, Mending mending)
+    /// <summary>Counts every field that has no effect.</summary>
+    public void CountIgnored(JsonObject record, RecordLog log)
     {
         foreach ((string name, JsonNode? _) in record)
         {
             if (!_applied.Contains(name))
             {
-                mending.Kept($"{_kind}: {name}");
+                log.Ignore($"{_kind}: {name}");
             }
         }
     }

@@ -43,7 +43,7 @@ public sealed record ChargerConfig(
         .Field(2, "station", x => x.Station, Codecs.Text(1, IdRules.NameMax).Convert(
             text => IdRules.IsName(text)
                 ? text
-                : throw new FormatException($"'{text}' is not a name."),
+                : throw new FormatException($"'{text}' is not a valid device name."),
             text => text,
             IdRules.NameAllowed))
         .Field(3, "secret", x => x.Secret, Codecs.Text(64, 64))

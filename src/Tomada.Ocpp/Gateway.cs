@@ -84,7 +84,7 @@ public sealed class Gateway
             is IOException or UnauthorizedAccessException or JsonException)
         {
             throw new GatewayConfigException(
-                $"{path}: {unreadable.Message} 'tomada ocpp add' makes one.");
+                $"cannot read {path}: {unreadable.Message} 'tomada ocpp add' creates this file.");
         }
     }
 
@@ -170,8 +170,8 @@ public sealed class Gateway
         catch (Exception taken) when (taken is IOException or UnauthorizedAccessException)
         {
             throw new GatewayConfigException(
-                $"{Folder} is served by another gateway already: a node with 'ocpp' in its "
-                + $"tomada.json, or another 'tomada ocpp' ({taken.Message})");
+                $"another gateway is using {Folder}. Stop the other 'tomada ocpp', or remove "
+                + $"'ocpp' from the node's tomada.json. ({taken.Message})");
         }
     }
 
@@ -186,7 +186,7 @@ public sealed class Gateway
         catch (Exception refused) when (refused is IOException or SocketException)
         {
             throw new GatewayConfigException(
-                $"listen: cannot listen at {listen}: {refused.Message}");
+                $"cannot listen on {listen}: {refused.Message} Change 'listen', or free the port.");
         }
     }
 
@@ -247,7 +247,8 @@ public sealed class Gateway
         IPEndPoint.TryParse(text, out IPEndPoint? parsed)
         && text.Contains(':', StringComparison.Ordinal)
             ? parsed
-            : throw new GatewayConfigException($"{name}: '{text}' is not an address with its port");
+            : throw new GatewayConfigException(
+                $"{name}: '{text}' is not an IP address and port, such as 127.0.0.1:9000.");
 
     private X509Certificate2? Load(TlsFiles? tls)
     {
@@ -261,7 +262,8 @@ public sealed class Gateway
         }
         catch (Exception wrong) when (wrong is IOException or CryptographicException)
         {
-            throw new GatewayConfigException($"tls: {wrong.Message}");
+            throw new GatewayConfigException(
+                $"tls: cannot load the certificate: {wrong.Message} Check both PEM files.");
         }
     }
 

@@ -67,7 +67,7 @@ internal static class Quirks
             ChargerEvent.Odd odd = await charger.World.Heard.UntilAsync<ChargerEvent.Odd>(
                 each => each.Charger == charger.Id
                     && each.Why.Contains("--meter-kwh", StringComparison.Ordinal));
-            Assert.Contains("says 1 Wh", odd.Why, StringComparison.Ordinal);
+            Assert.Contains("reports 1 Wh", odd.Why, StringComparison.Ordinal);
         }),
         Row(5, "says two registers at once, and phases without their sum", async charger =>
         {

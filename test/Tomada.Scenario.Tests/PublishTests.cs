@@ -50,14 +50,14 @@ public sealed class PublishTests : IAsyncLifetime
 
         // A price list, a site, two EVSEs and an offer; the third EVSE has no price.
         string first = await PassedAsync(stop, publish);
-        AssertSaid("sites 1, EVSEs 2: 5 transactions published, 0 were", first);
-        AssertSaid("no price is known", first);
+        AssertSaid("1 location, 2 EVSEs: 5 transactions published, 0 unchanged", first);
+        AssertSaid("EVSE: no tariff", first);
         string again = await PassedAsync(stop, publish);
-        AssertSaid("EVSEs 2: 0 transactions published, 4 were", again);
+        AssertSaid("2 EVSEs: 0 transactions published, 4 unchanged", again);
 
         // The price of the third is said now: all else is there.
         string priced = await PassedAsync(stop, [.. publish, "--price", "2.5"]);
-        AssertSaid("EVSEs 3: 3 transactions published, 4 were", priced);
+        AssertSaid("3 EVSEs: 3 transactions published, 4 unchanged", priced);
 
         await using OutsideProcess station = OutsideProcess.Tomada(
             "station", "--config", Path.Combine(stations, "stations.json"));

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Spectre.Console;
-using Tomada.Cli.Import;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.Import;
 using Tomada.Ledger;
 using Tomada.Routing;
 using Table = Spectre.Console.Table;
@@ -13,33 +13,46 @@ namespace Tomada.Cli.Commands;
 /// <summary><c>tomada cars</c>: the car models that the planner knows.</summary>
 internal static class CarsCommand
 {
+    private const string Help =
+        """
+        List the planner's car models, or show one.
+
+        To plan with your own car, write a model to a file with --out, edit it, and pass it to
+        'tomada plan --car'. It also fits the 'vehicle' field of a car client's configuration.
+
+        Examples:
+          tomada cars
+          tomada cars byd-dolphin --out car.json
+        """;
+
     private const int SpeedKmh = 110;
 
-    /// <summary>A plug that no car here fills.</summary>
+    /// <summary>More power than any listed car accepts.</summary>
     private const int StrongW = 400_000;
 
     public static Command Create()
     {
         Argument<string?> car = new("car")
         {
-            Description = "Shows this one: its id, or a JSON file with a model.",
+            Description = "The model to show: its ID, or a JSON file. Default: list all models.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         Option<FileInfo?> file = new("--out")
         {
-            Description = "Writes that model as JSON: to change it, for 'tomada plan --car FILE', "
-                + "or as 'vehicle' of a car's configuration.",
+            Description = "Also write the model to this file as JSON.",
         };
-        Command command = new(
-            "cars", "Lists the car models that the planner knows, or shows one with its source.")
-        {
-            car, file,
-        };
+        Command command = new("cars", Help) { car, file };
         command.SetAction(parsed =>
         {
             if (parsed.GetValue(car) is not { } named)
             {
-                Require(parsed.GetValue(file) is null, "--out: say which car");
+                if (parsed.GetValue(file) is not null)
+                {
+                    throw new UserException(
+                        ExitCodes.Usage,
+                        "--out needs a car, as in 'tomada cars byd-dolphin --out car.json'.");
+                }
+
                 AnsiConsole.Write(List());
                 return ExitCodes.Passed;
             }
@@ -48,7 +61,7 @@ internal static class CarsCommand
             Show(model);
             if (parsed.GetValue(file) is { } target)
             {
-                ImportCommand.Write(target, VehicleModel.Codec.EncodeJson(model));
+                OutputFile.Write(target.FullName, VehicleModel.Codec.EncodeJson(model));
             }
 
             return ExitCodes.Passed;
@@ -56,17 +69,9 @@ internal static class CarsCommand
         return command;
     }
 
-    private static void Require(bool isSo, string otherwise)
-    {
-        if (!isSo)
-        {
-            throw new UserException(ExitCodes.Usage, otherwise);
-        }
-    }
-
     private static Table List()
     {
-        Table table = CarTables.New("id", "kWh", "km", "DC kW", "10-80 %", "AC kW");
+        Table table = CarTables.New("id", "kWh", "range km", "DC kW", "10-80 %", "AC kW");
         foreach (VehicleModel car in CarLibrary.All)
         {
             table.AddRow(
@@ -79,7 +84,7 @@ internal static class CarsCommand
         }
 
         return table.Caption(
-            $"km at a steady {SpeedKmh} km/h; 'cars ID' shows one",
+            $"Range at a steady {SpeedKmh} km/h. Details: tomada cars ID",
             new Style(Color.Grey));
     }
 
@@ -91,13 +96,13 @@ internal static class CarsCommand
         AnsiConsole.WriteLine("consumption  " + string.Join(", ", ((int[])[60, 90, 110, 130])
             .Select(kmh => string.Create(
                 CultureInfo.InvariantCulture, $"{car.EnergyWh(1_000, kmh):0} Wh/km at {kmh}"))));
-        AnsiConsole.WriteLine("plugs        " + string.Join(
+        AnsiConsole.WriteLine("connectors   " + string.Join(
             ", ", car.Connectors.Select(ConnectorStandards.OcpiName))
             + $"; {Kilo(car.AcPowerMaxW)} kW AC");
         AnsiConsole.WriteLine("DC           " + string.Join(", ", car.DcCurve.Select(each =>
             $"{CarText.Percent(each.SocPermille)} {Kilo(each.PowerW)} kW"))
             + $"; 10 to 80 % in {Minutes(car, 100, 800)} min");
-        AnsiConsole.WriteLine($"source       {car.Source ?? "not said"}");
+        AnsiConsole.WriteLine($"source       {car.Source ?? "unknown"}");
     }
 
     private static string Kilo(int value) =>

@@ -9,54 +9,56 @@ using Tomada.Routing;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada plan</c>: plans a journey over files, without any node.</summary>
+/// <summary><c>tomada plan</c>: plans a trip from files, without a node.</summary>
 internal static class PlanCommand
 {
     private const string Help =
         """
-        Plans a journey over files: roads, stations, prices. No node is asked, so every EVSE counts
-        as free while its site is open, and nothing can be reserved; 'tomada car' plans over what is
-        free now.
+        Plan a trip offline, from files of roads and stations.
+
+        The command contacts no node, so it treats every EVSE as free while its location is open,
+        and it cannot reserve. Without --roads and --stations, it uses the demo's region. To plan
+        with live availability, use 'tomada car'. It exits with code 1 if there is no plan.
 
         Examples:
-          tomada plan salvador recife                            in the demo's region
+          tomada plan salvador recife
           tomada plan salvador recife --objective cheapest --start 60% --plans 5
           tomada plan salvador recife --via maceio --arrival 40% --price-max 150
-          tomada plan -22.91,-43.17 -22.51,-43.18 --roads roads.graph --stations ocpi/
-              --car byd-dolphin --json plan.json
+          tomada plan -22.91,-43.17 -22.51,-43.18 --roads roads.graph --stations ocpi
         """;
 
     private static readonly Argument<string> s_from = new("from")
     {
-        Description = "A place: its id, its name, or LAT,LON near it.",
+        Description = "The origin: a place's ID or name, or LAT,LON.",
     };
 
-    private static readonly Argument<string> s_to = new("to") { Description = "Another." };
+    private static readonly Argument<string> s_to =
+        new("to") { Description = "The destination, in the same form." };
 
     private static readonly Option<FileInfo?> s_roads = new("--roads")
     {
-        Description = "A road graph, as 'tomada import osm' writes it; default the demo's.",
+        Description = "A road graph from 'tomada import osm'. Default: the demo's roads.",
     };
 
     private static readonly Option<string?> s_stations = new("--stations")
     {
-        Description = "A folder with OCPI locations.json and tariffs.json, or a file of "
-            + "locations; default the demo's.",
+        Description = "A station folder from 'tomada import', or a file of OCPI locations. "
+            + "Default: the demo's stations.",
     };
 
     private static readonly Option<decimal?> s_price = PlanWishes.Decimal(
-        "--price", "Price per kWh of EVSEs without a tariff; without it they are left out.");
+        "--price", "The price per kWh for EVSEs without a tariff. Without it, they are skipped.");
 
     private static readonly Option<string> s_car = new("--car")
     {
-        Description = "A car model: its id, as 'tomada cars' lists them, or a JSON file with one.",
+        Description = "The car: an ID from 'tomada cars', or a JSON file with a car model.",
         DefaultValueFactory = _ => "byd-dolphin",
     };
 
     private static readonly PlanWishes s_wishes = new();
 
     private static readonly Option<int?> s_start =
-        PlanWishes.Percent("--start", "Charge at the start; 90 %.");
+        PlanWishes.Percent("--start", "The state of charge at the start, in percent. Default: 90.");
 
     private static readonly Option<FileInfo?> s_json =
         new("--json") { Description = "Also write the plans to this file as JSON." };

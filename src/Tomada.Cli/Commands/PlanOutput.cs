@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
 using Spectre.Console;
+using Tomada.Cli.Import;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Node.Handlers.Plans;
@@ -9,27 +10,25 @@ using Tomada.Routing;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>Plans for people and programs.</summary>
+/// <summary>Prints plans and writes them as JSON.</summary>
 internal static class PlanOutput
 {
-    /// <summary>Null when there is a plan; otherwise what stands in its way.</summary>
+    /// <summary>Explains why there is no plan; null if there is one.</summary>
     public static string? WhyNot(PlanResult result) => result switch
     {
         PlanResult.Found => null,
         PlanResult.InvalidQuery invalid => $"{invalid.Field}: {invalid.Why}",
-        PlanResult.NoRoad none => $"no road leads from {none.From} to {none.To}",
+        PlanResult.NoRoad none =>
+            $"no road leads from {none.From} to {none.To}. Check the places and --roads.",
         PlanResult.NoPlan none => RoutePlanning.Explain(none),
-        PlanResult.SearchTooLarge => "the journey has too many possible plans",
+        PlanResult.SearchTooLarge =>
+            "the trip has too many possible plans. Plan it in shorter parts.",
         _ => throw new UnreachableException(result.GetType().Name),
     };
 
     public static void Show(OfflineWorld world, ImmutableArray<PlanBody> plans)
     {
-        foreach ((string reason, int count) in world.LeftOut)
-        {
-            AnsiConsole.WriteLine($"left out: {count} times {reason}");
-        }
-
+        ReportOutput.WriteCounts("Skipped", world.LeftOut);
         if (plans.IsEmpty)
         {
             return;

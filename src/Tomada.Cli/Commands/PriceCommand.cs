@@ -1,55 +1,50 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using NodaTime;
-using NodaTime.Text;
 using Spectre.Console;
 using Tomada.Common;
-using Tomada.Import.Ocpi;
+using Tomada.Import.Pricing;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada price</c>: what a session costs by a tariff, line by line.</summary>
+/// <summary><c>tomada price</c>: prints the itemized price of a session.</summary>
 internal static class PriceCommand
 {
     private const string Help =
         """
-        Prices a session by an OCPI tariff (2.1.1, 2.2.1 or 2.3.0) with the ledger's own rules.
+        Compute the price of a session under an OCPI tariff.
 
-        Periods follow one another:  keep:15m  charge:60m:20kWh  charge:60m:20kWh:16A  park:40m
+        Reads OCPI 2.1.1, 2.2.1 or 2.3.0 and applies the ledger's pricing rules. It needs no node.
+        Describe the session as consecutive periods:
+          keep:15m               reserved for 15 minutes; alone, it prices an unused reservation
+          charge:60m:20kWh       20 kWh charged in 60 minutes
+          charge:2h:20kWh:16A    with the current, for tariffs that depend on it
+          park:40m               parked for 40 minutes without charging
 
         Examples:
           tomada price tariff.json charge:60m:20kWh
           tomada price tariff.json keep:15m charge:2h:11.5kWh park:40m --at 2026-11-23T16:55
-              --zone America/Bahia
-          tomada price tariff.json keep:60m --json price.json      a reservation that nobody used
+          tomada price tariff.json keep:60m --zone America/Bahia --json price.json
         """;
-
-    private static readonly LocalDateTimePattern s_local =
-        LocalDateTimePattern.CreateWithInvariantCulture("yyyy-MM-dd'T'HH:mm");
-
-    private static readonly LocalDateTimePattern s_shown =
-        LocalDateTimePattern.CreateWithInvariantCulture("MM-dd HH:mm");
 
     public static Command Create()
     {
-        Argument<FileInfo> file = new("tariff") { Description = "A file with an OCPI Tariff." };
+        Argument<FileInfo> file = new("tariff") { Description = "A JSON file with one tariff." };
         Argument<string[]> periods = new("periods")
         {
-            Description = "What the EVSE did, in order.",
+            Description = "The periods of the session, in order.",
             Arity = new ArgumentArity(1, 1_000),
         };
         Option<string> at = new("--at")
         {
-            Description = "Local date and time of the start.",
+            Description = "The start of the session, in the time zone of --zone.",
             DefaultValueFactory = _ => "2026-01-05T09:00",
         };
         Option<string> zone = new("--zone")
         {
-            Description = "IANA time zone of the location.",
+            Description = "The location's IANA time zone.",
             DefaultValueFactory = _ => "America/Sao_Paulo",
         };
         Option<FileInfo?> json =
@@ -57,18 +52,16 @@ internal static class PriceCommand
         Command command = new("price", Help) { file, periods, at, zone, json };
         command.SetAction(parsed =>
         {
-            FileInfo named = parsed.GetRequiredValue(file);
-            (JsonObject tariff, OcpiTariff prices) =
-                TariffFile.Read(OcpiFeed.ReadFile(named.FullName), $"{named}");
-            DateTimeZone clock = Clock(parsed.GetRequiredValue(zone));
-            PricedSession session = Session(
-                parsed.GetRequiredValue(periods), parsed.GetRequiredValue(at), clock);
-            Warn(tariff, prices, session);
-            SessionPrice price = OcpiPricing.Price(prices, session);
-            Show(price, clock);
+            SessionQuote quote = SessionQuote.Compute(
+                parsed.GetRequiredValue(file),
+                parsed.GetRequiredValue(periods),
+                parsed.GetRequiredValue(at),
+                parsed.GetRequiredValue(zone),
+                note => Console.Error.WriteLine($"note: {note}"));
+            Show(quote);
             if (parsed.GetValue(json) is { } target)
             {
-                Write(target, price);
+                Write(target, quote.Price);
             }
 
             return ExitCodes.Passed;
@@ -76,113 +69,21 @@ internal static class PriceCommand
         return command;
     }
 
-    /// <summary>A price list has its time and its drivers; who asks may have others in mind.
-    /// </summary>
-    private static void Warn(JsonObject tariff, OcpiTariff prices, PricedSession session)
+    private static void Show(SessionQuote quote)
     {
-        PriceList list = PriceList.Of(tariff, default, prices);
-        if (!list.HoldsAt(session.Periods[0].Window.From))
-        {
-            Console.Error.WriteLine("note: this price list does not hold then: from "
-                + $"{list.From?.ToString() ?? "ever"} until {list.Until?.ToString() ?? "ever"}");
-        }
-
-        if (!list.IsForRoaming)
-        {
-            Console.Error.WriteLine($"note: this price list is for other drivers: {list.Type}");
-        }
-    }
-
-    private static DateTimeZone Clock(string zone) => LocalClock.IsZone(zone)
-        ? LocalClock.Zone(LocalClock.Version, zone)
-        : throw Usage($"--zone: {TimeZones.WhyNot(zone)}");
-
-    private static PricedSession Session(string[] periods, string at, DateTimeZone clock)
-    {
-        ParseResult<LocalDateTime> start = s_local.Parse(at);
-        if (!start.Success)
-        {
-            throw Usage($"--at: '{at}' is no local time as 2026-11-23T16:55");
-        }
-
-        long ms = clock.AtLeniently(start.Value).ToInstant()
-            .ToUnixTimeMilliseconds();
-        List<ChargingPeriod> all = [];
-        foreach (string text in periods)
-        {
-            ChargingPeriod period = Period(text, ms);
-            if (period.Activity == Activity.Reserved && all.Count > 0
-                && all[^1].Activity != Activity.Reserved)
-            {
-                throw Usage($"'{text}': a reservation comes first");
-            }
-
-            all.Add(period);
-            ms = period.Window.Until.UnixMs;
-        }
-
-        if (all.Sum(each => each.EnergyWh) > LedgerLimits.EnergyWhMax
-            || ms - all[0].Window.From.UnixMs > LedgerLimits.SessionMsMax)
-        {
-            throw Usage("a session has at most 1,000 kWh and 1,000 days");
-        }
-
-        return new PricedSession(
-            [.. all], all.All(each => each.Activity == Activity.Reserved), clock.Id);
-    }
-
-    private static ChargingPeriod Period(string text, long fromMs)
-    {
-        string[] parts = text.Split(':');
-        Activity? activity = parts[0] switch
-        {
-            "keep" => Activity.Reserved,
-            "charge" => Activity.Charging,
-            "park" => Activity.Parking,
-            _ => null,
-        };
-        long? lengthMs = parts.Length > 1
-            ? Number(parts[1], "m", 60_000) ?? Number(parts[1], "h", 3_600_000)
-            : null;
-        long? energyWh = parts.Length > 2 ? Number(parts[2], "kWh", 1_000) : 0;
-        long? currentMa = parts.Length > 3 ? Number(parts[3], "A", 1_000) : null;
-        bool isRight = activity is not null && lengthMs > 0 && energyWh is not null
-            && parts.Length <= 4 && (parts.Length == 4) == (currentMa is not null)
-            && (activity == Activity.Charging || parts.Length == 2);
-        return isRight
-            ? new ChargingPeriod(
-                new TimeWindow(new Timestamp(fromMs), new Timestamp(fromMs + lengthMs!.Value)),
-                activity!.Value,
-                energyWh!.Value,
-                currentMa)
-            : throw Usage($"'{text}' is no period as keep:15m, charge:60m:20kWh:16A, park:40m");
-    }
-
-    private static long? Number(string text, string unit, int scale) =>
-        text.EndsWith(unit, StringComparison.Ordinal)
-        && decimal.TryParse(
-            text[..^unit.Length], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture,
-            out decimal value)
-        && value < 1_000_000
-            ? (long)(value * scale)
-            : null;
-
-    private static void Show(SessionPrice price, DateTimeZone clock)
-    {
+        SessionPrice price = quote.Price;
         Spectre.Console.Table table = new() { Border = TableBorder.Simple };
-        foreach (string head in new[] { "from", "what", "element", "measured", "billed", "price" })
+        foreach (string head in new[] { "from", "type", "element", "measured", "billed", "price" })
         {
             table.AddColumn(head);
         }
 
         table.AddColumn(new TableColumn("tax").RightAligned());
-        table.AddColumn(new TableColumn("costs").RightAligned());
+        table.AddColumn(new TableColumn("cost").RightAligned());
         foreach (PriceLine line in price.Lines)
         {
-            LocalDateTime from = Instant.FromUnixTimeMilliseconds(line.From.UnixMs)
-                .InZone(clock).LocalDateTime;
             table.AddRow(
-                s_shown.Format(from),
+                quote.Format(line.From, "MM-dd HH:mm"),
                 line.Reservation is null ? $"{line.Type}" : $"{line.Type} ({line.Reservation})",
                 Text(line.Element),
                 Volume(line.Type, line.Volume),
@@ -195,7 +96,8 @@ internal static class PriceCommand
         AnsiConsole.Write(table);
         if (price.Limit != MetLimit.None)
         {
-            AnsiConsole.WriteLine($"The tariff's {price.Limit} counts.");
+            string limit = price.Limit == MetLimit.MinPrice ? "min_price" : "max_price";
+            AnsiConsole.WriteLine($"The tariff's {limit} applies.");
         }
 
         AnsiConsole.WriteLine($"before taxes  {price.BeforeTaxes}");
@@ -248,6 +150,4 @@ internal static class PriceCommand
 
     private static string Text(decimal value) =>
         value.ToString("0.######", CultureInfo.InvariantCulture);
-
-    private static UserException Usage(string why) => new(ExitCodes.Usage, why);
 }

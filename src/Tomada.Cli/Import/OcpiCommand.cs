@@ -1,118 +1,123 @@
 using System.CommandLine;
-using System.Net.Http.Headers;
-using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Tomada.Common;
 using Tomada.Demo.Cars;
-using Tomada.Import.Ocm;
+using Tomada.Import;
 using Tomada.Import.Ocpi;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Import;
 
-/// <summary><c>tomada import ocpi</c> and <c>ocm</c>: station feeds as clean OCPI.</summary>
-internal static class OcpiCommand
+/// <summary><c>tomada import ocpi</c> and <c>tomada import ocm</c>.</summary>
+internal sealed class OcpiCommand
 {
-    private const string LocationsFile = "locations.json";
+    private const string OcpiHelp =
+        """
+        Import locations and tariffs from OCPI feeds.
 
-    private static readonly JsonSerializerOptions s_readable = new()
+        Reads OCPI 2.1.1 to 2.3, corrects common mistakes, and writes a station folder in OCPI 2.2.1
+        for 'tomada company publish' and 'tomada plan --stations'. Prints a report of everything
+        that was corrected, skipped or rejected. If a feed fails, the folder is not changed.
+
+        Examples:
+          tomada import ocpi feed.json --out ocpi --party br-aaa
+          tomada import ocpi https://cpo.example/ocpi/2.2.1/locations --token-file token --out ocpi
+        """;
+
+    private const string OcmHelp =
+        """
+        Import locations from OpenChargeMap.
+
+        Reads API responses, full or compact, and exports. Writes a station folder in OCPI 2.2.1 and
+        prints a report. OpenChargeMap has no structured prices, so pass --price when you use the
+        folder with 'tomada plan' or 'tomada company publish'.
+
+        Example: tomada import ocm poi.json --out stations --party br-aaa
+        """;
+
+    private readonly Argument<string[]> _sources = new("feed")
     {
-        WriteIndented = true,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        Description = "One or more JSON files or HTTP URLs. Files can be compressed with gzip.",
+        Arity = ArgumentArity.OneOrMore,
     };
 
-    public static Command Create() => Create(
-        "ocpi",
-        "Makes clean OCPI 2.2.1 of station feeds as they are; says what was corrected or refused, "
-            + "and why. 'tomada plan --stations' reads the folder.",
-        "Files or http(s) addresses of locations and tariffs, OCPI 2.1.1 to 2.3.",
-        party => new OcpiImport(party));
-
-    public static Command CreateOcm() => Create(
-        "ocm",
-        "Makes clean OCPI 2.2.1 of stations of OpenChargeMap; says what was corrected or refused, "
-            + "and why. 'tomada plan --stations --price' reads the folder.",
-        "Files or http(s) addresses of its points of interest: a list, or one a line; also .gz.",
-        party => new OcpiImport(party, new OcmTranslation(party).Translate));
-
-    private static Command Create(
-        string name, string what, string feeds, Func<CompanyId?, OcpiImport> create)
+    private readonly Option<DirectoryInfo> _target = new("--out")
     {
-        Argument<string[]> sources = new("feed")
-        {
-            Description = feeds,
-            Arity = ArgumentArity.OneOrMore,
-        };
-        Option<DirectoryInfo> target = new("--out")
-        {
-            Description = "The folder for locations.json, tariffs.json and report.json.",
-            Required = true,
-        };
-        Option<CompanyId?> party = new("--party")
-        {
-            Description = $"Whose records these are when they do not say it: {CompanyId.Allowed}.",
-            CustomParser = result => OptionValue.Parse<CompanyId?>(
-                result, text => CompanyId.Parse(text)),
-        };
-        Option<FileInfo?> token = new("--token-file")
-        {
-            Description = "A file with the credentials token that the server of a feed gave you. A "
-                + "server of OCPI 2.1.1 wants it plain: write 'Token ' before it.",
-        };
-        Option<FileInfo?> json = ImportCommand.Json();
-        Command command = new(name, what) { sources, target, party, token, json };
-        command.SetAction(async (parsed, stop) =>
-        {
-            OcpiImport import = create(parsed.GetValue(party));
-            AuthenticationHeaderValue? header = OcpiToken.Read(parsed.GetValue(token));
-            foreach (string source in parsed.GetRequiredValue(sources))
-            {
-                OcpiFeed feed = await OcpiFeed.ReadAsync(source, stop, header);
-                await Console.Error.WriteLineAsync($"{source}: {feed.Records.Count} records");
-                import.Add(feed);
-            }
+        Description = "The folder for locations.json, tariffs.json and report.json.",
+        Required = true,
+    };
 
-            (JsonArray locations, JsonArray tariffs) = import.Finish();
-            string folder = parsed.GetRequiredValue(target).FullName;
-            bool isEmpty = import.Report.Written == 0
-                || (locations.Count == 0 && HasLocations(folder));
-            if (!isEmpty)
-            {
-                Write(folder, LocationsFile, locations);
-                Write(folder, "tariffs.json", tariffs);
-                import.Report.Write(new FileInfo(Path.Combine(folder, "report.json")));
-            }
+    private readonly Option<FileInfo?> _token = new("--token-file")
+    {
+        Description = "A file with the feed's credentials token, which is sent in Base64. To send "
+            + "it unencoded, as OCPI 2.1.1 requires, write 'Token ' before it.",
+    };
 
-            ImportCommand.Finish(import.Report, parsed.GetValue(json));
-            return isEmpty
-                ? throw UserException.Failed(
-                    $"no location could be taken; {folder} is left as it was")
-                : ExitCodes.Passed;
-        });
+    private readonly Option<CompanyId?> _from = PartyOption(
+        "--from-party", "Your own party ID, such as br-aaa, for a hub's OCPI-from headers.");
+
+    private readonly Option<CompanyId?> _to = PartyOption(
+        "--to-party", "The party ID of the hub or CPO, such as br-hub, for the OCPI-to headers.");
+
+    private readonly Option<bool> _partial = new("--allow-partial")
+    {
+        Description = "Import a feed that sends fewer records than its X-Total-Count announces.",
+    };
+
+    private readonly Option<FileInfo?> _json = ReportOutput.JsonOption();
+    private readonly Option<CompanyId?> _party;
+    private readonly FeedFormat _format;
+
+    private OcpiCommand(FeedFormat format, string partyHelp) =>
+        (_format, _party) = (format, PartyOption("--party", partyHelp));
+
+    public static Command Create() => new OcpiCommand(
+        FeedFormat.Ocpi,
+        "The company, such as br-aaa, for records without a valid country_code and party_id.")
+        .Build("ocpi", OcpiHelp);
+
+    public static Command CreateOcm() => new OcpiCommand(
+        FeedFormat.OpenChargeMap,
+        "The company, such as br-aaa, for all records. By default, each operator gets its own ID.")
+        .Build("ocm", OcmHelp);
+
+    private Command Build(string name, string help)
+    {
+        Command command = new(name, help) { _sources, _target, _party, _token, _json };
+        if (_format == FeedFormat.Ocpi)
+        {
+            command.Add(_from);
+            command.Add(_to);
+        }
+
+        command.Add(_partial);
+        command.SetAction(RunAsync);
         return command;
     }
 
-    /// <summary>Tariffs may be imported alone, but not in place of locations.</summary>
-    private static bool HasLocations(string folder)
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
-        string file = Path.Combine(folder, LocationsFile);
-        return File.Exists(file) && File.ReadAllText(file).Trim() != "[]";
+        StationImport import = new(_format, parsed.GetValue(_party), new OcpiClientOptions
+        {
+            Token = OcpiToken.Read(parsed.GetValue(_token)),
+            From = parsed.GetValue(_from),
+            To = parsed.GetValue(_to),
+            AllowsPartial = parsed.GetValue(_partial),
+            Progress = Console.Error.WriteLine,
+        });
+        DirectoryInfo folder = parsed.GetRequiredValue(_target);
+        bool isWritten =
+            await import.RunAsync(parsed.GetRequiredValue(_sources), folder.FullName, stop);
+        ReportOutput.Write(import.Report, parsed.GetValue(_json));
+        return isWritten
+            ? ExitCodes.Passed
+            : throw UserException.Failed(
+                $"no location was imported, so {folder} is unchanged. See the report above.");
     }
 
-    private static void Write(string folder, string name, JsonArray records)
+    private static Option<CompanyId?> PartyOption(string name, string help) => new(name)
     {
-        try
-        {
-            Directory.CreateDirectory(folder);
-        }
-        catch (Exception unwritable) when (unwritable is IOException or UnauthorizedAccessException)
-        {
-            throw new UserException(ExitCodes.Disk, unwritable.Message);
-        }
-
-        ImportCommand.Write(
-            new FileInfo(Path.Combine(folder, name)),
-            JsonSerializer.SerializeToUtf8Bytes<JsonNode>(records, s_readable));
-    }
+        Description = help,
+        CustomParser = result =>
+            OptionValue.Parse<CompanyId?>(result, text => CompanyId.Parse(text)),
+    };
 }

@@ -1,31 +1,34 @@
 using System.CommandLine;
-using System.Text.Json;
 using Tomada.Api;
 using Tomada.Api.Control;
+using Tomada.Cli.Import;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.Demo.Fleet;
 using Tomada.Import.Ocpi;
+using Tomada.Import.Publishing;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Publish;
 
-/// <summary><c>tomada company publish</c>: an imported folder comes to the ledger.</summary>
+/// <summary><c>tomada company publish</c>: publishes a station folder.</summary>
 internal static class PublishCommand
 {
     private const string Help =
         """
-        Publishes the sites, EVSEs and price lists of a folder that 'tomada import' made. What is on
-        the ledger already is left as it is, so it may be run again at any time: after a change of
-        the feed, after an interruption, or to renew offers.
+        Publish the locations, EVSEs and tariffs of a station folder.
 
-        Edition 1 of the ledger has one price for an EVSE, so plugs of another one are left out, and
-        no hours: a site that closes at times is published and not offered.
+        'tomada import' writes such folders. Records that are already on the ledger are skipped, so
+        you can run the command again after the feed changes, after an interruption, or to renew
+        offers. It exits with code 1 if the ledger rejects a transaction.
 
-        Each EVSE needs the key of its station. --keys says those of real stations. The others get
-        simulated ones, one for each site, in --stations; 'tomada station --config' runs them.
+        Each EVSE needs its charging station's public key. Give the keys of real stations with
+        --keys. All other EVSEs get a simulated station, one for each location, in --stations.
 
-        Example:
+        Edition 1 of the ledger rules stores one tariff for each EVSE and no opening hours. There,
+        connectors with another tariff are skipped, and locations that close are not offered.
+
+        Examples:
           tomada import ocpi feed.json --out ocpi --party br-aaa
           tomada company publish ocpi --data aratu --stations stations --offer 30 --price 1.99
           tomada station --config stations/stations.json
@@ -33,32 +36,29 @@ internal static class PublishCommand
 
     private const int OfferDaysMax = 30;
 
-    /// <summary>How far ahead a window may end by the usual rules of a network.</summary>
-    private static readonly TimeSpan s_reservedAhead = TimeSpan.FromDays(30);
-
     private static readonly Argument<DirectoryInfo> s_folder =
-        new("folder") { Description = "With locations.json and tariffs.json." };
+        new("folder") { Description = "The folder with locations.json and tariffs.json." };
 
     private static readonly Option<DirectoryInfo> s_data = Options.Data();
 
     private static readonly Option<DirectoryInfo> s_stations = new("--stations")
     {
-        Description = "The folder of simulated stations; kept from one run to the next.",
+        Description = "The folder for simulated stations. Use the same one in every run.",
         Required = true,
     };
 
     private static readonly Option<FileInfo?> s_keys = new("--keys")
     {
-        Description = "A JSON object with the public key, in hexadecimal, of each real station by "
-            + "its EVSE or its site, as br-aaa/posto-1.",
+        Description = "A JSON file that maps EVSE or location IDs, such as br-aaa/posto-1, to the "
+            + "public keys of real stations in hexadecimal.",
     };
 
     private static readonly Option<decimal?> s_price = PlanWishes.Decimal(
-        "--price", "Price per kWh of EVSEs without a price list; without it they are left out.");
+        "--price", "The price per kWh for EVSEs without a tariff. Without it, they are skipped.");
 
     private static readonly Option<Currency> s_currency = new("--currency")
     {
-        Description = "Of that price.",
+        Description = "The currency of --price.",
         DefaultValueFactory = _ => Currency.Brl,
         CustomParser = result => OptionValue.Parse(result, text => Currencies.Has(text)
             ? Currency.Parse(text)
@@ -67,20 +67,20 @@ internal static class PublishCommand
 
     private static readonly Option<int?> s_offer = new("--offer")
     {
-        Description = $"Offers the EVSEs that work to the network for so many days, 1 to "
-            + $"{OfferDaysMax}; without it they are on the ledger and nobody can reserve them.",
+        Description = $"Offer the working EVSEs for this many days, 1 to {OfferDaysMax}. Drivers "
+            + "can reserve only EVSEs that are offered.",
     };
 
     private static readonly Option<bool> s_yes =
-        new("--yes") { Description = "Asks nothing about prices." };
+        new("--yes") { Description = "Do not ask to confirm unusual prices." };
 
     public static Command Create()
     {
         s_offer.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int?>() is < 1 or > OfferDaysMax)
+            if (result.GetValueOrDefault<int?>() is { } days and (< 1 or > OfferDaysMax))
             {
-                result.AddError($"--offer is 1 to {OfferDaysMax}.");
+                result.AddError($"--offer: {days} is out of range. Use 1 to {OfferDaysMax} days.");
             }
         });
         Command command = new("publish", Help)
@@ -95,34 +95,25 @@ internal static class PublishCommand
     {
         string data = parsed.GetRequiredValue(s_data).FullName;
         using ControlClient control = ControlClient.Open(data);
-        StatusAnswer status = await control.StatusAsync(stop);
-        CompanyId company = CompanyId.Parse(status.Company);
-        Timestamp now = Timestamp.Parse(status.LedgerNow);
         Currency currency = parsed.GetValue(s_currency);
-        FolderStations folder = FolderStations.Read(
-            parsed.GetRequiredValue(s_folder).FullName,
-            company,
-            parsed.GetValue(s_price) is { } price
-                ? new Money(PlanWishes.Minor(price, currency), currency)
-                : null,
-            new TimeWindow(now, now.Plus(
-                s_reservedAhead + TimeSpan.FromDays(parsed.GetValue(s_offer) ?? 0))),
-            await Content.EditionAsync(control, stop));
-        Dictionary<string, PublicKey> keys = Keys(parsed.GetValue(s_keys));
-        StationFolder stations = new(parsed.GetRequiredValue(s_stations).FullName, company);
+        Money? price = parsed.GetValue(s_price) is { } amount
+            ? new Money(PlanWishes.Minor(amount, currency), currency)
+            : null;
+        TimeSpan? offer = parsed.GetValue(s_offer) is { } days ? TimeSpan.FromDays(days) : null;
+        FolderStations folder = await FolderStations.ReadAsync(
+            control, $"{parsed.GetRequiredValue(s_folder)}", price, offer, stop);
+        StationKeyFile keys = StationKeyFile.Read(parsed.GetValue(s_keys));
+        SimulatedStations stations = new($"{parsed.GetRequiredValue(s_stations)}", folder.Company);
         if (!await PriceDoubt.IsSettledAsync(folder.First, control, parsed.GetValue(s_yes), stop))
         {
-            throw UserException.Failed("nothing was published");
+            throw UserException.Failed("cancelled; nothing was published");
         }
 
         PublishRun run = new(control, Console.Error.WriteLine);
         await run.RunAsync(
-            folder,
-            evse => Find(keys, evse) ?? stations.KeyOf(evse.Location),
-            parsed.GetValue(s_offer) is { } days ? TimeSpan.FromDays(days) : null,
-            stop);
+            folder, evse => keys.Find(evse) ?? stations.KeyOf(evse.Location), offer, stop);
         await stations.EnrolAsync(
-            folder.Evses.Where(evse => Find(keys, evse) is null),
+            folder.Evses.Where(evse => keys.Find(evse) is null),
             control,
             NodeEndpoints.TryLoad(data)?.Mqtt ?? "127.0.0.1:1883",
             stop);
@@ -130,60 +121,27 @@ internal static class PublishCommand
         return run.Refused.Count == 0 ? ExitCodes.Passed : ExitCodes.Failed;
     }
 
-    private static PublicKey? Find(Dictionary<string, PublicKey> keys, FolderEvse evse) =>
-        keys.TryGetValue(evse.Id.ToString(), out PublicKey own) ? own
-        : keys.TryGetValue(evse.Location.ToString(), out PublicKey site) ? site
-        : null;
-
-    private static Dictionary<string, PublicKey> Keys(FileInfo? file)
+    private static void Show(FolderStations folder, PublishRun run, SimulatedStations stations)
     {
-        if (file is null)
-        {
-            return [];
-        }
-
-        try
-        {
-            using JsonDocument json = SavedJson.Parse(Files.ReadAll(file, 1 << 24));
-            return json.RootElement.EnumerateObject().ToDictionary(
-                each => each.Name,
-                each => new PublicKey(Digest.Parse(each.Value.GetString() ?? "")),
-                StringComparer.Ordinal);
-        }
-        catch (Exception wrong) when (wrong
-            is JsonException or FormatException or InvalidOperationException or ArgumentException)
-        {
-            throw UserException.Configuration($"{file}: {wrong.Message}");
-        }
-    }
-
-    private static void Show(FolderStations folder, PublishRun run, StationFolder stations)
-    {
-        int sites = folder.Evses.Select(each => each.Location).Distinct().Count();
-        Console.WriteLine($"sites {sites}, EVSEs {folder.Evses.Count}: "
-            + $"{run.Published} transactions published, {run.Unchanged} were there already");
-        foreach ((string why, int count) in folder.LeftOut)
-        {
-            Console.WriteLine($"left out: {count} times {why}");
-        }
-
-        foreach ((string why, int count) in run.Refused.OrderBy(
-            each => each.Key, StringComparer.Ordinal))
-        {
-            Console.WriteLine($"refused: {count} times {why}");
-        }
-
+        int locations = folder.Evses.Select(each => each.Location).Distinct().Count();
+        Console.WriteLine(
+            $"{Display.Count(locations, "location")}, {Display.Count(folder.Evses.Count, "EVSE")}: "
+            + $"{Display.Count(run.Published, "transaction")} published, "
+            + $"{run.Unchanged} unchanged.");
+        ReportOutput.WriteCounts("Skipped", folder.LeftOut);
+        ReportOutput.WriteCounts("Rejected by the ledger", run.Refused);
         if (run.Others.Count > 0)
         {
-            Console.WriteLine($"on the ledger and not in the folder, left as they are: "
-                + $"{run.Others.Count} EVSEs, first {run.Others.First()}");
+            Console.WriteLine(
+                "On the ledger but not in the folder, so not changed: "
+                + $"{Display.Count(run.Others.Count, "EVSE")} (first: {run.Others.First()})");
         }
 
         if (stations.Count > 0)
         {
             Console.WriteLine(
-                $"{stations.Count} simulated stations: tomada station --config "
-                + ShellWord.Of(stations.Configuration));
+                $"To start {Display.Count(stations.Count, "simulated station")}, run: "
+                + $"tomada station --config {ShellWord.Of(stations.Configuration)}");
         }
     }
 }

@@ -7,35 +7,28 @@ using Tomada.Routing;
 namespace Tomada.Import.Ocm;
 
 /// <summary>
-/// Says a point of interest of OpenChargeMap in the words of OCPI. What it says is judged by the
-/// rules for OCPI afterwards, as if a company had said it.
+/// Converts an OpenChargeMap point of interest to an OCPI Location, to which the OCPI import rules
+/// then apply.
 /// </summary>
-/// <param name="party">Whose they all are; null: see <see cref="PartyOf"/>.</param>
+/// <param name="party">The owner of all points; if null, see <see cref="PartyOf"/>.</param>
 public sealed class OcmTranslation(CompanyId? party)
 {
     private const string Digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
-    /// <summary>An OCPI Location that may still be dirty, or null and why not.</summary>
-    /// <param name="poi">As OpenChargeMap gives it; changed in place.</param>
-    /// <param name="mending">Counts.</param>
-    /// <param name="refusal">Why it is none; null when it is one.</param>
-    public JsonObject? Translate(JsonObject poi, Mending mending, out string? refusal)
+    /// <summary>Returns a Location that is not normalized yet; null if it is rejected.</summary>
+    /// <param name="poi">The point; changed in place.</param>
+    /// <param name="log">Counts the corrections.</param>
+    /// <param name="refusal">Why it is rejected; null if it is accepted.</param>
+    public JsonObject? Translate(JsonObject poi, RecordLog log, out string? refusal)
     {
-        OcmShape.Point.Tidy(poi, mending);
-        JsonObject address = Part(poi, "AddressInfo", OcmShape.Address, mending);
+        OcmShape.Point.Tidy(poi, log);
+        JsonObject address = Part(poi, "AddressInfo", OcmShape.Address, log);
         string? country =
-            Part(address, "Country", OcmShape.Named, mending).Text("ISOCode")?.ToUpperInvariant();
-        JsonObject submission = Part(poi, "SubmissionStatus", OcmShape.Named, mending);
-        JsonObject company = Part(poi, "OperatorInfo", OcmShape.Named, mending);
-        refusal = poi.Text("ID") is null ? "it has no ID"
-            : submission.Flag("IsLive") == false
-                || !OcmCodes.IsLive(
-                    Reference(poi, "SubmissionStatusTypeID", "SubmissionStatus"))
-                ? "it is not published"
-            : OcmCodes.IsPrivate(Reference(poi, "UsageTypeID", "UsageType")) ? "it is private"
-            : company.Flag("IsPrivateIndividual") == true ? "it is a private person's"
-            : country is null ? "its country is not known"
-            : null;
+            Part(address, "Country", OcmShape.Named, log).Text("ISOCode")?.ToUpperInvariant()
+            ?? OcmCodes.Country(Reference(address, "CountryID", "Country"));
+        JsonObject company = Part(poi, "OperatorInfo", OcmShape.Named, log);
+        refusal = WhyNotPublic(poi, company, log)
+            ?? (country is null ? "unknown country; request the data without compact=true" : null);
         if (refusal is not null)
         {
             return null;
@@ -59,30 +52,54 @@ public sealed class OcmTranslation(CompanyId? party)
             ["operator"] = company.Text("Title") is { } title
                 ? new JsonObject { ["name"] = title }
                 : null,
-            ["evses"] = Evses(poi, mending),
+            ["evses"] = Evses(poi, log),
         };
         foreach ((string name, JsonNode? _) in location.Where(each => each.Value is null).ToArray())
         {
             location.Remove(name);
         }
 
-        OcmShape.Point.CountKept(poi, mending);
-        OcmShape.Address.CountKept(address, mending);
+        OcmShape.Point.CountIgnored(poi, log);
+        OcmShape.Address.CountIgnored(address, log);
         return location;
     }
 
-    /// <summary>An object of a point with its fields by their names; empty when it has none.
+    private static string? WhyNotPublic(JsonObject poi, JsonObject company, RecordLog log)
+    {
+        if (poi.Text("ID") is null)
+        {
+            return "no ID";
+        }
+
+        if (Part(poi, "SubmissionStatus", OcmShape.Named, log).Flag("IsLive") == false
+            || !OcmCodes.IsLive(Reference(poi, "SubmissionStatusTypeID", "SubmissionStatus")))
+        {
+            return "not published";
+        }
+
+        if (OcmCodes.IsPrivate(Reference(poi, "UsageTypeID", "UsageType")))
+        {
+            return "private access";
+        }
+
+        bool isIndividual = company.Flag("IsPrivateIndividual") == true
+            || Reference(poi, "OperatorID", "OperatorInfo") == OcmCodes.PrivateOperator;
+        return isIndividual ? "operated by a private person" : null;
+    }
+
+    /// <summary>
+    /// Returns a nested object with corrected field names; empty if it is missing.
     /// </summary>
     private static JsonObject Part(
-        JsonObject record, string name, RecordShape shape, Mending mending)
+        JsonObject record, string name, RecordShape shape, RecordLog log)
     {
         JsonObject part = record[name] as JsonObject ?? [];
-        shape.Tidy(part, mending);
+        shape.Tidy(part, log);
         return part;
     }
 
     /// <summary>
-    /// OpenChargeMap says most things by a number, by the object that it names, or both.
+    /// Reads a reference ID. Compact responses have only the ID, and some exports only the object.
     /// </summary>
     private static decimal? Reference(JsonObject record, string number, string named) =>
         record.Number(number) ?? (record[named] as JsonObject)?.Number("ID");
@@ -94,13 +111,13 @@ public sealed class OcmTranslation(CompanyId? party)
             : null;
 
     /// <summary>
-    /// OpenChargeMap numbers operators and knows no party of OCPI. Their number in three digits of
-    /// base 36 keeps them apart; up to 12,959 it begins with a digit, as no known party does.
+    /// Derives a party_id from the operator's ID, as three digits of base 36. Up to 12,959 it
+    /// starts with a digit, unlike any known real party.
     /// </summary>
     private static string PartyOf(JsonObject poi)
     {
-        decimal said = Reference(poi, "OperatorID", "OperatorInfo") ?? 0;
-        int number = (int)Math.Clamp(said, 0, (36 * 36 * 36) - 1);
+        decimal given = Reference(poi, "OperatorID", "OperatorInfo") ?? 0;
+        int number = (int)Math.Clamp(given, 0, (36 * 36 * 36) - 1);
         return string.Concat(
             Digits[number / 36 / 36], Digits[number / 36 % 36], Digits[number % 36]);
     }
@@ -123,32 +140,33 @@ public sealed class OcmTranslation(CompanyId? party)
     private static int Micro(decimal degrees, int most) =>
         (int)(Math.Clamp(degrees, -most, most) * 1_000_000);
 
-    /// <summary>A text, or an object with one, as its exports write it.</summary>
+    /// <summary>Reads a timestamp, which exports wrap in an object.</summary>
     private static string? Time(JsonObject poi, string name) =>
         poi.Text(name) ?? (poi[name] as JsonObject)?.Text("$date");
 
-    /// <summary>Each connection is as many EVSEs as it counts, each with one plug.</summary>
-    private static JsonArray Evses(JsonObject poi, Mending mending)
+    /// <summary>
+    /// Creates one EVSE with one connector for each unit of a connection's quantity.
+    /// </summary>
+    private static JsonArray Evses(JsonObject poi, RecordLog log)
     {
         JsonArray evses = [];
-        foreach (JsonObject connection in poi.Objects("Connections", mending))
+        foreach (JsonObject connection in poi.Objects("Connections", log))
         {
-            OcmShape.Connection.Tidy(connection, mending);
-            OcmShape.Connection.CountKept(connection, mending);
+            OcmShape.Connection.Tidy(connection, log);
+            OcmShape.Connection.CountIgnored(connection, log);
             if (connection.Number("PowerKW") is > 0 and < 1)
             {
-                mending.LeftOut("connection left out: less than 1 kW");
+                log.Skip("connection skipped: less than 1 kW");
                 continue;
             }
 
-            decimal said = connection.Number("Quantity") ?? 1;
-            int count = (int)Math.Clamp(said, 1, RoutingLimits.EvsesPerSiteMax);
-            if (count != said)
+            decimal given = connection.Number("Quantity") ?? 1;
+            int count = (int)Math.Clamp(given, 1, RoutingLimits.EvsesPerSiteMax);
+            if (count != given)
             {
-                mending.Did(
-                    $"connection: a number of plugs outside 1 to {RoutingLimits.EvsesPerSiteMax} "
-                    + "became the nearest of them",
-                    $"{said}");
+                log.Correct(
+                    $"connection: quantity limited to 1 to {RoutingLimits.EvsesPerSiteMax}",
+                    $"{given}");
             }
 
             string status = StatusOf(poi, connection);
@@ -159,7 +177,7 @@ public sealed class OcmTranslation(CompanyId? party)
                     ["uid"] = string.Create(
                         CultureInfo.InvariantCulture, $"ocm-{poi.Text("ID")}-{evses.Count + 1}"),
                     ["status"] = status,
-                    ["connectors"] = new JsonArray(Connector(connection, mending)),
+                    ["connectors"] = new JsonArray(Connector(connection, log)),
                 });
             }
         }
@@ -168,8 +186,8 @@ public sealed class OcmTranslation(CompanyId? party)
     }
 
     /// <summary>
-    /// The station's own word counts where it does not work: its connections keep the last one
-    /// that they had.
+    /// Returns a connection's status. A station that is out of service overrides it, because its
+    /// connections keep their last status.
     /// </summary>
     private static string StatusOf(JsonObject poi, JsonObject connection)
     {
@@ -180,14 +198,14 @@ public sealed class OcmTranslation(CompanyId? party)
             : plug;
     }
 
-    private static JsonObject Connector(JsonObject connection, Mending mending)
+    private static JsonObject Connector(JsonObject connection, RecordLog log)
     {
         decimal? watts = connection.Number("PowerKW") * 1_000;
-        bool isTold = watts > 0
+        bool hasPower = watts > 0
             || (connection.Number("Amps") > 0 && connection.Number("Voltage") > 0);
-        if (!isTold && OcmCodes.LeastW(Reference(connection, "LevelID", "Level")) is { } least)
+        if (!hasPower && OcmCodes.LeastW(Reference(connection, "LevelID", "Level")) is { } least)
         {
-            mending.Did("connection: a power that is not said is the least of its level");
+            log.Correct("connection: missing power set to the minimum of its level");
             watts = least;
         }
 
@@ -196,7 +214,7 @@ public sealed class OcmTranslation(CompanyId? party)
         return new JsonObject
         {
             ["id"] = "1",
-            ["standard"] = standard ?? $"OpenChargeMap's {type}",
+            ["standard"] = standard ?? $"ConnectionTypeID {type}",
             ["format"] = OcmCodes.IsCable(type) ? "CABLE" : "SOCKET",
             ["power_type"] = OcmCodes.PowerType(
                 Reference(connection, "CurrentTypeID", "CurrentType")),

@@ -3,20 +3,20 @@ using System.Text.Json.Nodes;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>Makes an OCPI 2.2.1 Connector of what feeds call one, or says why it is none.</summary>
+/// <summary>Converts a feed's connector to a valid OCPI 2.2.1 Connector.</summary>
 internal static class ConnectorNormalizer
 {
     private const string Ac1 = "AC_1_PHASE";
     private const string Ac3 = "AC_3_PHASE";
     private const string Dc = "DC";
 
-    /// <summary>More than the strongest charger for trucks: nobody builds it.</summary>
+    /// <summary>This exceeds the most powerful charging stations for trucks.</summary>
     private const decimal PowerWMax = 4_000_000;
 
     /// <summary>63 A in three phases, and some tolerance; IEC 62196-2 allows no more.</summary>
     private const decimal AcPowerWMax = 50_000;
 
-    /// <summary>Below it a number can only be kilowatts: no car charges with 999 W.</summary>
+    /// <summary>A smaller number must be in kilowatts, because no car charges at 999 W.</summary>
     private const decimal PowerWMin = 1_000;
 
     /// <summary>32 A at 230 V are 7,360 W; more comes from three phases.</summary>
@@ -24,6 +24,9 @@ internal static class ConnectorNormalizer
 
     private const decimal VoltageMin = 100;
     private const decimal VoltageMax = 1_500;
+
+    /// <summary>No DC station has a lower maximum voltage, but many have 120 or 150 kW.</summary>
+    private const decimal DcVoltageMin = 200;
 
     private static readonly HashSet<string> s_dcOnly = new(StringComparer.Ordinal)
     {
@@ -42,46 +45,47 @@ internal static class ConnectorNormalizer
         "PANTOGRAPH_TOP_DOWN", "TESLA_R", "TESLA_S",
     };
 
-    /// <summary>Corrects a connector; null when it cannot be used, which is counted.</summary>
+    /// <summary>Corrects a connector. Returns null if it must be skipped.</summary>
     /// <param name="connector">Changed in place.</param>
-    /// <param name="number">Its place in the EVSE, from 1.</param>
-    /// <param name="updated">When its EVSE changed.</param>
-    /// <param name="mending">Counts.</param>
-    public static JsonObject? Mend(
-        JsonObject connector, int number, string updated, Mending mending)
+    /// <param name="number">Its position in the EVSE, from 1.</param>
+    /// <param name="updated">The EVSE's last_updated.</param>
+    /// <param name="log">Counts the corrections.</param>
+    public static JsonObject? Normalize(
+        JsonObject connector, int number, string updated, RecordLog log)
     {
-        OcpiShape.Connector.Tidy(connector, mending);
+        OcpiShape.Connector.Tidy(connector, log);
         string? standard = Standard(connector.Text("standard"));
         if (standard is null || !(s_dcOnly.Contains(standard) || s_others.Contains(standard)))
         {
-            mending.LeftOut("connector left out: its standard is none of OCPI's", standard);
+            log.Skip("connector skipped: unknown standard", standard);
             return null;
         }
 
         connector["standard"] = standard;
-        string type = PowerType(connector, standard, mending);
-        Renamed(connector, "voltage", "max_voltage", mending);
-        Renamed(connector, "amperage", "max_amperage", mending);
+        Rename(connector, "voltage", "max_voltage", log);
+        Rename(connector, "amperage", "max_amperage", log);
+        MovePowerOutOfVoltage(connector, standard, log);
+        string type = PowerType(connector, standard, log);
         if (connector.Text("tariff_id") is { } tariff && connector["tariff_ids"] is null)
         {
             connector["tariff_ids"] = new JsonArray(tariff);
-            mending.Did("connector: 'tariff_id' of OCPI 2.1.1 became a list");
+            log.Correct("connector: OCPI 2.1.1 'tariff_id' converted to 'tariff_ids'");
         }
 
         connector.Remove("tariff_id");
-        if (Power(connector, type, mending) is not { } watts)
+        if (Power(connector, type, log) is not { } watts)
         {
             return null;
         }
 
         connector["max_electric_power"] = watts;
-        Tariffs(connector, mending);
-        Identify(connector, number, type, updated, mending);
-        OcpiShape.Connector.CountKept(connector, mending);
+        Tariffs(connector, log);
+        Identify(connector, number, type, updated, log);
+        OcpiShape.Connector.CountIgnored(connector, log);
         return connector;
     }
 
-    /// <summary>OCPI's own spelling of a standard.</summary>
+    /// <summary>Returns OCPI's spelling of a standard.</summary>
     private static string? Standard(string? text)
     {
         string? plain = text?.Trim();
@@ -91,12 +95,12 @@ internal static class ConnectorNormalizer
                 each => each.Equals(plain, StringComparison.OrdinalIgnoreCase)) ?? plain;
     }
 
-    /// <summary>One price list named alone is a list of one.</summary>
-    private static void Tariffs(JsonObject connector, Mending mending)
+    /// <summary>Wraps a single tariff ID in an array.</summary>
+    private static void Tariffs(JsonObject connector, RecordLog log)
     {
         if (connector["tariff_ids"] is { } given and not JsonArray)
         {
-            mending.Did("connector: 'tariff_ids' was no list", given.ToJsonString());
+            log.Correct("connector: 'tariff_ids' was not an array", given.ToJsonString());
             connector.Remove("tariff_ids");
             if (given is JsonValue)
             {
@@ -105,19 +109,19 @@ internal static class ConnectorNormalizer
         }
     }
 
-    private static string PowerType(JsonObject connector, string standard, Mending mending)
+    private static string PowerType(JsonObject connector, string standard, RecordLog log)
     {
-        string? said = connector.Text("power_type")?.Trim().ToUpperInvariant();
+        string? given = connector.Text("power_type")?.Trim().ToUpperInvariant();
         string type = s_dcOnly.Contains(standard) ? Dc
-            : said is Ac1 or Ac3 or "AC_2_PHASE" or "AC_2_PHASE_SPLIT" or Dc ? said
+            : given is Ac1 or Ac3 or "AC_2_PHASE" or "AC_2_PHASE_SPLIT" or Dc ? given
             : AcTypeOf(connector, standard);
-        if (type != said)
+        if (type != given)
         {
-            mending.Did(
+            log.Correct(
                 type == Dc
-                    ? "connector: a plug for direct current alone was called something else"
-                    : "connector: an unknown power type follows from plug, power and voltage",
-                said);
+                    ? "connector: power type of a DC-only standard set to DC"
+                    : "connector: power type inferred from standard, power and voltage",
+                given);
         }
 
         connector["power_type"] = type;
@@ -125,7 +129,8 @@ internal static class ConnectorNormalizer
     }
 
     /// <summary>
-    /// Three phases where only they fit the plug or give the power; else one, which promises less.
+    /// Returns three phases if the standard or the power requires them. Otherwise it assumes one
+    /// phase, which is the slower case.
     /// </summary>
     private static string AcTypeOf(JsonObject connector, string standard)
     {
@@ -135,7 +140,7 @@ internal static class ConnectorNormalizer
         }
 
         decimal power = connector.Number("max_electric_power") ?? 0;
-        decimal voltage = connector.Number("max_voltage") ?? connector.Number("voltage") ?? 0;
+        decimal voltage = connector.Number("max_voltage") ?? 0;
         return standard is "IEC_62196_T2" or "IEC_62196_T3C" or "GBT_AC"
             && (power is > OnePhaseWMax / 1_000 and < PowerWMin or > OnePhaseWMax
                 || voltage is > 300 and <= VoltageMax)
@@ -143,13 +148,13 @@ internal static class ConnectorNormalizer
             : Ac1;
     }
 
-    private static void Renamed(JsonObject connector, string old, string name, Mending mending)
+    private static void Rename(JsonObject connector, string old, string name, RecordLog log)
     {
         if (connector[old] is { } value && connector[name] is null)
         {
             connector.Remove(old);
             connector[name] = value;
-            mending.Did($"connector: '{old}' of OCPI 2.1.1 became '{name}'");
+            log.Correct($"connector: OCPI 2.1.1 '{old}' renamed to '{name}'");
         }
         else
         {
@@ -157,16 +162,52 @@ internal static class ConnectorNormalizer
         }
     }
 
-    /// <summary>The power in whole watts; null when it cannot be.</summary>
-    private static int? Power(JsonObject connector, string type, Mending mending)
+    /// <summary>
+    /// Reads an impossible voltage as the power if the connector has neither power nor current.
+    /// OCPI 2.1.1 has no field for the power, so some feeds write 22 or 22000 as the voltage.
+    /// </summary>
+    private static void MovePowerOutOfVoltage(JsonObject connector, string standard, RecordLog log)
     {
-        decimal usual = type == Dc ? 400 : 230;
+        if (connector.Number("max_electric_power") > 0 || connector.Number("max_amperage") > 0)
+        {
+            return;
+        }
+
+        bool isDc = s_dcOnly.Contains(standard)
+            || connector.Text("power_type")?.Trim().ToUpperInvariant() == Dc;
+        decimal voltage = connector.Number("max_voltage") ?? 0;
+        bool isKilowatts = voltage >= 1 && voltage < (isDc ? DcVoltageMin : VoltageMin);
+        if (isKilowatts || voltage > VoltageMax)
+        {
+            connector["max_electric_power"] = isKilowatts ? voltage * 1_000 : voltage;
+            connector["max_voltage"] = UsualVoltage(isDc);
+            log.Correct("connector: impossible voltage read as the power", $"{voltage}");
+        }
+    }
+
+    private static decimal UsualVoltage(bool isDc) => isDc ? 400 : 230;
+
+    /// <summary>Returns the watts that one ampere per phase delivers.</summary>
+    private static decimal WattsPerAmpere(decimal voltage, string type)
+    {
+        if (type != Ac3)
+        {
+            return voltage;
+        }
+
+        // OCPI wants the voltage from phase to neutral, but many feeds give it between phases.
+        return voltage * (voltage > 300 ? 1.732m : 3);
+    }
+
+    /// <summary>Returns the power in watts; null if it is missing or impossible.</summary>
+    private static int? Power(JsonObject connector, string type, RecordLog log)
+    {
         decimal voltage = connector.Number("max_voltage") ?? 0;
         if (voltage is < VoltageMin or > VoltageMax)
         {
-            mending.Did(
-                "connector: a voltage that cannot be became the usual one", $"{voltage} V");
-            voltage = usual;
+            log.Correct(
+                "connector: missing or impossible voltage replaced by the default", $"{voltage} V");
+            voltage = UsualVoltage(type == Dc);
         }
 
         decimal amperage = Math.Floor(connector.Number("max_amperage") ?? 0);
@@ -174,21 +215,20 @@ internal static class ConnectorNormalizer
         if (power is > 0 and < PowerWMin)
         {
             power *= 1_000;
-            mending.Did("connector: a power below 1,000 W was taken for kW", $"{power} W");
+            log.Correct("connector: power below 1,000 read as kW", $"{power} W");
         }
 
         if (power is not > 0)
         {
-            power = voltage * amperage * (type != Ac3 ? 1
-                : voltage > 300 ? 1.732m : 3);
-            mending.Did("connector: its power follows from voltage and current");
+            power = amperage * WattsPerAmpere(voltage, type);
+            log.Correct("connector: power computed from voltage and current");
         }
 
         decimal most = type == Dc ? PowerWMax : AcPowerWMax;
         if (power < PowerWMin || power > most)
         {
-            mending.LeftOut(
-                "connector left out: its power cannot be",
+            log.Skip(
+                "connector skipped: missing or impossible power",
                 string.Create(CultureInfo.InvariantCulture, $"{power:0} W, {type}"));
             return null;
         }
@@ -196,26 +236,26 @@ internal static class ConnectorNormalizer
         connector["max_voltage"] = (int)voltage;
         connector["max_amperage"] = amperage is > 0 and < 100_000
             ? (int)amperage
-            : (int)Math.Ceiling(power.Value / voltage);
+            : (int)Math.Ceiling(power.Value / WattsPerAmpere(voltage, type));
         return (int)power.Value;
     }
 
     private static void Identify(
-        JsonObject connector, int number, string type, string updated, Mending mending)
+        JsonObject connector, int number, string type, string updated, RecordLog log)
     {
         if (string.IsNullOrWhiteSpace(connector.Text("id")))
         {
             connector["id"] = number.ToString(CultureInfo.InvariantCulture);
-            mending.Did("connector: without an id it got its place as one");
+            log.Correct("connector: missing id replaced by its position");
         }
 
         if (connector.Text("format") is not ("SOCKET" or "CABLE"))
         {
             connector["format"] = type == Dc ? "CABLE" : "SOCKET";
-            mending.Did("connector: without a format, CABLE for DC and SOCKET for AC");
+            log.Correct("connector: missing format set to CABLE (DC) or SOCKET (AC)");
         }
 
         connector["last_updated"] =
-            OcpiTimes.Mend(connector.Text("last_updated"), mending) ?? updated;
+            OcpiTimes.Normalize(connector.Text("last_updated"), log) ?? updated;
     }
 }

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>Makes an OCPI 2.2.1 EVSE of what feeds call one, or says why it is none.</summary>
+/// <summary>Converts a feed's EVSE to a valid OCPI 2.2.1 EVSE.</summary>
 internal static class EvseNormalizer
 {
     private static readonly HashSet<string> s_statuses = new(StringComparer.Ordinal)
@@ -12,30 +12,30 @@ internal static class EvseNormalizer
         "RESERVED", "UNKNOWN",
     };
 
-    /// <summary>Corrects an EVSE; null when it cannot be used, which is counted.</summary>
+    /// <summary>Corrects an EVSE. Returns null if it must be skipped.</summary>
     /// <param name="evse">Changed in place.</param>
-    /// <param name="number">Its place in the location, from 1.</param>
-    /// <param name="updated">When its location changed.</param>
-    /// <param name="mending">Counts.</param>
-    public static JsonObject? Mend(JsonObject evse, int number, string updated, Mending mending)
+    /// <param name="number">Its position in the location, from 1.</param>
+    /// <param name="updated">The location's last_updated.</param>
+    /// <param name="log">Counts the corrections.</param>
+    public static JsonObject? Normalize(JsonObject evse, int number, string updated, RecordLog log)
     {
-        OcpiShape.Evse.Tidy(evse, mending);
+        OcpiShape.Evse.Tidy(evse, log);
         string? status = evse.Text("status")?.Trim().ToUpperInvariant();
         if (status is null || !s_statuses.Contains(status))
         {
-            mending.Did("EVSE: a status that is none of OCPI's became UNKNOWN", status);
+            log.Correct("EVSE: invalid status replaced by UNKNOWN", status);
             status = "UNKNOWN";
         }
 
         if (status == "REMOVED")
         {
-            mending.LeftOut("EVSE left out: it is REMOVED");
+            log.Skip("EVSE skipped: status is REMOVED");
             return null;
         }
 
-        if (ParkingFor(evse) is { } others)
+        if (FindParkingRestriction(evse) is { } restriction)
         {
-            mending.LeftOut($"EVSE left out: its parking is for {others}");
+            log.Skip($"EVSE skipped: parking is restricted to {restriction}");
             return null;
         }
 
@@ -46,57 +46,53 @@ internal static class EvseNormalizer
             uid = evse.Text("evse_id")?.Trim() is { Length: > 0 } id
                 ? id
                 : number.ToString(CultureInfo.InvariantCulture);
-            mending.Did("EVSE: without a uid it got its evse_id or its place as one");
+            log.Correct("EVSE: missing uid replaced by its evse_id or position");
         }
 
         evse["uid"] = uid;
-        string changed = OcpiTimes.Mend(evse.Text("last_updated"), mending) ?? updated;
+        string changed = OcpiTimes.Normalize(evse.Text("last_updated"), log) ?? updated;
         evse["last_updated"] = changed;
-        JsonArray connectors = Connectors(evse, changed, mending);
+        JsonArray connectors = Connectors(evse, changed, log);
         evse["connectors"] = connectors;
         if (connectors.Count == 0)
         {
-            mending.LeftOut("EVSE left out: no connector of it can be used", uid);
+            log.Skip("EVSE skipped: no usable connector", uid);
             return null;
         }
 
-        StatusSchedule.Mend(evse, mending);
-        OcpiShape.Evse.CountKept(evse, mending);
+        StatusSchedule.Normalize(evse, log);
+        OcpiShape.Evse.CountIgnored(evse, log);
         return evse;
     }
 
-    private static JsonArray Connectors(JsonObject evse, string changed, Mending mending)
+    private static JsonArray Connectors(JsonObject evse, string changed, RecordLog log)
     {
         JsonArray connectors = [];
         HashSet<string> ids = new(StringComparer.OrdinalIgnoreCase);
-        foreach (JsonObject each in evse.TakeObjects("connectors", mending))
+        foreach (JsonObject each in evse.TakeObjects("connectors", log))
         {
-            if (ConnectorNormalizer.Mend(
-                each, connectors.Count + 1, changed, mending)
-                is not { } sound)
+            if (ConnectorNormalizer.Normalize(
+                each, connectors.Count + 1, changed, log)
+                is not { } valid)
             {
                 continue;
             }
 
-            if (!ids.Add(sound.Text("id")!))
+            if (!ids.Add(valid.Text("id")!))
             {
-                mending.LeftOut("connector left out: another one has its id", sound.Text("id"));
+                log.Skip("connector skipped: duplicate id", valid.Text("id"));
                 continue;
             }
 
-            connectors.Add((JsonNode)sound);
+            connectors.Add((JsonNode)valid);
         }
 
         return connectors;
     }
 
-    /// <summary>Who alone may park there, if not any electric car; null when it may.</summary>
-    private static string? ParkingFor(JsonObject evse)
-    {
-        string[] all = [.. (evse["parking_restrictions"] as JsonArray ?? [])
-            .Select(each => each?.ToString().Trim().ToUpperInvariant() ?? "")];
-        return all.Contains("MOTORCYCLES") ? "motorcycles alone"
-            : all.Contains("DISABLED") ? "disabled people alone"
-            : null;
-    }
+    /// <summary>Returns the restriction that excludes ordinary electric cars, if any.</summary>
+    private static string? FindParkingRestriction(JsonObject evse) =>
+        (evse["parking_restrictions"] as JsonArray ?? [])
+            .Select(each => each?.ToString().Trim().ToUpperInvariant())
+            .FirstOrDefault(each => each is "MOTORCYCLES" or "DISABLED");
 }

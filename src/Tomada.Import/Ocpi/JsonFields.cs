@@ -4,11 +4,11 @@ using System.Text.Json.Nodes;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>Reads fields of records that may hold anything.</summary>
+/// <summary>Reads fields of records that can contain any JSON.</summary>
 public static class JsonFields
 {
     /// <summary>
-    /// Whether every name is there once and every text is one; reading it fails otherwise.
+    /// Checks for duplicate fields and invalid strings, which would throw when read.
     /// </summary>
     public static bool IsWellFormed(JsonNode? node)
     {
@@ -30,7 +30,7 @@ public static class JsonFields
         }
     }
 
-    /// <summary>A text, or a number as its text; null for anything else.</summary>
+    /// <summary>Returns a string, or a number as a string; null for anything else.</summary>
     public static string? Text(this JsonObject record, string name) => record[name] switch
     {
         JsonValue value when value.GetValueKind() == JsonValueKind.String =>
@@ -39,12 +39,14 @@ public static class JsonFields
         _ => null,
     };
 
-    /// <summary>No quantity of a station is larger; products of two still fit a decimal.</summary>
+    /// <summary>
+    /// Exceeds every real quantity, while a product of two still fits in a decimal.
+    /// </summary>
     private const decimal NumberMax = 1_000_000_000_000;
 
     /// <summary>
-    /// A number, or a text that is one, also with a decimal comma; null when it is none. A larger
-    /// one than any quantity of a station becomes the bound, which every rule refuses.
+    /// Reads a number, also from a string or with a decimal comma; null if invalid. Huge values are
+    /// clamped to a bound that every rule rejects.
     /// </summary>
     public static decimal? Number(this JsonObject record, string name) =>
         decimal.TryParse(
@@ -53,7 +55,7 @@ public static class JsonFields
             ? Math.Clamp(number, -NumberMax, NumberMax)
             : null;
 
-    /// <summary>Yes or no, also as a text or as 1 and 0; null when it is neither.</summary>
+    /// <summary>Reads a boolean, also from a string or from 1 and 0; null if invalid.</summary>
     public static bool? Flag(this JsonObject record, string name) => record[name] switch
     {
         JsonValue value when value.TryGetValue(out bool flag) => flag,
@@ -66,20 +68,17 @@ public static class JsonFields
         _ => null,
     };
 
-    /// <summary>
-    /// Takes the objects out of a list, to be changed and put into another; what is none of them is
-    /// counted.
-    /// </summary>
+    /// <summary>Detaches the objects of an array so that they can be added to another.</summary>
     public static List<JsonObject> TakeObjects(
-        this JsonObject record, string name, Mending mending)
+        this JsonObject record, string name, RecordLog log)
     {
-        List<JsonObject> objects = record.Objects(name, mending);
+        List<JsonObject> objects = record.Objects(name, log);
         (record[name] as JsonArray)?.Clear();
         return objects;
     }
 
-    /// <summary>The objects of a list; what is none of them is counted.</summary>
-    public static List<JsonObject> Objects(this JsonObject record, string name, Mending mending)
+    /// <summary>Returns the objects of an array and counts all other items as skipped.</summary>
+    public static List<JsonObject> Objects(this JsonObject record, string name, RecordLog log)
     {
         List<JsonObject> objects = [];
         foreach (JsonNode? each in record[name] as JsonArray ?? [])
@@ -90,28 +89,10 @@ public static class JsonFields
             }
             else
             {
-                mending.Did($"{name}: an item that is no object was left out");
+                log.Correct($"{name}: item that is not an object skipped");
             }
         }
 
         return objects;
     }
-}
-
-/// <summary>Counts the corrections of one record.</summary>
-/// <param name="report">Where they are counted.</param>
-/// <param name="record">The record, for people.</param>
-public sealed class Mending(ImportReport report, string record)
-{
-    /// <summary>A value was corrected.</summary>
-    public void Did(string rule, string? detail = null) => report.Correct(rule, Words(detail));
-
-    /// <summary>A part of the record is left out.</summary>
-    public void LeftOut(string reason, string? detail = null) =>
-        report.LeaveOut(reason, Words(detail));
-
-    /// <summary>A field stays as it is and has no say.</summary>
-    public void Kept(string field) => report.Keep(field, record);
-
-    private string Words(string? detail) => detail is null ? record : $"{record}: {detail}";
 }

@@ -4,9 +4,9 @@ using Tomada.Primitives;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>Makes an OCPI 2.2.1 Location of what feeds call one, or says why it is none.</summary>
-/// <param name="party">Whose locations these are when they do not say it.</param>
-/// <param name="feedTime">When the feed was made; null when it does not say.</param>
+/// <summary>Converts a feed's location to a valid OCPI 2.2.1 Location.</summary>
+/// <param name="party">The owner of locations that name none.</param>
+/// <param name="feedTime">The feed's timestamp, if it has one.</param>
 internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
 {
     private const int IdMax = 36;
@@ -16,52 +16,57 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
 
     /// <summary>Corrects a location.</summary>
     /// <param name="location">Changed in place.</param>
-    /// <param name="mending">Counts.</param>
-    /// <param name="refusal">Why it is none; null when it is one.</param>
-    public void Mend(JsonObject location, Mending mending, out string? refusal)
+    /// <param name="log">Counts the corrections.</param>
+    /// <param name="refusal">Why it is rejected; null if it is accepted.</param>
+    public void Normalize(JsonObject location, RecordLog log, out string? refusal)
     {
-        OcpiShape.Location.Tidy(location, mending);
-        Trim(location, mending);
+        OcpiShape.Location.Tidy(location, log);
+        Trim(location, log);
         string? id = location.Text("id")?.Trim();
-        refusal = string.IsNullOrEmpty(id) ? "it has no id"
-            : id.Length > IdMax ? $"its id has more than {IdMax} characters"
-            : Published(location, mending)
-            ?? Party(location, mending)
-            ?? Point(location, mending)
-            ?? OpeningTimes.Mend(location, mending);
+        refusal = CheckId(id)
+            ?? Published(location, log)
+            ?? Party(location, log)
+            ?? Point(location, log)
+            ?? OpeningTimes.Normalize(location, log);
         if (refusal is not null)
         {
             return;
         }
 
         location["id"] = id;
-        Parking(location, mending);
-        Zone(location, mending);
-        refusal = Evses(location, mending);
+        Parking(location, log);
+        Zone(location, log);
+        refusal = Evses(location, log);
         if (refusal is null)
         {
-            OcpiShape.Location.CountKept(location, mending);
+            OcpiShape.Location.CountIgnored(location, log);
         }
     }
 
-    /// <summary>Who does not publish a site shows it to few: it is nobody else's to pass on.
-    /// </summary>
-    private static string? Published(JsonObject location, Mending mending)
+    private static string? CheckId(string? id) => id switch
+    {
+        null or "" => "no id",
+        { Length: > IdMax } => $"id longer than {IdMax} characters",
+        _ => null,
+    };
+
+    /// <summary>Rejects an unpublished location, because OCPI forbids passing it on.</summary>
+    private static string? Published(JsonObject location, RecordLog log)
     {
         if (location["publish"] is null)
         {
-            mending.Did("location: without 'publish' it is public");
+            log.Correct("location: missing 'publish' set to true");
         }
         else if (location.Flag("publish") is not true)
         {
-            return "its owner does not publish it";
+            return "'publish' is not true";
         }
 
         location["publish"] = true;
         return null;
     }
 
-    private static void Trim(JsonObject location, Mending mending)
+    private static void Trim(JsonObject location, RecordLog log)
     {
         foreach (string name in s_texts)
         {
@@ -73,15 +78,15 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
             string plain = text.Trim();
             if (plain.Length < text.Length)
             {
-                mending.Did("location: blanks around a text were cut", name);
+                log.Correct("location: surrounding whitespace removed", name);
             }
 
             location[name] = plain;
         }
     }
 
-    /// <summary>Whose it is: two letters and three, and the country's three.</summary>
-    private string? Party(JsonObject location, Mending mending)
+    /// <summary>Normalizes country_code, party_id and country.</summary>
+    private string? Party(JsonObject location, RecordLog log)
     {
         string? code = location.Text("country_code")?.Trim().ToUpperInvariant();
         string? name = location.Text("party_id")?.Trim().ToUpperInvariant();
@@ -89,13 +94,12 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
         {
             if (party is not { } known)
             {
-                return "it does not say whose it is (country_code, party_id); "
-                    + "--party says it for all";
+                return "no valid country_code and party_id; pass --party";
             }
 
             code = known.Value[..2].ToUpperInvariant();
             name = known.Value[3..].ToUpperInvariant();
-            mending.Did("location: whose it is was taken from --party");
+            log.Correct("location: country_code and party_id taken from --party");
         }
 
         (location["country_code"], location["party_id"]) = (code, name);
@@ -106,13 +110,13 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
                 Countries.Three(country?.ToUpperInvariant()) ?? Countries.Three(code);
             if (three is not null)
             {
-                mending.Did(
-                    "location: a country that is no code of three letters was corrected", country);
+                log.Correct(
+                    "location: country replaced by its three-letter code", country);
                 country = three;
             }
             else if (country is not { Length: 3 })
             {
-                return "its country is not known";
+                return "unknown country";
             }
         }
 
@@ -120,38 +124,38 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
         return null;
     }
 
-    private static string? Point(JsonObject location, Mending mending)
+    private static string? Point(JsonObject location, RecordLog log)
     {
         if (location["coordinates"] is not JsonObject at
             || at.Number("latitude") is not { } latitude
             || at.Number("longitude") is not { } longitude)
         {
-            return "it has no coordinates";
+            return "no coordinates";
         }
 
         if (latitude is < -90 or > 90 || longitude is < -180 or > 180
             || (latitude == 0 && longitude == 0))
         {
-            return "its coordinates are nowhere";
+            return "invalid coordinates";
         }
 
-        Write(at, "latitude", latitude, mending);
-        Write(at, "longitude", longitude, mending);
+        Write(at, "latitude", latitude, log);
+        Write(at, "longitude", longitude, log);
         return null;
     }
 
-    private static void Write(JsonObject at, string name, decimal degrees, Mending mending)
+    private static void Write(JsonObject at, string name, decimal degrees, RecordLog log)
     {
         string text = Math.Round(degrees, 6).ToString("0.000000", CultureInfo.InvariantCulture);
         if (at[name]!.GetValueKind() != System.Text.Json.JsonValueKind.String)
         {
-            mending.Did("location: coordinates that were numbers became texts");
+            log.Correct("location: numeric coordinate converted to a string");
         }
 
         at[name] = text;
     }
 
-    private static void Parking(JsonObject location, Mending mending)
+    private static void Parking(JsonObject location, RecordLog log)
     {
         if (location.Text("type") is { } type)
         {
@@ -161,12 +165,14 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
                 location["parking_type"] ??= type;
             }
 
-            mending.Did("location: 'type' of OCPI 2.1.1 became 'parking_type' where it says one");
+            log.Correct("location: OCPI 2.1.1 'type' converted to 'parking_type' or removed");
         }
     }
 
-    /// <summary>Leaves it out when it is none; the feed's other locations may know.</summary>
-    private static void Zone(JsonObject location, Mending mending)
+    /// <summary>
+    /// Removes an unusable zone, so that the import can take it from a nearby location.
+    /// </summary>
+    private static void Zone(JsonObject location, RecordLog log)
     {
         string? zone = location.Text("time_zone")?.Trim();
         if (zone is not null && TimeZones.IsOfPlace(zone))
@@ -180,31 +186,31 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
         if (TimeZones.HasOne(country))
         {
             location["time_zone"] = TimeZones.Of(country, default);
-            mending.Did("location: a time zone that is none became that of the country", zone);
+            log.Correct("location: time zone set to the country's only zone", zone);
         }
         else if (TimeZones.OfCity(zone ?? "") is { } named)
         {
             location["time_zone"] = named;
-            mending.Did(
-                "location: a time zone that is none became that of the city it names", zone);
+            log.Correct(
+                "location: time zone set to that of the city it names", zone);
         }
         else if (TimeZones.Misspelled(zone ?? "", country) is { } meant)
         {
             location["time_zone"] = meant;
-            mending.Did("location: a misspelled time zone was corrected", zone);
+            log.Correct("location: misspelled time zone corrected", zone);
         }
     }
 
-    private string? Evses(JsonObject location, Mending mending)
+    private string? Evses(JsonObject location, RecordLog log)
     {
-        List<JsonObject> all = location.TakeObjects("evses", mending);
-        string? updated = OcpiTimes.Mend(location.Text("last_updated"), mending)
+        List<JsonObject> all = location.TakeObjects("evses", log);
+        string? updated = OcpiTimes.Normalize(location.Text("last_updated"), log)
             ?? all.Select(each => each.Text("last_updated")).Order(StringComparer.Ordinal)
                 .LastOrDefault(each => each is not null)
             ?? feedTime;
-        if (OcpiTimes.Mend(updated, mending) is not { } time)
+        if (OcpiTimes.Normalize(updated, log) is not { } time)
         {
-            return "nothing says when it changed";
+            return "no last_updated in the record or the feed";
         }
 
         location["last_updated"] = time;
@@ -212,22 +218,22 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
         HashSet<string> ids = new(StringComparer.OrdinalIgnoreCase);
         foreach (JsonObject each in all)
         {
-            if (EvseNormalizer.Mend(each, evses.Count + 1, time, mending)
-                is not { } sound)
+            if (EvseNormalizer.Normalize(each, evses.Count + 1, time, log)
+                is not { } valid)
             {
                 continue;
             }
 
-            if (!ids.Add(sound.Text("uid")!))
+            if (!ids.Add(valid.Text("uid")!))
             {
-                mending.LeftOut("EVSE left out: another one has its uid", sound.Text("uid"));
+                log.Skip("EVSE skipped: duplicate uid", valid.Text("uid"));
                 continue;
             }
 
-            evses.Add((JsonNode)sound);
+            evses.Add((JsonNode)valid);
         }
 
         location["evses"] = evses;
-        return evses.Count > 0 ? null : "no EVSE of it can be used";
+        return evses.Count > 0 ? null : "no usable EVSE";
     }
 }

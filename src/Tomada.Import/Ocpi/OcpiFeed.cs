@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.IO.Compression;
-using System.Net;
-using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -10,22 +8,21 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Import.Ocpi;
 
+/// <summary>A problem with a feed as a whole that does not stop the import.</summary>
+/// <param name="Rule">The kind of problem, worded the same every time.</param>
+/// <param name="Detail">The value that caused it.</param>
+public sealed record FeedWarning(string Rule, string Detail);
+
 /// <summary>
-/// The records of a feed: a bare array, an envelope whose "data" is one or a single record, a
-/// single record, or one after the other. From a file, gzip or not, or a page of a server.
+/// The records of a feed. The input is a JSON array, an OCPI envelope, a single record or a
+/// sequence of records, and may be compressed with gzip.
 /// </summary>
-/// <param name="Records">As they came; a record may be anything.</param>
-/// <param name="Time">When the envelope says that it was made; null when it does not.</param>
+/// <param name="Records">The records as received; they can be any JSON value.</param>
+/// <param name="Time">The envelope's timestamp, if it has one.</param>
 public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? Time)
 {
-    /// <summary>Largest file, and largest page of a server.</summary>
+    /// <summary>The size limit of a file or a page.</summary>
     public const int BytesMax = 256 << 20;
-
-    /// <summary>Most pages of a server; a feed of more is refused.</summary>
-    public const int PagesMax = 10_000;
-
-    /// <summary>How long a server may take for a page.</summary>
-    public static readonly TimeSpan FetchMax = TimeSpan.FromMinutes(2);
 
     private static readonly JsonReaderOptions s_reading = new()
     {
@@ -34,57 +31,68 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         CommentHandling = JsonCommentHandling.Skip,
     };
 
-    /// <exception cref="UserException">It cannot be had, or is no feed.</exception>
+    private static readonly RecordShape s_envelope =
+        new("feed", "data status_code status_message timestamp", "");
+
+    public IReadOnlyList<FeedWarning> Warnings { get; init; } = [];
+
+    /// <summary>Reads a file, or all pages of an HTTP URL.</summary>
+    /// <exception cref="UserException">It cannot be read, or is not a feed.</exception>
     public static Task<OcpiFeed> ReadAsync(
-        string source, CancellationToken stop, AuthenticationHeaderValue? token = null) =>
-        Uri.TryCreate(source, UriKind.Absolute, out Uri? address)
-        && address.Scheme is "http" or "https"
-            ? FetchAsync(address, token, stop)
+        string source, CancellationToken stop, OcpiClientOptions? options = null) =>
+        AddressOf(source) is { } address
+            ? OcpiPager.ReadAsync(address, options ?? new OcpiClientOptions(), stop)
             : Task.FromResult(Parse(ReadBytes(source, BytesMax), source));
 
     /// <summary>
-    /// Reads a file that a command needs; it may be one that the import wrote, which has more
-    /// blanks than the feed had.
+    /// Reads a file for another command. Its limit is twice <see cref="BytesMax"/>, because an
+    /// import writes indented JSON.
     /// </summary>
-    /// <exception cref="UserException">It cannot be had, or is no feed.</exception>
+    /// <exception cref="UserException">It cannot be read, or is not a feed.</exception>
     public static OcpiFeed ReadFile(string path)
     {
         try
         {
             OcpiFeed feed = Parse(ReadBytes(path, 2L * BytesMax), path);
 
-            // Sites that somebody wrote by hand rarely say when they changed: the file does.
+            // Handwritten locations rarely have last_updated, so use the file's time.
             return feed with
             {
                 Time = feed.Time ?? File.GetLastWriteTimeUtc(path)
                     .ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture),
             };
         }
-        catch (UserException refused)
+        catch (UserException rejected)
         {
-            throw UserException.Configuration(refused.Message);
+            throw UserException.Configuration(rejected.Message);
         }
     }
 
-    /// <exception cref="UserException">It is no feed.</exception>
+    /// <exception cref="UserException">It is not a feed.</exception>
     public static OcpiFeed Parse(ReadOnlyMemory<byte> bytes, string source)
     {
         ReadOnlyMemory<byte> plain =
-            bytes.Span is [0x1F, 0x8B, ..] ? Unpack(bytes.Span, source) : bytes;
+            bytes.Span is [0x1F, 0x8B, ..] ? Decompress(bytes.Span, source) : bytes;
         try
         {
-            ReadOnlyMemory<byte> text = SavedJson.ToUtf8(plain);
             List<JsonNode?> roots = [];
-            Utf8JsonReader reader = new(text.Span, s_reading);
+            Utf8JsonReader reader = new(SavedJson.ToUtf8(plain).Span, s_reading);
             while (reader.Read())
             {
                 roots.Add(JsonNode.Parse(ref reader));
             }
 
-            return (roots is [var only] ? Of(only, source)
-                    : roots.Count > 1 ? new(roots, null) : null)
-                ?? throw UserException.Failed(
-                    $"{source} is neither a list nor an OCPI envelope with 'data'");
+            OcpiFeed? feed = roots switch
+            {
+                [] => null,
+                [JsonArray array] => new OcpiFeed([.. array], null),
+                [JsonObject envelope] => Unwrap(envelope, source),
+                [_] => null,
+                _ => new OcpiFeed(roots, null),
+            };
+            return feed ?? throw UserException.Failed(
+                $"{source} is not a feed. Expected a JSON array of records, or an OCPI response "
+                + "with 'data'.");
         }
         catch (Exception malformed) when (malformed
             is JsonException or ArgumentException or InvalidOperationException)
@@ -93,18 +101,27 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         }
     }
 
-    private static byte[] Unpack(ReadOnlySpan<byte> packed, string source)
+    /// <summary>Returns the source as an HTTP URL; null if it is a file.</summary>
+    internal static Uri? AddressOf(string source) =>
+        Uri.TryCreate(source, UriKind.Absolute, out Uri? address)
+        && address.Scheme is "http" or "https" ? address : null;
+
+    internal static UserException TooLarge(string source, long bytesMax = BytesMax) =>
+        UserException.Failed($"{source} is larger than {bytesMax >> 20} MiB. Split it into parts.");
+
+    private static byte[] Decompress(ReadOnlySpan<byte> compressed, string source)
     {
         try
         {
-            using GZipStream gzip = new(new MemoryStream([.. packed]), CompressionMode.Decompress);
+            using GZipStream gzip =
+                new(new MemoryStream([.. compressed]), CompressionMode.Decompress);
             using MemoryStream text = new();
             byte[] part = new byte[81_920];
             for (int read = gzip.Read(part); read > 0; read = gzip.Read(part))
             {
                 if (text.Length + read > BytesMax)
                 {
-                    throw UserException.Failed(TooLarge(source));
+                    throw TooLarge(source);
                 }
 
                 text.Write(part, 0, read);
@@ -114,38 +131,53 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         }
         catch (InvalidDataException damaged)
         {
-            throw UserException.Failed($"{source} cannot be unpacked: {damaged.Message}");
+            throw UserException.Failed(
+                $"cannot decompress {source}: {damaged.Message} Download it again.");
         }
     }
 
-    private static OcpiFeed? Of(JsonNode? root, string source)
+    private static OcpiFeed? Unwrap(JsonObject envelope, string source)
     {
-        if (root is JsonArray bare)
+        bool isRecord = envelope.ContainsKey("id") || envelope.ContainsKey("ID")
+            || OcpiImport.IsTariff(envelope);
+        if (isRecord && envelope["data"] is null && envelope["status_code"] is null)
         {
-            return new OcpiFeed([.. bare], null);
+            return new OcpiFeed([envelope], null);
         }
 
-        if (root is not JsonObject envelope)
+        // Some servers write statusCode or Data. Their errors must not pass as an empty feed.
+        s_envelope.Tidy(envelope, new RecordLog(new ImportReport("feeds"), source));
+        FeedWarning[] warnings = CheckStatus(envelope, source);
+        JsonNode?[]? records = envelope["data"] switch
         {
-            return null;
-        }
-
-        if (envelope.Text("status_code") is { } status && !IsSuccess().IsMatch(status))
-        {
-            throw UserException.Failed(
-                $"{source} answers with OCPI status {status}: {envelope.Text("status_message")}");
-        }
-
-        string? time = envelope.Text("timestamp");
-        return envelope["data"] switch
-        {
-            JsonArray many => new OcpiFeed([.. many], time),
-            JsonObject one => new OcpiFeed([one], time),
-            null when envelope.ContainsKey("id") || envelope.ContainsKey("ID")
-                || OcpiImport.IsTariff(envelope) =>
-                new OcpiFeed([envelope], null),
+            JsonArray many => [.. many],
+            JsonObject one => [one],
+            null when isRecord => [envelope],
             _ => null,
         };
+        return records is null
+            ? null
+            : new OcpiFeed(records, envelope.Text("timestamp")) { Warnings = warnings };
+    }
+
+    /// <summary>Rejects a response unless its status clearly means success.</summary>
+    private static FeedWarning[] CheckStatus(JsonObject envelope, string source)
+    {
+        string status = envelope["status_code"]?.ToString().Trim() ?? "";
+        if (status.Length == 0 || OcpiSuccess().IsMatch(status))
+        {
+            return [];
+        }
+
+        if (OtherSuccess().IsMatch(status))
+        {
+            return [new FeedWarning("feed: nonstandard status_code read as success", status)];
+        }
+
+        throw UserException.Failed(
+            $"{source} reports OCPI status {status}: "
+            + $"{envelope.Text("status_message")?.TrimEnd('.') ?? "no message"}. "
+            + "Check the request with the feed's operator.");
     }
 
     private static byte[] ReadBytes(string path, long bytesMax)
@@ -153,106 +185,28 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         try
         {
             FileInfo file = new(path);
-            return file.Exists && file.Length > bytesMax
-                ? throw UserException.Failed(TooLarge(path, bytesMax))
+            if (!file.Exists)
+            {
+                throw UserException.Failed($"the file {path} does not exist. Check the path.");
+            }
+
+            return file.Length > bytesMax
+                ? throw TooLarge(path, bytesMax)
                 : File.ReadAllBytes(path);
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
-            throw UserException.Failed(unreadable.Message);
+            throw UserException.Failed($"cannot read {path}: {unreadable.Message}");
         }
     }
 
-    /// <summary>Reads every page: each but the last names the next one (OCPI, 4.1.3).</summary>
-    private static async Task<OcpiFeed> FetchAsync(
-        Uri address, AuthenticationHeaderValue? token, CancellationToken stop)
-    {
-        using HttpClient http = new()
-        {
-            Timeout = FetchMax,
-            MaxResponseContentBufferSize = BytesMax,
-        };
-        List<JsonNode?> records = [];
-        string? time = null;
-        HashSet<Uri> pages = [];
-        for (Uri? page = address; page is not null;)
-        {
-            if (!pages.Add(page) || pages.Count > PagesMax)
-            {
-                throw UserException.Failed(
-                    $"{address}: its pages do not end; after {pages.Count} comes {page}");
-            }
+    [GeneratedRegex(@"^1[0-9]{3}(\.0+)?$")]
+    private static partial Regex OcpiSuccess();
 
-            // Another server that the first one names has no right to the token.
-            using HttpRequestMessage request = new(HttpMethod.Get, page);
-            request.Headers.Authorization =
-                page.GetLeftPart(UriPartial.Authority) == address.GetLeftPart(UriPartial.Authority)
-                    ? token
-                    : null;
-            (byte[] bytes, Uri? next) = await FetchPageAsync(http, request, stop);
-            OcpiFeed feed = Parse(bytes, page.ToString());
-            records.AddRange(feed.Records);
-            time ??= feed.Time;
-            page = next;
-        }
-
-        return new OcpiFeed(records, time);
-    }
-
-    private static async Task<(byte[] Bytes, Uri? Next)> FetchPageAsync(
-        HttpClient http, HttpRequestMessage request, CancellationToken stop)
-    {
-        Uri address = request.RequestUri!;
-        try
-        {
-            using HttpResponseMessage answer = await http.SendAsync(request, stop);
-            return answer.IsSuccessStatusCode
-                ? (await answer.Content.ReadAsByteArrayAsync(stop), NextOf(answer, address))
-                : throw UserException.Unreachable(
-                    $"{address} answers with HTTP {(int)answer.StatusCode}"
-                    + (answer.StatusCode == HttpStatusCode.Unauthorized
-                        ? ": it wants a token that it knows; --token-file says one"
-                        : ""));
-        }
-        catch (HttpRequestException large)
-            when (large.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
-        {
-            throw UserException.Failed(TooLarge(address.ToString()));
-        }
-        catch (HttpRequestException unreachable)
-        {
-            throw UserException.Unreachable($"{address}: {unreachable.Message}");
-        }
-        catch (TaskCanceledException) when (!stop.IsCancellationRequested)
-        {
-            throw UserException.Unreachable(
-                $"{address} did not answer within {FetchMax.TotalSeconds:0} s");
-        }
-    }
-
-    private static Uri? NextOf(HttpResponseMessage answer, Uri address)
-    {
-        if (!answer.Headers.TryGetValues("Link", out IEnumerable<string>? links)
-            || NextPage().Match(string.Join(", ", links)) is not { Success: true } named)
-        {
-            return null;
-        }
-
-        string text = named.Groups["page"].Value;
-        return Uri.TryCreate(address, text, out Uri? next) && next.Scheme is "http" or "https"
-            ? next
-            : throw UserException.Failed(
-                $"{address} names a next page that is no address: {text}");
-    }
-
-    /// <summary>RFC 8288; other links may stand before and after it.</summary>
-    [GeneratedRegex("""<(?<page>[^>]*)>[^<]*;\s*rel\s*=\s*"?next\b""", RegexOptions.IgnoreCase)]
-    private static partial Regex NextPage();
-
-    /// <summary>Whether a status code of OCPI tells of success.</summary>
-    [GeneratedRegex("^1[0-9]{3}$")]
-    private static partial Regex IsSuccess();
-
-    private static string TooLarge(string source, long bytesMax = BytesMax) =>
-        $"{source} is larger than {bytesMax >> 20} MiB; import it in parts";
+    /// <summary>Matches a word for success, HTTP's 200, or a code followed by such a word.
+    /// </summary>
+    [GeneratedRegex(
+        @"^(200|true|((1000|200)\W+)?(generic[ _]?)?(ok|success|successful|succeeded))$",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex OtherSuccess();
 }

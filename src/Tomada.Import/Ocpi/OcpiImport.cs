@@ -7,16 +7,16 @@ using Tomada.Routing;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>Says a record of another form in the words of OCPI; null with a refusal.</summary>
+/// <summary>Converts a record of another format to an OCPI Location; null if rejected.</summary>
 public delegate JsonObject? Translation(
-    JsonObject record, Mending mending, out string? refusal);
+    JsonObject record, RecordLog log, out string? refusal);
 
 /// <summary>
-/// Locations and tariffs of feeds as OCPI 2.2.1: each record is taken, corrected by a stated rule,
-/// or refused with a reason, and all is counted.
+/// Converts the locations and tariffs of feeds to OCPI 2.2.1. Each record is accepted, corrected or
+/// rejected, and the report counts every case.
 /// </summary>
-/// <param name="party">Whose records these are when they do not say it.</param>
-/// <param name="translate">Of feeds that are not OCPI's: makes a Location of each record.</param>
+/// <param name="party">The owner of records that name none.</param>
+/// <param name="translate">Converts each record of a feed that is not OCPI.</param>
 public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
 {
     private readonly ImportReport _report = new("records");
@@ -29,20 +29,25 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
     /// <summary>What was read, corrected and refused so far.</summary>
     public ImportReport Report => _report;
 
-    /// <summary>Takes a feed.</summary>
+    /// <summary>Adds the records of a feed.</summary>
     public void Add(OcpiFeed feed)
     {
         LocationNormalizer locations = new(party, feed.Time);
+        foreach (FeedWarning warning in feed.Warnings)
+        {
+            _report.Warn(warning);
+        }
+
         foreach (JsonNode? record in feed.Records)
         {
-            // What is read of a node stays in memory with it: the copy goes, the feed stays small.
+            // Reading a node expands it in memory. Work on a copy so that the feed stays small.
             JsonNode? each = record?.DeepClone();
             _report.Read++;
             string name = string.Create(
                 CultureInfo.InvariantCulture, $"record {_report.Read}");
             if (!JsonFields.IsWellFormed(each))
             {
-                _report.Refuse("it has a field twice, or a text that is none", name);
+                _report.Refuse("record: duplicate field or invalid string", name);
                 continue;
             }
 
@@ -58,13 +63,13 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
                     AddLocation(locations, location, name);
                     break;
                 default:
-                    _report.Refuse("it is no object", name);
+                    _report.Refuse("record: not a JSON object", name);
                     break;
             }
         }
     }
 
-    /// <summary>Everything that was taken, ready to be written; call it once.</summary>
+    /// <summary>Returns the accepted records. Call it once.</summary>
     public (JsonArray Locations, JsonArray Tariffs) Finish()
     {
         FindZones();
@@ -78,18 +83,18 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
         return (locations, tariffs);
     }
 
-    /// <summary>What a tariff says that was taken.</summary>
+    /// <summary>Returns the prices of an accepted tariff.</summary>
     public OcpiTariff PricesOf(JsonObject tariff) => _prices[tariff];
 
     private static IEnumerable<JsonNode> Sorted(Dictionary<string, JsonObject> records) =>
         records.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => each.Value);
 
-    private void AddOther(LocationNormalizer mender, JsonObject other, string name)
+    private void AddOther(LocationNormalizer normalizer, JsonObject other, string name)
     {
-        JsonObject? location = translate!(other, new Mending(_report, name), out string? refusal);
+        JsonObject? location = translate!(other, new RecordLog(_report, name), out string? refusal);
         if (location is not null)
         {
-            AddLocation(mender, location, name);
+            AddLocation(normalizer, location, name);
         }
         else
         {
@@ -97,21 +102,21 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
         }
     }
 
-    private void AddLocation(LocationNormalizer mender, JsonObject location, string name)
+    private void AddLocation(LocationNormalizer normalizer, JsonObject location, string name)
     {
         if (location.Text("id") is { } id)
         {
             name += $" ({id})";
         }
 
-        mender.Mend(location, new Mending(_report, name), out string? refusal);
+        normalizer.Normalize(location, new RecordLog(_report, name), out string? refusal);
         if (refusal is not null)
         {
             _report.Refuse($"location: {refusal}", name);
             return;
         }
 
-        // As text it takes a tenth of the memory; a feed may have a million connectors.
+        // Unexpanded JSON needs a tenth of the memory, and a feed can have a million connectors.
         JsonObject small =
             JsonNode.Parse(JsonSerializer.SerializeToUtf8Bytes<JsonNode>(location))!.AsObject();
         JsonArray evses = location["evses"]!.AsArray();
@@ -119,31 +124,41 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
         Keep(_locations, small, name);
     }
 
-    /// <summary>Whether a record is a price list: nothing else has elements.</summary>
+    /// <summary>Checks whether a record is a tariff. Only tariffs have elements.</summary>
     public static bool IsTariff(JsonObject record) => record.Any(
         field => field.Key.Equals("elements", StringComparison.OrdinalIgnoreCase));
 
     private void AddTariff(JsonObject tariff, string name)
     {
-        Mending mending = new(_report, name);
-        OcpiShape.Tariff.Tidy(tariff, mending);
+        RecordLog log = new(_report, name);
+        OcpiShape.Tariff.Tidy(tariff, log);
         string? id = tariff.Text("id")?.Trim();
         string code = $"{tariff.Text("country_code")}-{tariff.Text("party_id")}".ToLowerInvariant();
         if (!CompanyId.TryParse(code, out _) && party is { } known)
         {
             tariff["country_code"] = known.Value[..2].ToUpperInvariant();
             tariff["party_id"] = known.Value[3..].ToUpperInvariant();
-            _report.Correct("tariff: whose it is was taken from --party", name);
+            _report.Correct("tariff: country_code and party_id taken from --party", name);
             code = known.Value;
         }
 
-        OcpiTariff? read = TariffNormalizer.Mend(tariff, mending, out string? why);
-        why = string.IsNullOrEmpty(id) ? "it has no id"
-            : !CompanyId.TryParse(code, out _) ? "it does not say whose it is; --party says it"
-            : why;
+        OcpiTariff? read = TariffNormalizer.Normalize(tariff, log, out string? why);
+        if (string.IsNullOrEmpty(id))
+        {
+            _report.Refuse("tariff: no id", name);
+            return;
+        }
+
+        if (!CompanyId.TryParse(code, out _))
+        {
+            _report.Refuse(
+                "tariff: no valid country_code and party_id; pass --party", $"{name} ({id})");
+            return;
+        }
+
         if (why is not null || read is null)
         {
-            _report.Refuse("tariff: it cannot be priced exactly", $"{name} ({id}): {why}");
+            _report.Refuse("tariff: cannot be priced exactly", $"{name} ({id}): {why}");
             return;
         }
 
@@ -151,16 +166,18 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
         Keep(_tariffs, tariff, $"{name} ({id})");
     }
 
-    /// <summary>Of two with one id the newer counts, or the first.</summary>
+    /// <summary>
+    /// Stores a record. Of two with the same ID, the newer wins, or else the first.
+    /// </summary>
     private void Keep(Dictionary<string, JsonObject> kept, JsonObject record, string name)
     {
-        // OCPI compares its ids without case.
+        // OCPI compares IDs case-insensitively.
         string key = $"{record.Text("country_code")} {record.Text("party_id")} {record.Text("id")}"
             .ToUpperInvariant();
         bool isKnown = kept.TryGetValue(key, out JsonObject? held);
         if (isKnown)
         {
-            _report.Refuse("another record has the same id, and is newer or came first", name);
+            _report.Refuse("record: duplicate id; the newest is kept", name);
         }
 
         if (!isKnown || string.CompareOrdinal(
@@ -171,8 +188,8 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
     }
 
     /// <summary>
-    /// A location without a zone gets that of the nearest one of its country that has one, else
-    /// the country's nearest.
+    /// Gives each location without a time zone that of the nearest location in its country, or else
+    /// the country's nearest zone.
     /// </summary>
     private void FindZones()
     {
@@ -187,18 +204,18 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
             {
                 location["time_zone"] = nearest.Text("time_zone");
                 _report.Correct(
-                    "location: a time zone that is none became that of the nearest location", name);
+                    "location: time zone taken from the nearest location", name);
             }
             else if (TimeZones.Of(Countries.Two(country), PointOf(location)) is { } zone)
             {
                 location["time_zone"] = zone;
                 _report.Correct(
-                    "location: a time zone that is none became the country's nearest", name);
+                    "location: time zone set to the country's nearest zone", name);
             }
             else
             {
                 _locations.Remove(key);
-                _report.Refuse("location: its time zone is none, and no other one is near", name);
+                _report.Refuse("location: no valid time zone, and none can be inferred", name);
             }
         }
     }

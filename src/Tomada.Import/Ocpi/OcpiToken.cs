@@ -4,15 +4,17 @@ using Tomada.Common;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>The token that opens a company's feed: OCPI 2.2.1, 4.1.1.</summary>
+/// <summary>Reads the credentials token of a feed (OCPI 2.2.1, 4.1.1).</summary>
 public static class OcpiToken
 {
-    /// <summary>OCPI's tokens have up to 64 characters; others' may be longer.</summary>
+    /// <summary>
+    /// OCPI tokens have up to 64 characters, but bearer tokens can be much longer.
+    /// </summary>
     private const int LengthMax = 8_192;
 
     /// <summary>
-    /// The header that a file's token makes. One alone is sent as OCPI 2.2.1 wants it, in Base64;
-    /// one with its kind before it, as 'Token …' or 'Bearer …', as it stands.
+    /// Returns the Authorization header. A bare token is encoded in Base64, as OCPI 2.2.1 requires.
+    /// A token with a scheme, such as 'Token' or 'Bearer', is sent unchanged.
     /// </summary>
     /// <exception cref="UserException">The file has no token.</exception>
     public static AuthenticationHeaderValue? Read(FileInfo? file)
@@ -31,7 +33,8 @@ public static class OcpiToken
                 "Token", Convert.ToBase64String(Encoding.UTF8.GetBytes(token))),
             [var kind, var token] => new AuthenticationHeaderValue(kind, token),
             _ => throw UserException.Configuration(
-                $"{file}: allowed is one token, or its kind and the token, as 'Token abc123'"),
+                $"{file} does not contain a token. Write the token alone, or a scheme and the "
+                + "token, such as 'Token abc123'."),
         };
     }
 }

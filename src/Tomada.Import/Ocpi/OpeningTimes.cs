@@ -4,8 +4,8 @@ using Tomada.Ledger;
 namespace Tomada.Import.Ocpi;
 
 /// <summary>
-/// The hours of a location: OCPI 2.2.1, 8.4.14. An hour that cannot be read counts as closed, and a
-/// location that is open at no hour is none: nobody shall stand before a gate.
+/// Normalizes opening hours (OCPI 2.2.1, 8.4.14). An invalid period counts as closed, so that no
+/// driver is sent to a locked gate.
 /// </summary>
 internal static class OpeningTimes
 {
@@ -16,7 +16,7 @@ internal static class OpeningTimes
 
     /// <summary>Corrects them in place.</summary>
     /// <returns>Why the location cannot be used; null when it can.</returns>
-    public static string? Mend(JsonObject location, Mending mending)
+    public static string? Normalize(JsonObject location, RecordLog log)
     {
         if (location["charging_when_closed"] is not null)
         {
@@ -30,32 +30,32 @@ internal static class OpeningTimes
 
         if (given is not JsonObject hours)
         {
-            return "its opening times are none of OCPI's";
+            return "opening_times is not an object";
         }
 
-        OcpiShape.Hours.Tidy(hours, mending);
+        OcpiShape.Hours.Tidy(hours, log);
         foreach (string name in OcpiShape.Hours.Unknown(hours).ToArray())
         {
-            return $"its opening times say '{name}', which OCPI does not";
+            return $"opening_times has the unknown field '{name}'";
         }
 
-        PutPeriods(hours, Regular, RegularHour, mending);
-        PutPeriods(hours, Openings, Exception, mending);
-        PutPeriods(hours, "exceptional_closings", Exception, mending);
+        PutPeriods(hours, Regular, RegularHour, log);
+        PutPeriods(hours, Openings, Exception, log);
+        PutPeriods(hours, "exceptional_closings", Exception, log);
         bool isAlways = hours.Flag(Always) ?? (hours[Regular] is null && hours[Openings] is null);
         hours[Always] = isAlways;
         if (isAlways && hours[Regular] is not null)
         {
             hours.Remove(Regular);
-            mending.Did("location: it is always open, and its hours beside that were left out");
+            log.Correct("location: regular_hours removed because twentyfourseven is true");
         }
 
         return isAlways || hours[Regular] is not null || hours[Openings] is not null
             ? null
-            : "it is not always open, and no hour is said";
+            : "opening_times has no open hours";
     }
 
-    /// <summary>Sets a field, or takes it out when there is no value.</summary>
+    /// <summary>Sets a field, or removes it if the value is null.</summary>
     public static void Put(JsonObject record, string name, JsonNode? value)
     {
         record.Remove(name);
@@ -68,22 +68,22 @@ internal static class OpeningTimes
     private static void PutPeriods(
         JsonObject hours,
         string name,
-        Func<JsonObject, Mending, JsonObject?> read,
-        Mending mending)
+        Func<JsonObject, RecordLog, JsonObject?> read,
+        RecordLog log)
     {
         JsonArray periods = [];
-        foreach (JsonObject each in hours.Objects(name, mending))
+        foreach (JsonObject each in hours.Objects(name, log))
         {
             JsonObject period = each.DeepClone().AsObject();
-            OcpiShape.Period.Tidy(period, mending);
-            if (read(period, mending) is { } sound)
+            OcpiShape.Period.Tidy(period, log);
+            if (read(period, log) is { } valid)
             {
-                periods.Add((JsonNode)sound);
+                periods.Add((JsonNode)valid);
             }
             else
             {
-                mending.LeftOut(
-                    $"location: a period of {name} that cannot be read was left out",
+                log.Skip(
+                    $"location: invalid period in {name} skipped",
                     each.ToJsonString());
             }
         }
@@ -91,7 +91,7 @@ internal static class OpeningTimes
         Put(hours, name, periods.Count > 0 ? periods : null);
     }
 
-    private static JsonObject? RegularHour(JsonObject period, Mending mending)
+    private static JsonObject? RegularHour(JsonObject period, RecordLog log)
     {
         decimal number = period.Number("weekday")
             ?? (Enum.TryParse(period.Text("weekday"), ignoreCase: true, out Weekday named)
@@ -109,9 +109,9 @@ internal static class OpeningTimes
                 : null;
     }
 
-    private static JsonObject? Exception(JsonObject period, Mending mending) =>
-        OcpiTimes.Mend(period.Text("period_begin"), mending) is { } begin
-        && OcpiTimes.Mend(period.Text("period_end"), mending) is { } end
+    private static JsonObject? Exception(JsonObject period, RecordLog log) =>
+        OcpiTimes.Normalize(period.Text("period_begin"), log) is { } begin
+        && OcpiTimes.Normalize(period.Text("period_end"), log) is { } end
             ? new JsonObject { ["period_begin"] = begin, ["period_end"] = end }
             : null;
 }

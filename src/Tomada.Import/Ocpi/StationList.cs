@@ -7,22 +7,23 @@ using Tomada.Routing;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>A plug and what charging at it costs.</summary>
-/// <param name="Plug">What it is.</param>
-/// <param name="Prices">Its price lists, each for its time; empty: nobody says.</param>
+/// <summary>A connector and its tariffs.</summary>
+/// <param name="Plug">The connector.</param>
+/// <param name="Prices">Its tariffs, each with a validity period; empty if it has none.</param>
 public sealed record StationPlug(PlannerConnector Plug, ImmutableArray<PriceList> Prices)
 {
-    /// <summary>What holds at a time; one for contracts alone goes before one for everybody.
+    /// <summary>
+    /// Returns the tariff valid at a time, preferring REGULAR to one without a type.
     /// </summary>
     public PriceList? PriceAt(Timestamp time) => Prices
         .Where(each => each.HoldsAt(time)).MaxBy(each => each.Type is not null);
 }
 
-/// <summary>An EVSE as a file says it.</summary>
+/// <summary>An EVSE read from a file.</summary>
 public sealed record StationEvse(
     EvseId Id, ImmutableArray<StationPlug> Plugs, EvseStates States);
 
-/// <summary>A location as a file says it.</summary>
+/// <summary>A location read from a file.</summary>
 public sealed record StationSite(
     LocationId Id,
     string? Name,
@@ -33,13 +34,17 @@ public sealed record StationSite(
     ImmutableArray<StationEvse> Evses);
 
 /// <summary>
-/// The stations and price lists of files, as 'plan' and 'company publish' use them. They pass the
-/// rules of the import first, so a file means the same to every command.
+/// The locations and tariffs of a station folder, for 'plan' and 'company publish'. They pass
+/// through the import rules first, so every command reads a file the same way.
 /// </summary>
 public sealed class StationList
 {
     public const string LocationsFile = "locations.json";
     public const string TariffsFile = "tariffs.json";
+
+    private const string OtherCompany = "belongs to another company";
+    private const string InvalidId = "ID cannot be converted to a Tomada ID";
+    private const string DuplicateId = "duplicate ID after conversion to a Tomada ID";
 
     private readonly SortedDictionary<string, int> _leftOut = new(StringComparer.Ordinal);
     private readonly Dictionary<(CompanyId Company, string Id), PriceList> _prices = [];
@@ -51,17 +56,17 @@ public sealed class StationList
     {
     }
 
-    /// <summary>What was left out, and how often each reason was.</summary>
+    /// <summary>How many items were skipped, by reason.</summary>
     public IReadOnlyDictionary<string, int> LeftOut => _leftOut;
 
-    /// <summary>Every price list that can be told before a charge.</summary>
+    /// <summary>The tariffs whose price can be computed before charging.</summary>
     public IEnumerable<PriceList> Prices => _prices.Values;
 
     public List<StationSite> Sites { get; } = [];
 
     /// <summary>Reads a folder with both files, or a file of locations.</summary>
-    /// <param name="path">The folder or file; prices are in it or in tariffs.json beside.</param>
-    /// <param name="company">Whose records alone are taken; null: everybody's.</param>
+    /// <param name="path">The folder or file. A tariffs.json next to it is also read.</param>
+    /// <param name="company">The only company to read; null reads all.</param>
     /// <exception cref="UserException">A file cannot be read.</exception>
     public static StationList Read(string path, CompanyId? company = null)
     {
@@ -77,7 +82,7 @@ public sealed class StationList
         import.Add(OcpiFeed.ReadFile(locations));
         StationList list = new();
         (JsonArray sites, JsonArray prices) = import.Finish();
-        foreach ((string reason, long count) in import.Report.LeftOut)
+        foreach ((string reason, long count, _) in import.Report.LeftOut)
         {
             list._leftOut[reason] = (int)count;
         }
@@ -97,7 +102,9 @@ public sealed class StationList
 
     public void Count(string reason) => _leftOut[reason] = _leftOut.GetValueOrDefault(reason) + 1;
 
-    /// <summary>Ids here have fewer signs than OCPI's: others become hyphens.</summary>
+    /// <summary>
+    /// Converts an OCPI ID to a Tomada name, replacing other characters with hyphens.
+    /// </summary>
     public static string? NameOf(string? id)
     {
         string name = new([.. (id ?? "").ToLowerInvariant().Take(IdRules.NameMax)
@@ -113,16 +120,9 @@ public sealed class StationList
         CompanyId company = CompanyOf(tariff);
         string id = tariff.Text("id")!;
         OcpiTariff prices = import.PricesOf(tariff);
-        string? wrong = only is not null && company != only ? "tariff: another company's"
-            : NameOf(id) is null ? "tariff: its id has none of the signs of ids here"
-            : prices.Elements.Any(each => each.Restrictions is { NeedsCurrent: true })
-                ? "tariff: it depends on the current, which nobody knows before the charge"
-            : !_priceNames.Add(new TariffId(company, NameOf(id)!))
-                ? "tariff: another one has its id, but for signs that ids here do not have"
-            : null;
-        if (wrong is not null)
+        if (WhyNotTariff(company, NameOf(id), prices, only) is { } reason)
         {
-            Count(wrong);
+            Count($"tariff: {reason}");
             return;
         }
 
@@ -134,14 +134,9 @@ public sealed class StationList
     {
         CompanyId company = CompanyOf(location);
         string? name = NameOf(location.Text("id"));
-        string? wrong = only is not null && company != only ? "location: another company's"
-            : name is null ? "location: its id has none of the signs of ids here"
-            : !_siteNames.Add(new LocationId(company, name))
-                ? "location: another one has its id, but for signs that ids here do not have"
-            : null;
-        if (wrong is not null)
+        if (WhyNotSite(company, name, only) is { } reason)
         {
-            Count(wrong);
+            Count($"location: {reason}");
             return;
         }
 
@@ -166,18 +161,64 @@ public sealed class StationList
             .. evse["connectors"]!.AsArray().Select(each => ReadPlug(each!.AsObject(), company))
                 .OfType<StationPlug>(),
         ];
-        string? wrong = name is null ? "EVSE: its uid has none of the signs of ids here"
-            : plugs.IsEmpty ? "EVSE: no plug that a car here has"
-            : !_evseNames.Add(new EvseId(company, name))
-                ? "EVSE: another one has its uid, but for signs that ids here do not have"
-            : null;
-        if (wrong is not null)
+        if (WhyNotEvse(company, name, plugs.Length) is { } reason)
         {
-            Count(wrong);
+            Count($"EVSE: {reason}");
             return null;
         }
 
         return new StationEvse(new EvseId(company, name!), plugs, EvseStates.Of(evse));
+    }
+
+    private string? WhyNotTariff(
+        CompanyId company, string? name, OcpiTariff prices, CompanyId? only)
+    {
+        if (only is not null && company != only)
+        {
+            return OtherCompany;
+        }
+
+        if (name is null)
+        {
+            return InvalidId;
+        }
+
+        if (prices.Elements.Any(each => each.Restrictions is { NeedsCurrent: true }))
+        {
+            return "depends on the current, which is unknown before charging";
+        }
+
+        return _priceNames.Add(new TariffId(company, name)) ? null : DuplicateId;
+    }
+
+    private string? WhyNotSite(CompanyId company, string? name, CompanyId? only)
+    {
+        if (only is not null && company != only)
+        {
+            return OtherCompany;
+        }
+
+        if (name is null)
+        {
+            return InvalidId;
+        }
+
+        return _siteNames.Add(new LocationId(company, name)) ? null : DuplicateId;
+    }
+
+    private string? WhyNotEvse(CompanyId company, string? name, int connectors)
+    {
+        if (name is null)
+        {
+            return InvalidId;
+        }
+
+        if (connectors == 0)
+        {
+            return "no supported connector";
+        }
+
+        return _evseNames.Add(new EvseId(company, name)) ? null : DuplicateId;
     }
 
     private StationPlug? ReadPlug(JsonObject connector, CompanyId company)
@@ -194,7 +235,7 @@ public sealed class StationList
         decimal power = connector.Number("max_electric_power") ?? 0;
         if (standard == default || power > RoutingLimits.PowerMaxW)
         {
-            Count("connector: no plug that a car here has");
+            Count("connector: unsupported standard or power");
             return null;
         }
 
@@ -210,15 +251,15 @@ public sealed class StationList
             string id = each?.ToString().Trim().ToUpperInvariant() ?? "";
             if (!_prices.TryGetValue((company, id), out PriceList? found))
             {
-                Count("connector: a price list that it names is not there");
+                Count("connector: refers to a missing tariff");
             }
             else if (!found.IsForRoaming)
             {
-                Count($"connector: a price list for other drivers ({found.Type})");
+                Count($"connector: tariff of type {found.Type} is not for roaming");
             }
             else if (all.Exists(found.Disputes))
             {
-                Count("connector: two price lists hold at once, so its price is not known");
+                Count("connector: no price, because two tariffs are valid at the same time");
                 return [];
             }
             else

@@ -2,13 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>The planned states of an EVSE: OCPI 2.2.1, 8.4.22.</summary>
+/// <summary>Normalizes an EVSE's status_schedule (OCPI 2.2.1, 8.4.22).</summary>
 internal static class StatusSchedule
 {
     private const string Name = "status_schedule";
 
-    /// <summary>Corrects it in place; a period that cannot be read is left out.</summary>
-    public static void Mend(JsonObject evse, Mending mending)
+    /// <summary>Corrects it in place and skips invalid periods.</summary>
+    public static void Normalize(JsonObject evse, RecordLog log)
     {
         if (evse[Name] is null)
         {
@@ -16,16 +16,16 @@ internal static class StatusSchedule
         }
 
         JsonArray periods = [];
-        foreach (JsonObject each in evse.Objects(Name, mending))
+        foreach (JsonObject each in evse.Objects(Name, log))
         {
             JsonObject period = each.DeepClone().AsObject();
-            OcpiShape.Period.Tidy(period, mending);
+            OcpiShape.Period.Tidy(period, log);
             string? status = period.Text("status")?.Trim().ToUpperInvariant();
-            if (OcpiTimes.Mend(period.Text("period_begin"), mending) is not { } begin
+            if (OcpiTimes.Normalize(period.Text("period_begin"), log) is not { } begin
                 || status is null)
             {
-                mending.LeftOut(
-                    "EVSE: a planned state without a begin or a status was left out",
+                log.Skip(
+                    "EVSE: status_schedule period without a begin or status skipped",
                     each.ToJsonString());
                 continue;
             }
@@ -33,7 +33,7 @@ internal static class StatusSchedule
             period["status"] = status;
             period["period_begin"] = begin;
             OpeningTimes.Put(
-                period, "period_end", OcpiTimes.Mend(period.Text("period_end"), mending));
+                period, "period_end", OcpiTimes.Normalize(period.Text("period_end"), log));
             periods.Add((JsonNode)period);
         }
 

@@ -4,14 +4,13 @@ using Tomada.Ledger;
 
 namespace Tomada.Import.Ocpi;
 
-/// <summary>A file with one price list as OCPI writes it.</summary>
+/// <summary>Reads a file with a single OCPI tariff.</summary>
 public static class TariffFile
 {
-    /// <summary>The list and its prices; what was not plain in it is said.</summary>
-    /// <param name="feed">What the file holds.</param>
-    /// <param name="name">What it is called.</param>
-    /// <exception cref="UserException">There is none, or none that can be priced exactly.
-    /// </exception>
+    /// <summary>Returns the tariff and its prices, and prints a note for each correction.</summary>
+    /// <param name="feed">The file's content.</param>
+    /// <param name="name">The file's name, for messages.</param>
+    /// <exception cref="UserException">It has no tariff that can be priced exactly.</exception>
     public static (JsonObject Tariff, OcpiTariff Prices) Read(OcpiFeed feed, string name)
     {
         JsonObject[] all = [.. feed.Records.Where(JsonFields.IsWellFormed)
@@ -19,26 +18,26 @@ public static class TariffFile
         if (all is not [var only])
         {
             throw UserException.Configuration(all.Length == 0
-                ? $"{name}: no price list is in it: an object with 'currency' and 'elements'"
-                : $"{name}: {all.Length} price lists are in it; put one into a file of its own");
+                ? $"{name}: no tariff found. Expected an object with 'currency' and 'elements'."
+                : $"{name}: found {all.Length} tariffs. Put the one you want in its own file.");
         }
 
         ImportReport report = new("tariffs");
         JsonObject tariff = only.DeepClone().AsObject();
-        if (TariffNormalizer.Mend(tariff, new Mending(report, name), out string? why)
+        if (TariffNormalizer.Normalize(tariff, new RecordLog(report, name), out string? why)
             is not { } prices)
         {
             throw UserException.Configuration($"{name}: {why}");
         }
 
-        foreach ((string rule, long _) in report.Corrections)
+        foreach (ReportEntry entry in report.Corrections)
         {
-            Console.Error.WriteLine($"note: {rule}");
+            Console.Error.WriteLine($"note: {entry.Rule}");
         }
 
-        foreach ((string field, long _) in report.NotApplied)
+        foreach (ReportEntry entry in report.NotApplied)
         {
-            Console.Error.WriteLine($"note: not applied: {field}");
+            Console.Error.WriteLine($"note: field without effect: {entry.Rule}");
         }
 
         return (tariff, prices);

@@ -6,15 +6,15 @@ using Tomada.Ledger;
 namespace Tomada.Import.Ocpi;
 
 /// <summary>
-/// Makes an OCPI 2.2.1 Tariff of what feeds and people call one. A price must be what its list
-/// says: whatever has a say in it and is not understood makes the list none, by that field's name.
+/// Converts a tariff to a valid OCPI 2.2.1 Tariff. If an unknown field could affect the price, the
+/// tariff is rejected and the error names the field.
 /// </summary>
 internal static class TariffNormalizer
 {
-    /// <summary>As many decimals as a price has on the ledger.</summary>
+    /// <summary>The number of decimals that a price has on the ledger.</summary>
     private const int PriceDigits = 6;
 
-    /// <summary>What a binary fraction adds to a number with so few decimals.</summary>
+    /// <summary>The rounding error that binary floating point adds to a price.</summary>
     private const decimal Noise = 0.000_000_001m;
 
     private static readonly HashSet<string> s_types = new(StringComparer.Ordinal)
@@ -22,20 +22,20 @@ internal static class TariffNormalizer
         "AD_HOC_PAYMENT", "PROFILE_CHEAP", "PROFILE_FAST", "PROFILE_GREEN", "REGULAR",
     };
 
-    /// <summary>Other words for a field that leave no doubt.</summary>
+    /// <summary>Unambiguous misspellings of field names.</summary>
     private static readonly (string Other, string Name)[] s_singulars =
         [("restriction", "restrictions"), ("price_component", "price_components")];
 
-    /// <summary>Corrects a price list; its owner and id are not looked at.</summary>
+    /// <summary>Corrects a tariff. It does not check the owner or the ID.</summary>
     /// <param name="tariff">Changed in place.</param>
-    /// <param name="mending">Counts.</param>
+    /// <param name="log">Counts the corrections.</param>
     /// <param name="refusal">Why it cannot be priced exactly; null when it can.</param>
-    public static OcpiTariff? Mend(JsonObject tariff, Mending mending, out string? refusal)
+    public static OcpiTariff? Normalize(JsonObject tariff, RecordLog log, out string? refusal)
     {
         refusal = null;
         try
         {
-            OcpiShape.Tariff.Tidy(tariff, mending);
+            OcpiShape.Tariff.Tidy(tariff, log);
             RequireNoPart(tariff);
             Upper(tariff, "currency");
             if (tariff.Text("currency") is { } currency && !Currencies.Has(currency))
@@ -47,22 +47,22 @@ internal static class TariffNormalizer
             Upper(tariff, "type");
             if (tariff.Text("type") is { } type && !s_types.Contains(type))
             {
-                throw new FormatException($"type: '{type}' is none of OCPI's");
+                throw new FormatException($"type: '{type}' is not a TariffType such as REGULAR");
             }
 
             foreach (string name in (string[])["start_date_time", "end_date_time"])
             {
-                Time(tariff, name, mending);
+                Time(tariff, name, log);
             }
 
             JsonArray elements = List(tariff, "elements");
             for (int i = 0; i < elements.Count; i++)
             {
-                Element(elements[i], $"elements[{i + 1}]", mending);
+                Element(elements[i], $"elements[{i + 1}]", log);
             }
 
-            Limits(tariff, mending);
-            OcpiShape.Tariff.CountKept(tariff, mending);
+            Limits(tariff, log);
+            OcpiShape.Tariff.CountIgnored(tariff, log);
             using JsonDocument document = JsonDocument.Parse(tariff.ToJsonString());
             return OcpiTariffJson.TryRead(
                 document.RootElement, out OcpiTariff? read, out refusal) ? read : null;
@@ -74,7 +74,7 @@ internal static class TariffNormalizer
         }
     }
 
-    /// <summary>A part of an element that stands at the list itself would not be seen.</summary>
+    /// <summary>Rejects element fields at the top level, where they would have no effect.</summary>
     private static void RequireNoPart(JsonObject tariff)
     {
         foreach (string name in OcpiShape.Tariff.Unknown(tariff))
@@ -84,12 +84,12 @@ internal static class TariffNormalizer
                 || !OcpiShape.Element.Unknown(alone).Any()
                 || !OcpiShape.Restrictions.Unknown(alone).Any())
             {
-                throw new FormatException($"{name}: belongs into an element, not beside them");
+                throw new FormatException($"{name}: this field belongs inside an element; move it");
             }
         }
     }
 
-    private static void Element(JsonNode? json, string where, Mending mending)
+    private static void Element(JsonNode? json, string where, RecordLog log)
     {
         JsonObject element = Object(json, where);
         foreach ((string other, string name) in s_singulars)
@@ -98,19 +98,19 @@ internal static class TariffNormalizer
             {
                 element.Remove(other);
                 element[name] = value;
-                mending.Did($"element: '{other}' was taken for '{name}'");
+                log.Correct($"element: '{other}' renamed to '{name}'");
             }
         }
 
-        Tidy(OcpiShape.Element, element, where, mending);
+        Tidy(OcpiShape.Element, element, where, log);
         foreach (JsonNode? each in List(element, "price_components"))
         {
             JsonObject component = Object(each, $"{where}.price_components");
-            Tidy(OcpiShape.Component, component, $"{where}.price_components", mending);
+            Tidy(OcpiShape.Component, component, $"{where}.price_components", log);
             Upper(component, "type");
-            Number(component, "price", PriceDigits, mending);
-            Number(component, "vat", 4, mending);
-            Number(component, "step_size", 0, mending);
+            Number(component, "price", PriceDigits, log);
+            Number(component, "vat", 4, log);
+            Number(component, "step_size", 0, log);
         }
 
         if (element["restrictions"] is { } given)
@@ -123,13 +123,13 @@ internal static class TariffNormalizer
                 element["restrictions"] = restrictions;
             }
 
-            Restrict(restrictions, $"{where}.restrictions", mending);
+            Restrict(restrictions, $"{where}.restrictions", log);
         }
     }
 
-    private static void Restrict(JsonObject restrictions, string where, Mending mending)
+    private static void Restrict(JsonObject restrictions, string where, RecordLog log)
     {
-        Tidy(OcpiShape.Restrictions, restrictions, where, mending);
+        Tidy(OcpiShape.Restrictions, restrictions, where, log);
         Upper(restrictions, "reservation");
         foreach (string name in restrictions.Select(each => each.Key).ToArray())
         {
@@ -137,11 +137,11 @@ internal static class TariffNormalizer
             {
                 case "start_time" or "end_time":
                     restrictions[name] = OcpiTimes.TimeOfDay(restrictions.Text(name))
-                        ?? throw Wrong(restrictions, name, "a time of day as 17:05");
+                        ?? throw Wrong(restrictions, name, "a time of day such as 17:05");
                     break;
                 case "start_date" or "end_date":
                     restrictions[name] = OcpiTimes.Date(restrictions.Text(name))
-                        ?? throw Wrong(restrictions, name, "a date as 2026-11-23");
+                        ?? throw Wrong(restrictions, name, "a date such as 2026-11-23");
                     break;
                 case "day_of_week":
                     restrictions[name] = Days(restrictions);
@@ -149,10 +149,10 @@ internal static class TariffNormalizer
                 case "reservation":
                     break;
                 case "min_duration" or "max_duration":
-                    Number(restrictions, name, 0, mending);
+                    Number(restrictions, name, 0, log);
                     break;
                 default:
-                    Number(restrictions, name, 3, mending);
+                    Number(restrictions, name, 3, log);
                     break;
             }
         }
@@ -168,42 +168,42 @@ internal static class TariffNormalizer
             days.Add((JsonNode)(Enum.GetNames<Weekday>().Contains(
                 text, StringComparer.OrdinalIgnoreCase)
                     ? text
-                    : throw Wrong(restrictions, "day_of_week", "days as MONDAY")));
+                    : throw Wrong(restrictions, "day_of_week", "a list of days such as MONDAY")));
         }
 
         return days;
     }
 
     /// <summary>
-    /// OCPI says a limit without and with taxes. One number says both where no tax is known.
+    /// Normalizes the limits. A single number is allowed only if there is no VAT.
     /// </summary>
-    private static void Limits(JsonObject tariff, Mending mending)
+    private static void Limits(JsonObject tariff, RecordLog log)
     {
         foreach (string name in (string[])["min_price", "max_price"])
         {
             if (tariff[name] is JsonObject both)
             {
-                Tidy(OcpiShape.Price, both, name, mending);
+                Tidy(OcpiShape.Price, both, name, log);
                 foreach (string part in both.Select(each => each.Key).ToArray())
                 {
                     if (part != "taxes")
                     {
-                        Number(both, part, PriceDigits, mending);
+                        Number(both, part, PriceDigits, log);
                     }
                 }
             }
             else if (tariff[name] is not null)
             {
-                Number(tariff, name, PriceDigits, mending);
+                Number(tariff, name, PriceDigits, log);
                 if (HasTaxes(tariff))
                 {
                     throw Wrong(
-                        tariff, name, "an object with excl_vat and incl_vat where taxes are said");
+                        tariff, name, "an object with excl_vat and incl_vat, which VAT requires");
                 }
 
                 decimal limit = tariff.Number(name)!.Value;
                 tariff[name] = new JsonObject { ["excl_vat"] = limit, ["incl_vat"] = limit };
-                mending.Did($"tariff: '{name}' was one number, and no tax is known", $"{limit}");
+                log.Correct($"tariff: numeric '{name}' used with and without VAT", $"{limit}");
             }
         }
     }
@@ -212,18 +212,18 @@ internal static class TariffNormalizer
         element => List(element!.AsObject(), "price_components").Any(
             each => each!.AsObject().Number("vat") is > 0));
 
-    private static void Tidy(RecordShape shape, JsonObject part, string where, Mending mending)
+    private static void Tidy(RecordShape shape, JsonObject part, string where, RecordLog log)
     {
-        shape.Tidy(part, mending);
+        shape.Tidy(part, log);
         if (shape.Unknown(part).FirstOrDefault() is { } unknown)
         {
-            throw new FormatException($"{where}.{unknown}: is no field of OCPI's, and may change "
-                + "the price");
+            throw new FormatException(
+                $"{where}.{unknown}: unknown field that could affect the price; remove it");
         }
     }
 
-    /// <summary>Writes a number in digits alone, as the tariff engine reads it exactly.</summary>
-    private static void Number(JsonObject part, string name, int digits, Mending mending)
+    /// <summary>Rewrites a number without an exponent, so that it is read exactly.</summary>
+    private static void Number(JsonObject part, string name, int digits, RecordLog log)
     {
         if (part[name] is not { } given)
         {
@@ -232,13 +232,13 @@ internal static class TariffNormalizer
 
         string text = part.Text(name)?.Trim() ?? "";
 
-        // 1,234 may be a thousand or hardly more than one.
+        // "1,234" is ambiguous: the comma can separate thousands or decimals.
         int comma = text.IndexOf(',', StringComparison.Ordinal);
         bool isClear = comma < 0 || text.Length - comma - 1 != 3
             || text.StartsWith("0,", StringComparison.Ordinal);
         if (!isClear || part.Number(name) is not { } number)
         {
-            throw Wrong(part, name, "a number as 0.45");
+            throw Wrong(part, name, "a number such as 0.45");
         }
 
         decimal rounded = Math.Round(number, digits);
@@ -246,7 +246,7 @@ internal static class TariffNormalizer
         string plain = number.ToString("0.############", CultureInfo.InvariantCulture);
         if (given.GetValueKind() != JsonValueKind.Number)
         {
-            mending.Did("tariff: a number was written as a text", $"{name} {text}");
+            log.Correct("tariff: string converted to a number", $"{name} {text}");
         }
 
         if (text != plain || given.GetValueKind() != JsonValueKind.Number)
@@ -255,12 +255,12 @@ internal static class TariffNormalizer
         }
     }
 
-    private static void Time(JsonObject tariff, string name, Mending mending)
+    private static void Time(JsonObject tariff, string name, RecordLog log)
     {
         if (tariff[name] is not null)
         {
-            tariff[name] = OcpiTimes.Mend(tariff.Text(name), mending)
-                ?? throw Wrong(tariff, name, "a time as 2026-11-23T12:00:00Z");
+            tariff[name] = OcpiTimes.Normalize(tariff.Text(name), log)
+                ?? throw Wrong(tariff, name, "a timestamp such as 2026-11-23T12:00:00Z");
         }
     }
 
@@ -273,7 +273,7 @@ internal static class TariffNormalizer
         }
     }
 
-    /// <summary>A list, or the one item that stands for a list of it.</summary>
+    /// <summary>Returns an array, wrapping a single object in one.</summary>
     private static JsonArray List(JsonObject part, string name)
     {
         switch (part[name])
@@ -285,12 +285,12 @@ internal static class TariffNormalizer
                 part[name] = only;
                 return only;
             default:
-                throw new FormatException($"{name}: a list is missing");
+                throw new FormatException($"{name}: expected an array");
         }
     }
 
     private static JsonObject Object(JsonNode? json, string where) =>
-        json as JsonObject ?? throw new FormatException($"{where}: an object is missing");
+        json as JsonObject ?? throw new FormatException($"{where}: expected an object");
 
     private static FormatException Wrong(JsonObject part, string name, string allowed) =>
         new($"{name}: {part[name]?.ToJsonString()} is not {allowed}");

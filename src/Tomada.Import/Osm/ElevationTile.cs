@@ -45,7 +45,7 @@ internal sealed class ElevationTile
         return side is 1_201 or 3_601 && heights.Length == side * side * sizeof(short)
             ? new ElevationTile(heights, side - 1, south, west)
             : throw new OsmUnreadableException(
-                $"{path} has {heights.Length} bytes: a tile has 1201 or 3601 heights a side");
+                $"{path} has {heights.Length} bytes, which is not the size of an SRTM tile");
     }
 
     /// <summary>

@@ -17,14 +17,14 @@ internal static partial class Inclines
     {
         if (text is "up" or "down" or "up/down")
         {
-            report.Correct("incline without an amount not applied", "way", way);
+            report.Correct("incline without a value ignored", "way", way);
             return null;
         }
 
         double? permille = Permille(text);
         if (permille is null || Math.Abs(permille.Value) > SteepestPermille)
         {
-            report.Correct("incline that is no slope of a road not applied", "way", way, text);
+            report.Correct("invalid or implausible incline ignored", "way", way, text);
             return null;
         }
 

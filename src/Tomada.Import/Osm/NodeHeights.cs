@@ -22,7 +22,7 @@ internal static class NodeHeights
             string path = Path.Combine(tiles.FullName, name);
             if (!File.Exists(path))
             {
-                report.Correct("elevation tile missing: no heights there", name);
+                report.Correct("elevation tile missing", name);
                 continue;
             }
 
@@ -33,7 +33,7 @@ internal static class NodeHeights
                 if (float.IsNaN(heights[node]))
                 {
                     report.Correct(
-                        "node at a gap of its elevation tile: no height", "node", data.IdOf(node));
+                        "node without elevation: gap in its tile", "node", data.IdOf(node));
                 }
             }
         }

@@ -1,16 +1,50 @@
+using Tomada.Common;
 using Tomada.Routing;
 
 namespace Tomada.Import.Osm;
 
-/// <summary><c>tomada import osm</c>: a map file becomes a road graph.</summary>
+/// <summary>Converts an OpenStreetMap extract to a road graph.</summary>
 public static class OsmImport
 {
-    /// <param name="name">What the file is called.</param>
-    /// <param name="file">The file.</param>
-    /// <param name="isBrazil">Whose speed limits hold where none is stated.</param>
-    /// <param name="report">Where everything is counted.</param>
-    /// <param name="progress">Is told from time to time how far it is.</param>
-    /// <param name="tiles">A folder of elevation tiles, or null.</param>
+    /// <summary>Reads a map and writes its graph. Nothing is written if reading fails.</summary>
+    /// <exception cref="UserException">The map cannot be read, or the write failed.</exception>
+    public static ImportReport Run(
+        FileInfo map, FileInfo target, bool isBrazil, DirectoryInfo? tiles,
+        Action<string> progress)
+    {
+        if (tiles is { Exists: false })
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"--heights: {tiles} is not a directory. Pass a directory of SRTM .hgt files.");
+        }
+
+        if (!map.Exists)
+        {
+            throw UserException.Failed($"the file {map} does not exist. Check the path.");
+        }
+
+        ImportReport report = new("ways");
+        try
+        {
+            using FileStream stream = map.OpenRead();
+            RoadGraph graph = Read(map.Name, stream, isBrazil, report, progress, tiles);
+            OutputFile.Write(target.FullName, RoadGraphFile.Write(graph).Span);
+            return report;
+        }
+        catch (Exception unreadable) when (unreadable
+            is OsmUnreadableException or IOException or UnauthorizedAccessException)
+        {
+            throw UserException.Failed(unreadable.Message);
+        }
+    }
+
+    /// <param name="name">The file's name, whose extension selects the format.</param>
+    /// <param name="file">The file's content.</param>
+    /// <param name="isBrazil">Whether default speed limits are Brazil's or Europe's.</param>
+    /// <param name="report">Receives the counts.</param>
+    /// <param name="progress">Receives progress messages.</param>
+    /// <param name="tiles">A directory of elevation tiles, or null.</param>
     /// <exception cref="OsmUnreadableException">It cannot be read, or is too large.</exception>
     public static RoadGraph Read(
         string name,
@@ -21,8 +55,8 @@ public static class OsmImport
         DirectoryInfo? tiles = null)
     {
         OsmData data = new OsmReader(isBrazil, report) { Progress = progress }.Read(name, file);
-        progress?.Invoke(FormattableString.Invariant(
-            $"{data.NodeCount} nodes and {data.Roads.Count} roads read; building the graph"));
+        progress?.Invoke($"Read {Display.Count(data.NodeCount, "node")} and "
+            + $"{Display.Count(data.Roads.Count, "road")}. Building the graph.");
         return RoadNetwork.Build(data, report, tiles);
     }
 }

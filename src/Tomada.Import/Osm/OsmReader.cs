@@ -42,7 +42,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         return name.EndsWith(".osm", StringComparison.OrdinalIgnoreCase)
             ? new XmlOsmStreamSource(file)
             : throw new OsmUnreadableException(
-                "allowed are files named .osm.pbf, .osm.gz and .osm");
+                "unknown file type. The name must end with .osm.pbf, .osm.gz or .osm.");
     }
 
     /// <exception cref="OsmUnreadableException">It cannot be read, or is too large.</exception>
@@ -80,7 +80,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         if (_data.NodeCount == 0 || _data.Roads.Count == 0)
         {
             throw new OsmUnreadableException(
-                $"{name}: {objects} objects, and no road that cars use among them");
+                $"{name}: none of its {objects} objects is a road for cars. Check the extract.");
         }
 
         _data.Sort();
@@ -107,7 +107,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
                 AddRelation(id, members, tags);
                 break;
             default:
-                report.Correct("object without an id or content left aside", $"{each.Type}");
+                report.Correct("object without an ID or content skipped", $"{each.Type}");
                 break;
         }
     }
@@ -116,14 +116,14 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
     {
         if (!(Math.Abs(latitude) <= 90 && Math.Abs(longitude) <= 180))
         {
-            report.Correct("node off the earth left aside", "node", id);
+            report.Correct("node with invalid coordinates skipped", "node", id);
             return;
         }
 
         if (_data.NodeCount == OsmLimits.NodesMax)
         {
             throw new OsmUnreadableException(
-                $"it has more than {OsmLimits.NodesMax} nodes: cut a region out of it first");
+                $"more than {OsmLimits.NodesMax:N0} nodes. Extract a smaller region first.");
         }
 
         _data.AddNode(
@@ -151,7 +151,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         report.Read++;
         if (tags is null || nodes.Length < 2)
         {
-            report.Refuse("way that is no road", "way", id);
+            report.Refuse("not a road", "way", id);
             return;
         }
 
@@ -160,7 +160,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
             if (_data.Roads.Count == OsmLimits.WaysMax)
             {
                 throw new OsmUnreadableException(
-                    $"it has more than {OsmLimits.WaysMax} roads: cut a region out of it first");
+                    $"more than {OsmLimits.WaysMax:N0} roads. Extract a smaller region first.");
             }
 
             report.Written++;
@@ -179,14 +179,14 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
             && !tags.TryGetValue("restriction", out value))
         {
             report.Correct(
-                "turn restriction by hour or for other vehicles not applied", "relation", id);
+                "turn restriction ignored: conditional or for other vehicles", "relation", id);
             return;
         }
 
         if (tags.TryGetValue("except", out string except)
             && except.Split(';').Any(each => each.Trim() is "motorcar" or "motor_vehicle"))
         {
-            report.Correct("turn restriction that excepts cars not applied", "relation", id);
+            report.Correct("turn restriction ignored: cars are exempt", "relation", id);
             return;
         }
 
@@ -194,7 +194,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         if (!isOnly && !value.StartsWith("no_", StringComparison.Ordinal))
         {
             report.Correct(
-                "turn restriction of an unknown kind not applied", "relation", id, value);
+                "turn restriction ignored: unknown type", "relation", id, value);
             return;
         }
 
@@ -203,13 +203,13 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         long[] via = Ids(members, "via", OsmGeoType.Node);
         if (Ids(members, "via", OsmGeoType.Way).Length > 0)
         {
-            report.Correct("turn restriction over a whole way not applied", "relation", id);
+            report.Correct("turn restriction ignored: via is a way", "relation", id);
         }
         else if (from.Length is 0 or > OsmLimits.RestrictionWaysMax || via.Length != 1
             || to.Length is 0 or > OsmLimits.RestrictionWaysMax
             || _data.Restrictions.Count == OsmLimits.RestrictionsMax)
         {
-            report.Correct("turn restriction that is not whole not applied", "relation", id);
+            report.Correct("turn restriction ignored: incomplete", "relation", id);
         }
         else
         {

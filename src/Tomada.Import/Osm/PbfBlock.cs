@@ -140,7 +140,7 @@ internal sealed class PbfBlock
 
         if (latitudes.Count != ids.Count || longitudes.Count != ids.Count)
         {
-            throw new OsmUnreadableException("a block has nodes without a place");
+            throw new OsmUnreadableException("damaged file: nodes without coordinates");
         }
 
         int at = 0;
@@ -212,7 +212,7 @@ internal sealed class PbfBlock
 
         if (roles.Count != members.Count || types.Count != members.Count)
         {
-            throw new OsmUnreadableException("a block has members without a role or a kind");
+            throw new OsmUnreadableException("damaged file: members without a role or type");
         }
 
         return new Relation
@@ -262,7 +262,7 @@ internal sealed class PbfBlock
 
         if (number < 0 || number >= _texts.Count)
         {
-            throw new OsmUnreadableException("a block names a text that it does not have");
+            throw new OsmUnreadableException("damaged file: invalid string index");
         }
 
         string text = System.Text.Encoding.UTF8.GetString(_texts[(int)number]);

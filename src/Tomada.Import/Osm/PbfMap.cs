@@ -43,13 +43,13 @@ internal static class PbfMap
     {
         if (length < 0 || length > most)
         {
-            throw new OsmUnreadableException("a block has no sound length: it is no .osm.pbf");
+            throw new OsmUnreadableException("invalid block length; this is not a .osm.pbf file");
         }
 
         byte[] bytes = new byte[length];
         return file.ReadAtLeast(bytes, length, throwOnEndOfStream: false) == length
             ? bytes
-            : throw new OsmUnreadableException("the file ends within a block: it is cut short");
+            : throw new OsmUnreadableException("the file is truncated. Download it again.");
     }
 
     private static (string Kind, int Size) Header(byte[] header)
@@ -81,12 +81,12 @@ internal static class PbfMap
                 case 3:
                     return Inflate(fields.Bytes.ToArray());
                 case 4 or 5 or 6 or 7:
-                    throw new OsmUnreadableException("it is packed with another method than zlib; "
-                        + "write it again with 'osmium cat -f pbf,pbf_compression=zlib'");
+                    throw new OsmUnreadableException("only zlib compression is supported. "
+                        + "Convert the file with 'osmium cat -f pbf,pbf_compression=zlib'.");
             }
         }
 
-        throw new OsmUnreadableException("a block is empty");
+        throw new OsmUnreadableException("damaged file: empty block");
     }
 
     private static byte[] Inflate(byte[] packed)
@@ -119,7 +119,7 @@ internal static class PbfMap
         {
             if (fields.Field == 4 && fields.Text() is var needed && !s_known.Contains(needed))
             {
-                throw new OsmUnreadableException($"it needs '{needed}', which is not known here");
+                throw new OsmUnreadableException($"unsupported PBF feature '{needed}'");
             }
         }
     }

@@ -9,7 +9,7 @@ namespace Tomada.Import.Osm;
 /// </summary>
 internal ref struct ProtoFields(ReadOnlySpan<byte> message)
 {
-    private const string Cut = "a message ends within a field";
+    private const string Cut = "damaged file: truncated field";
 
     private ReadOnlySpan<byte> _rest = message;
 
@@ -50,7 +50,7 @@ internal ref struct ProtoFields(ReadOnlySpan<byte> message)
                 Number = BinaryPrimitives.ReadUInt32LittleEndian(Take(4));
                 break;
             default:
-                throw new OsmUnreadableException("a message has a field of an unknown kind");
+                throw new OsmUnreadableException("damaged file: unknown field type");
         }
 
         return true;

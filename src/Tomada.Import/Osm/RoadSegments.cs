@@ -96,14 +96,14 @@ internal sealed class RoadSegments
         if (number < 0)
         {
             _report.Correct(
-                "road cut where the file lacks a node", "node", id);
+                "road split at a node missing from the file", "node", id);
             return -1;
         }
 
         if (_data.Closed.Contains(id))
         {
             _report.Correct(
-                "road cut at a bollard or a closed gate",
+                "road split at a bollard or a closed gate",
                 "node", id);
             return -1;
         }
@@ -163,7 +163,7 @@ internal sealed class RoadSegments
             if (end - start < 2)
             {
                 _report.Correct(
-                    "stretch from a node to itself left aside",
+                    "segment from a node to itself skipped",
                     "way", road.Id);
                 return;
             }

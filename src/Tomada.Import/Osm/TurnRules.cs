@@ -51,7 +51,7 @@ internal sealed class TurnRules
             else
             {
                 report.Correct(
-                    "turn restriction at no junction of its ways not applied",
+                    "turn restriction ignored: via is not an end of its ways",
                     "relation", each.Id);
             }
         }

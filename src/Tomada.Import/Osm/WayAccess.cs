@@ -83,17 +83,17 @@ internal sealed class WayAccess(ImportReport report)
             bool isOfCars = s_keys.Contains(first) || first is "oneway" or "maxspeed";
             if (isOfCars && key.EndsWith(":conditional", StringComparison.Ordinal))
             {
-                report.Correct($"{key}: by hour or weather, not applied", "way", id, tag.Value);
+                report.Correct($"{key} ignored: depends on time or weather", "way", id, tag.Value);
             }
             else if (isOfCars && key.Contains(":lanes", StringComparison.Ordinal))
             {
-                report.Correct($"{key}: by lane, not applied", "way", id, tag.Value);
+                report.Correct($"{key} ignored: applies per lane", "way", id, tag.Value);
             }
             else if (s_sizes.Contains(key) && double.TryParse(
                 tag.Value, NumberStyles.Float, CultureInfo.InvariantCulture, out double metres)
                 && metres < CarSizeM)
             {
-                report.Correct($"{key}: too little for some cars, not applied", "way", id,
+                report.Correct($"{key} ignored: excludes only some cars", "way", id,
                     tag.Value);
             }
         }

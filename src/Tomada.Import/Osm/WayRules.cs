@@ -38,13 +38,13 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
 
         if (Value(tags, "highway") is not { } highway)
         {
-            report.Refuse("way that is no road", "way", id);
+            report.Refuse("not a road", "way", id);
             return null;
         }
 
         if (!RoadClasses.TryFind(highway, out RoadClass found))
         {
-            report.Refuse("road of a class that cars do not use", "way", id, highway);
+            report.Refuse("highway class is not for cars", "way", id, highway);
             return null;
         }
 
@@ -57,14 +57,14 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
 
         if (Value(tags, "service") is { } service && s_closedServices.Contains(service))
         {
-            report.Refuse("driveway or other way of service to one place", "way", id, service);
+            report.Refuse("driveway or similar service road", "way", id, service);
             return null;
         }
 
         (bool forward, bool backward) = WayAccess.Directions(highway, tags);
         if (!forward && !backward)
         {
-            report.Refuse("road that changes its direction by the hour", "way", id);
+            report.Refuse("road whose direction depends on the time", "way", id);
             return null;
         }
 
@@ -104,7 +104,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
         if (time is null)
         {
             report.Correct(
-                $"ferry without a duration: taken as {FerryKmh} km/h", "way", id);
+                $"ferry without a duration: {FerryKmh} km/h assumed", "way", id);
         }
 
         RoadTraits toll = Value(tags, "toll") == "yes" ? RoadTraits.Toll : RoadTraits.None;
@@ -129,7 +129,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
         else if (said.Trim() == "none" && of.LimitKmh < FastRoadKmh)
         {
             report.Correct(
-                "maxspeed=none on a small road: the class's own taken", "way", id);
+                "maxspeed=none on a minor road: class default used", "way", id);
         }
         else
         {
@@ -137,7 +137,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             if (!isUnderstood)
             {
                 report.Correct(
-                    "maxspeed not understood: the class's own taken", "way", id, said);
+                    "invalid maxspeed: class default used", "way", id, said);
             }
         }
 

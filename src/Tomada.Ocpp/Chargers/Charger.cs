@@ -242,7 +242,7 @@ internal sealed class Charger
             && (order.Connector == 0 || each.Connector == order.Connector)))
         {
             PersonOrders.Answer(_parts.Folder, new PersonAnswer(
-                order.Id, false, "a car charges there; --force does it all the same"));
+                order.Id, false, "a car is charging; add --force to interrupt it"));
             return;
         }
 
@@ -288,7 +288,7 @@ internal sealed class Charger
         }
         catch (Exception full) when (full is IOException or UnauthorizedAccessException)
         {
-            _parts.Odd($"its messages are not kept: {full.Message}");
+            _parts.Odd($"cannot write the message log: {full.Message}");
         }
     }
 

@@ -105,7 +105,7 @@ internal sealed class ChargerParts
     {
         if (_line is not { } line)
         {
-            return Task.FromResult(CallEnd.None("the charger is not connected"));
+            return Task.FromResult(CallEnd.None("the charging station is not connected"));
         }
 
         Order told = order(line.Version);

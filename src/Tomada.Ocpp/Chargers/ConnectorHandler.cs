@@ -79,7 +79,7 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
             }
         }
 
-        parts.Odd($"connector {connector} does not stop: unplug the car, or switch it off");
+        parts.Odd($"connector {connector} does not stop; unplug the car or cut the power");
         Say();
     }
 

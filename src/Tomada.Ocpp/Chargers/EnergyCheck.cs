@@ -2,40 +2,46 @@ using System.Globalization;
 
 namespace Tomada.Ocpp;
 
-/// <summary>Whether what a meter says can be, by the power that its charger has.</summary>
+/// <summary>Checks meter readings against the EVSE's maximum power.</summary>
 internal static class EnergyCheck
 {
-    // Beyond these shares of the charger's power something else than energy was read: a meter that
-    // means kWh says a thousandth, and a full car that stays for a night takes more than that.
+    // The plausible range, as shares of the EVSE's power. A meter that counts kWh reports a
+    // thousandth, and even a full car that stays overnight draws more than that.
     private const double ShareMax = 1.5;
     private const double ShareMin = 0.002;
 
-    // Less than this says nothing.
+    // A shorter transaction can deliver almost no energy.
     private static readonly TimeSpan s_timeMin = TimeSpan.FromMinutes(5);
 
-    /// <summary>What is odd about a transaction; null when nothing is.</summary>
-    /// <param name="ended">With its end.</param>
-    /// <param name="powerMaxW">What its EVSE can deliver.</param>
-    /// <param name="factor">How much faster the ledger clock runs, and cars charge with it.</param>
+    /// <summary>Returns a warning if a transaction's energy is implausible.</summary>
+    /// <param name="ended">A transaction that has ended.</param>
+    /// <param name="powerMaxW">The EVSE's maximum power.</param>
+    /// <param name="factor">How much faster than real time the ledger clock runs.</param>
     public static string? WhyOdd(OcppTransaction ended, int powerMaxW, int factor)
     {
         TimeSpan time = (ended.End!.At - ended.StartedAt) * factor;
         double possibleWh = powerMaxW * time.TotalHours;
         long flowedWh = ended.End.FlowedWh;
-        bool isOdd = flowedWh > (possibleWh * ShareMax) + 1_000
-            || (time > s_timeMin && flowedWh > 0 && flowedWh < possibleWh * ShareMin);
-        return isOdd
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"transaction {ended.Number} says {flowedWh} Wh in {time.TotalMinutes:F0} min at "
-                + $"{powerMaxW} W: is its meter in kWh? ")
-                + "Then say 'tomada ocpp add' again, with --meter-kwh and --keep-password"
-            : null;
+        bool isTooMuch = flowedWh > (possibleWh * ShareMax) + 1_000;
+        bool isTooLittle = time > s_timeMin && flowedWh > 0 && flowedWh < possibleWh * ShareMin;
+        if (!isTooMuch && !isTooLittle)
+        {
+            return null;
+        }
+
+        string advice = isTooMuch
+            ? "That is more than the EVSE can deliver. Check its meter and the CDR."
+            : "If its meter counts kWh, run 'tomada ocpp add' again with --meter-kwh and "
+                + "--keep-password.";
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"transaction {ended.Number} reports {flowedWh} Wh in {time.TotalMinutes:F0} min at "
+            + $"up to {powerMaxW} W. {advice}");
     }
 
     /// <summary>
-    /// The same reading with a power that the charger can have; where it says none, what flowed
-    /// since the last reading tells it.
+    /// Limits a reading's power to the EVSE's maximum. A missing power is computed from the energy
+    /// since the last reading.
     /// </summary>
     public static MeterReport WithPower(
         MeterReport reading, OcppTransaction before, OcppTransaction after, int powerMaxW,

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Primitives;
 
@@ -94,7 +96,7 @@ internal sealed class StartOrders(ChargerParts parts)
     {
         if (!parts.IsConnected)
         {
-            return new(PlugState.Unreachable, "The charger has no connection now. Try again.");
+            return new(PlugState.Unreachable, "The charging station is offline. Try again.");
         }
 
         await parts.Station.WaitWhileHeldAsync(evse.Id, parts.Stopping).ConfigureAwait(false);
@@ -123,8 +125,11 @@ internal sealed class StartOrders(ChargerParts parts)
         }
 
         _ = StartThenAsync(evse, secret, turn.Window.From);
+        string zone = turn.Window.From.ToDateTimeOffset().ToLocalTime()
+            .ToString("zzz", CultureInfo.InvariantCulture);
         return new PlugAnswer(
-            PlugState.Waits, $"Plug in. Charging starts by itself at {turn.Window.From}.");
+            PlugState.Waits,
+            $"Plug in. Charging starts at {Display.Time(turn.Window.From)} (UTC{zone}).");
     }
 
     /// <summary>Starts who came early, when his window has begun; the last who came counts.
@@ -169,20 +174,20 @@ internal sealed class StartOrders(ChargerParts parts)
         {
             Take(tag, evse.Id);
             return end.Payload is null
-                ? new(PlugState.Unreachable, "The charger does not answer. Try again.")
+                ? new(PlugState.Unreachable, "The station did not respond. Try again.")
                 : new(
                     PlugState.Refused,
-                    "The charger refuses to start. Pull the plug, put it in again, and try again.");
+                    "The station did not start. Unplug the cable, plug it in, and try again.");
         }
 
         try
         {
             await taken.WaitAsync(s_startMax, parts.Wall).ConfigureAwait(false);
-            return new PlugAnswer(PlugState.Started, "Charging starts.");
+            return new PlugAnswer(PlugState.Started, "Charging is starting.");
         }
         catch (TimeoutException)
         {
-            return new PlugAnswer(PlugState.PlugIn, "Plug in now. Charging starts by itself.");
+            return new PlugAnswer(PlugState.PlugIn, "Plug in now. Charging starts automatically.");
         }
     }
 

@@ -83,7 +83,7 @@ internal sealed class TransactionHandler(
                 .ConfigureAwait(false);
             if (why is not null)
             {
-                parts.Odd($"transaction {plug.Number} is refused: {why}");
+                parts.Odd($"transaction {plug.Number} rejected: {why}");
             }
 
             return new StartAnswer(plug.Number, why is null ? TagAnswer.Yes : TagAnswer.No);
@@ -120,7 +120,7 @@ internal sealed class TransactionHandler(
         {
             if (Find(word.Transaction, 0, word.At) is not { } transaction)
             {
-                parts.Odd($"it ends transaction '{word.Transaction}', which does not run");
+                parts.Odd($"ignored the end of unknown transaction '{word.Transaction}'");
                 return;
             }
 
@@ -201,7 +201,7 @@ internal sealed class TransactionHandler(
             book.Save(refused with { IsRefused = true, IsDone = refused.End is not null });
         }
 
-        parts.Odd($"no power for transaction {plug.Number}: {why}");
+        parts.Odd($"stopping transaction {plug.Number}: {why}");
         Stop(plug);
     }
 
@@ -319,7 +319,7 @@ internal sealed class TransactionHandler(
         EnergyCount energy = transaction.Energy.With(shownWh);
         if (energy.HasFallen)
         {
-            parts.Odd($"its meter went from {transaction.Energy.RegisterWh} Wh to {shownWh} Wh");
+            parts.Odd($"meter fell from {transaction.Energy.RegisterWh} Wh to {shownWh} Wh");
         }
 
         return transaction with { Energy = energy };

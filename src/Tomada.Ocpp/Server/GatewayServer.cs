@@ -85,20 +85,21 @@ internal static class GatewayServer
 
         TurnAway(
             context, refusals, StatusCodes.Status400BadRequest, id,
-            "it asks for no WebSocket: a proxy on the way may not pass its 'Upgrade' on");
+            "not a WebSocket request; check that your reverse proxy forwards the Upgrade header");
     }
 
     private static async Task ServeChargerAsync(
         HttpContext context, Gateway gateway, Refusals refusals)
     {
-        // Before it is answered: who comes again has heard the answer to what he opened before.
+        // Number the connection before accepting it, so that a reconnect gets a higher number.
         long number = Interlocked.Increment(ref s_connections);
         string from = $"{context.Connection.RemoteIpAddress}";
         string id = ChargerAddress.IdOf(context.Request.Path.Value ?? string.Empty) ?? "";
         if (gateway.Find(id) is not { } charger)
         {
             TurnAway(
-                context, refusals, StatusCodes.Status404NotFound, id, "no charger has this id");
+                context, refusals, StatusCodes.Status404NotFound, id,
+                "unknown ID; check the station's settings, or run 'tomada ocpp add'");
             return;
         }
 
@@ -109,8 +110,8 @@ internal static class GatewayServer
             TurnAway(
                 context, refusals, StatusCodes.Status401Unauthorized, id,
                 context.Request.Headers.Authorization.Count == 0
-                    ? "no password"
-                    : "wrong password");
+                    ? "no password; enter the one from 'tomada ocpp add' in the station's settings"
+                    : "wrong password; enter it again, or get a new one with 'tomada ocpp add'");
             return;
         }
 
@@ -119,11 +120,11 @@ internal static class GatewayServer
         {
             TurnAway(
                 context, refusals, StatusCodes.Status400BadRequest, id,
-                $"it speaks only {string.Join(", ", asked)}");
+                $"unsupported protocol {string.Join(", ", asked)}; select OCPP 1.6-J or 2.0.1");
             return;
         }
 
-        // Who asked for no subprotocol hangs up when one is named.
+        // A station that requested no subprotocol disconnects if the response names one.
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync(
             asked.Count == 0 ? null : version.Subprotocol).ConfigureAwait(false);
         using OcppSocket charged = new(socket);
@@ -134,7 +135,7 @@ internal static class GatewayServer
         }
         catch (Exception failed) when (!gateway.Stopping.IsCancellationRequested)
         {
-            // The charger comes again; the others must not notice.
+            // The station will reconnect. Its failure must not affect the others.
             gateway.Progress.Report(new ChargerEvent.Failed(id, failed.ToString()));
         }
     }

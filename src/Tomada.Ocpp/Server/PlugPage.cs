@@ -17,7 +17,7 @@ internal static class PlugPage
         {
             await WriteAsync(
                 context, StatusCodes.Status404NotFound, "text/plain; charset=utf-8",
-                "Chargers of Tomada connect here. No EVSE has this address.\n")
+                "This is a Tomada OCPP gateway. There is no EVSE at this address.\n")
                 .ConfigureAwait(false);
             return;
         }
@@ -41,7 +41,7 @@ internal static class PlugPage
         PlugAnswer answer = secret is null
             ? new PlugAnswer(
                 PlugState.Refused,
-                "A code of 20 letters and digits is needed, or a secret of 64 hexadecimal digits.")
+                "Enter a code of 20 letters and digits, or a secret of 64 hexadecimal digits.")
             : await charger.ShowAsync(evse, secret, context.RequestAborted).ConfigureAwait(false);
         await WriteAsync(
             context,

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// Tells why somebody was not let in, also where the web server ends a connection before anybody
-/// can ask who it is. Whoever knocks without end fills no log.
+/// Logs rejected connections, including those that Kestrel closes before the station is identified.
+/// The log is rate-limited.
 /// </summary>
 internal sealed class Refusals(Gateway gateway, TimeProvider wall) : ILoggerProvider, ILogger
 {
@@ -19,7 +19,7 @@ internal sealed class Refusals(Gateway gateway, TimeProvider wall) : ILoggerProv
     private double _left = OcppLimits.RefusalsTold;
     private long _countedAt = wall.GetTimestamp();
 
-    /// <summary>Hears of what the web server refuses by itself.</summary>
+    /// <summary>Subscribes to the rejections that Kestrel logs.</summary>
     public void Follow(ILoggingBuilder logging) => logging
         .AddProvider(this)
         .SetMinimumLevel(LogLevel.Critical)
@@ -33,10 +33,10 @@ internal sealed class Refusals(Gateway gateway, TimeProvider wall) : ILoggerProv
         await next(connection).ConfigureAwait(false);
     });
 
-    /// <summary>Somebody was not let in.</summary>
-    /// <param name="id">What he called himself.</param>
-    /// <param name="from">His address.</param>
-    /// <param name="why">For people.</param>
+    /// <summary>Logs a rejected connection.</summary>
+    /// <param name="id">The ID that the client gave.</param>
+    /// <param name="from">The client's IP address.</param>
+    /// <param name="why">The reason.</param>
     public void Tell(string id, string from, string why)
     {
         lock (_gate)
@@ -70,8 +70,10 @@ internal sealed class Refusals(Gateway gateway, TimeProvider wall) : ILoggerProv
         if (exception is not null)
         {
             Tell(string.Empty, s_from.Value ?? "?", exception is AuthenticationException
-                ? $"no TLS 1.2 or newer with this certificate: {Innermost(exception).Message}"
-                : $"it speaks no HTTP that is understood: {exception.Message}");
+                ? $"TLS handshake failed: {Innermost(exception).Message} "
+                    + "The station needs TLS 1.2 or newer and must trust the certificate."
+                : $"invalid HTTP request: {exception.Message} "
+                    + "Check whether the station's URL should start with ws:// or wss://.");
         }
     }
 
@@ -83,7 +85,7 @@ internal sealed class Refusals(Gateway gateway, TimeProvider wall) : ILoggerProv
     private static Exception Innermost(Exception failed) =>
         failed.InnerException is { } inner ? Innermost(inner) : failed;
 
-    /// <summary>Without the port, which says nothing of a charger.</summary>
+    /// <summary>Removes the port, which does not identify a station.</summary>
     private static string AddressOf(string endPoint) => endPoint.LastIndexOf(':') is > 0 and var at
         ? endPoint[..at].Trim('[', ']')
         : endPoint;

@@ -122,12 +122,12 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
             try
             {
                 await ConnectOnceAsync(ct).ConfigureAwait(false);
-                TellOnce("the gateway has gone");
+                TellOnce("disconnected from the gateway");
             }
             catch (Exception away) when (!ct.IsCancellationRequested)
             {
                 // The gateway is away, whatever says so first; cars go on charging.
-                TellOnce($"no gateway at {options.Gateway}: {away.Message}");
+                TellOnce($"cannot reach the gateway at {options.Gateway}: {away.Message}");
             }
 
             await Task.Delay(s_connectPause, options.Wall, ct).ConfigureAwait(false);

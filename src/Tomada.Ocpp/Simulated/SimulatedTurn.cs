@@ -67,12 +67,12 @@ internal sealed class SimulatedTurn(
         int number = started.Int("transactionId") ?? 0;
         if (started.Field("idTagInfo")?.Text("status") != "Accepted")
         {
-            await RefuseAsync("the gateway lets no power flow", ct).ConfigureAwait(false);
+            await RefuseAsync("the gateway did not authorize", ct).ConfigureAwait(false);
             await StopAsync(number, "DeAuthorized", ct).ConfigureAwait(false);
             return;
         }
 
-        options.Tell($"a car charges at {evse.Id}");
+        options.Tell($"charging started at {evse.Id}");
         await plug.SendAsync(
             new CableLine(
                 CableKind.Started, MaxPowerW: evse.PowerMaxW, Session: $"{number}",
@@ -92,7 +92,7 @@ internal sealed class SimulatedTurn(
             {
                 isOff = true;
                 await plug.SendAsync(
-                    new CableLine(CableKind.Stop, Why: "the gateway stops it"), ct)
+                    new CableLine(CableKind.Stop, Why: "stopped by the gateway"), ct)
                     .ConfigureAwait(false);
             }
 
@@ -102,7 +102,7 @@ internal sealed class SimulatedTurn(
             {
                 await StopAsync(number, isOff ? "Remote" : "EVDisconnected", ct)
                     .ConfigureAwait(false);
-                options.Tell($"{_flowedWh} Wh have flowed at {evse.Id}");
+                options.Tell($"{_flowedWh} Wh delivered at {evse.Id}");
                 await plug.SendAsync(
                     new CableLine(CableKind.Ended, EnergyWh: _flowedWh), ct).ConfigureAwait(false);
                 return;
@@ -152,7 +152,7 @@ internal sealed class SimulatedTurn(
 
     private Task RefuseAsync(string why, CancellationToken ct)
     {
-        options.Tell($"no power for the car at {evse.Id}: {why}");
+        options.Tell($"charging rejected at {evse.Id}: {why}");
         return plug.SendAsync(new CableLine(CableKind.Refused, Why: why), ct);
     }
 

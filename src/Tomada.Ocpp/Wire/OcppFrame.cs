@@ -73,7 +73,7 @@ internal abstract partial record OcppFrame(string Id)
         Match match = Beginning().Match(text);
         string id = match.Groups["id"].Value;
         return !match.Success ? null
-            : match.Groups["type"].Value != "2" ? new Failure(id, "Unreadable", "it is no JSON")
+            : match.Groups["type"].Value != "2" ? new Failure(id, "Unreadable", "invalid JSON")
             : match.Groups["action"] is { Success: true } action
                 ? new Call(id, action.Value, s_empty)
                 : null;

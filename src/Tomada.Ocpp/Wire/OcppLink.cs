@@ -53,7 +53,7 @@ internal sealed class OcppLink : IDisposable
     /// <summary>Ends with the connection.</summary>
     public CancellationToken Gone { get; }
 
-    /// <summary>Reads and answers until the charger has gone.</summary>
+    /// <summary>Reads and answers until the station disconnected.</summary>
     public async Task RunAsync(
         Func<OcppFrame.Call, Task<byte[]>> answer, CancellationToken ct)
     {
@@ -88,7 +88,7 @@ internal sealed class OcppLink : IDisposable
         }
         catch (OperationCanceledException)
         {
-            return CallEnd.None("the charger has gone");
+            return CallEnd.None("the station disconnected");
         }
 
         try
@@ -111,7 +111,7 @@ internal sealed class OcppLink : IDisposable
         }
         catch (OperationCanceledException)
         {
-            return CallEnd.None("the charger has gone");
+            return CallEnd.None("the station disconnected");
         }
 
         try
@@ -122,15 +122,15 @@ internal sealed class OcppLink : IDisposable
             _heard(false, message);
             return await _socket.SendAsync(message, Gone).ConfigureAwait(false)
                 ? await open.End.Task.WaitAsync(patience, _wall, Gone).ConfigureAwait(false)
-                : CallEnd.None("the charger has gone");
+                : CallEnd.None("the station disconnected");
         }
         catch (TimeoutException)
         {
-            return CallEnd.None($"no answer in {patience.TotalSeconds} s");
+            return CallEnd.None($"no response within {patience.TotalSeconds} s");
         }
         catch (OperationCanceledException)
         {
-            return CallEnd.None("the charger has gone");
+            return CallEnd.None("the station disconnected");
         }
         finally
         {

@@ -31,7 +31,7 @@ public class OcmTests
         (ImportReport report, JsonArray locations) = Import(Export(name));
         Assert.Equal(records, report.Read);
         Assert.Equal(report.Read, report.Written + report.Refused);
-        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Value));
+        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Count));
         Assert.True(report.Written >= least, $"{report.Written} locations");
         Assert.All(locations, each => OcpiFeedTests.AssertClean(each!.AsObject()));
 
@@ -65,39 +65,41 @@ public class OcmTests
     }
 
     [Theory]
-    [InlineData("\"UsageTypeID\":1", "\"UsageTypeID\":2", "it is private")]
-    [InlineData("\"UsageTypeID\":1", "\"UsageTypeID\":6", "it is private")]
-    [InlineData("\"UsageTypeID\":1", "\"UsageType\":{\"ID\":3}", "it is private")]
+    [InlineData("\"UsageTypeID\":1", "\"UsageTypeID\":2", "private access")]
+    [InlineData("\"UsageTypeID\":1", "\"UsageTypeID\":6", "private access")]
+    [InlineData("\"UsageTypeID\":1", "\"UsageType\":{\"ID\":3}", "private access")]
     [InlineData("\"Green\"", "\"Green\",\"IsPrivateIndividual\":true", "private person")]
+    [InlineData("\"OperatorID\":59", "\"OperatorID\":44", "private person")]
+    [InlineData("\"Country\":{\"ISOCode\":\"BR\"}", "\"CountryID\":999", "unknown country")]
     [InlineData("{\"IsLive\":true}", "{\"ID\":1001}", "not published")]
     [InlineData(
         "\"SubmissionStatus\":{\"IsLive\":true}", "\"SubmissionStatusTypeID\":1001",
         "not published")]
     [InlineData("\"IsLive\":true", "\"IsLive\":false", "not published")]
     [InlineData("\"ID\":7,", "", "no ID")]
-    [InlineData("{\"ISOCode\":\"BR\"}", "null", "its country is not known")]
+    [InlineData("{\"ISOCode\":\"BR\"}", "null", "without compact=true")]
     [InlineData("-8.05", "null", "no coordinates")]
-    [InlineData("\"StatusTypeID\":50", "\"StatusTypeID\":200", "no EVSE of it")]
+    [InlineData("\"StatusTypeID\":50", "\"StatusTypeID\":200", "no usable EVSE")]
     public void What_is_no_station_for_drivers_is_refused_with_its_reason(
         string sound, string dirty, string reason)
     {
         (ImportReport report, JsonArray locations) = Import($"[{Changed(sound, dirty)}]");
         Assert.Empty(locations);
-        Assert.Contains(reason, Assert.Single(report.Refusals).Key, StringComparison.Ordinal);
+        Assert.Contains(reason, Assert.Single(report.Refusals).Rule, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("\"PowerKW\":22", "\"PowerKW\":null", "least of its level", 3)]
+    [InlineData("\"PowerKW\":22", "\"PowerKW\":null", "minimum of its level", 3)]
     [InlineData("\"PowerKW\":22", "\"PowerKW\":0.2", "less than 1 kW", 2)]
-    [InlineData("\"ConnectionTypeID\":25", "\"ConnectionTypeID\":0", "none of OCPI's", 2)]
-    [InlineData("\"Quantity\":2", "\"Quantity\":1e9", "became the nearest", 201)]
+    [InlineData("\"ConnectionTypeID\":25", "\"ConnectionTypeID\":0", "unknown standard", 2)]
+    [InlineData("\"Quantity\":2", "\"Quantity\":1e9", "quantity limited", 201)]
     public void A_defect_is_corrected_or_left_out_and_counted(
         string sound, string dirty, string rule, int evses)
     {
         (ImportReport report, JsonArray locations) = Import(Changed(sound, dirty));
         Assert.Equal(evses, Assert.Single(locations)!["evses"]!.AsArray().Count);
         Assert.Contains(
-            report.Corrections, each => each.Key.Contains(rule, StringComparison.Ordinal));
+            report.Corrections, each => each.Rule.Contains(rule, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -113,6 +115,18 @@ public class OcmTests
         Assert.Equal(
             [said, unsaid],
             locations[0]!["evses"]!.AsArray().Select(each => each!.AsObject().Text("status")));
+    }
+
+    [Theory]
+    [InlineData("\"CountryID\":1", "GBR")]
+    [InlineData("\"CountryID\":36", "BRA")]
+    [InlineData("\"countryId\":180", "PRT")]
+    [InlineData("\"Country\":{\"ID\":87}", "DEU")]
+    [InlineData("\"CountryID\":248", "ZWE")]
+    public void A_compact_point_gets_its_country_from_the_id(string field, string country)
+    {
+        (_, JsonArray locations) = Import(Changed("\"Country\":{\"ISOCode\":\"BR\"}", field));
+        Assert.Equal(country, Assert.Single(locations)!.AsObject().Text("country"));
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public class OcpiFeedTests
         (ImportReport report, JsonArray locations) = Import(Read(name), party);
         Assert.Equal(records, report.Read);
         Assert.Equal(report.Read, report.Written + report.Refused);
-        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Value));
+        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Count));
         Assert.True(report.Written >= records * 9 / 10, $"{report.Written} of {records}");
         Assert.All(locations, each => AssertClean(each!.AsObject()));
     }
@@ -64,11 +64,12 @@ public class OcpiFeedTests
         string name, int plugs)
     {
         (ImportReport report, JsonArray locations) = Import(Read(name), null);
-        Dictionary<string, long> corrections = new(report.Corrections);
+        Dictionary<string, long> corrections =
+            report.Corrections.ToDictionary(each => each.Rule, each => each.Count);
         Assert.Equal(
             plugs,
-            corrections["connector: a plug for direct current alone was called something else"]);
-        Assert.True(corrections["location: blanks around a text were cut"] > 0);
+            corrections["connector: power type of a DC-only standard set to DC"]);
+        Assert.True(corrections["location: surrounding whitespace removed"] > 0);
         Assert.Equal(0, report.Refused);
         Assert.Equal(
             plugs,
@@ -82,12 +83,13 @@ public class OcpiFeedTests
         string name, string party, string country, int sites, int plugs)
     {
         (ImportReport report, JsonArray locations) = Import(Read(name), party);
-        Dictionary<string, long> corrections = new(report.Corrections);
+        Dictionary<string, long> corrections =
+            report.Corrections.ToDictionary(each => each.Rule, each => each.Count);
         Assert.Equal(
-            plugs, corrections["connector: a power below 1,000 W was taken for kW"]);
-        Assert.True(corrections["a time without Z was taken as UTC, or brought to it"] >= sites);
+            plugs, corrections["connector: power below 1,000 read as kW"]);
+        Assert.True(corrections["timestamp without Z read as UTC or converted to UTC"] >= sites);
         Assert.Equal(sites, corrections[
-            "location: a country that is no code of three letters was corrected"]);
+            "location: country replaced by its three-letter code"]);
         Assert.All(locations, each => Assert.Equal(country, each!.AsObject().Text("country")));
         Assert.All(
             Connectors(locations),
@@ -102,7 +104,7 @@ public class OcpiFeedTests
     {
         (ImportReport report, JsonArray locations) = Import(Read(name), null);
         Assert.Empty(locations);
-        (string reason, long count) = Assert.Single(report.Refusals);
+        (string reason, long count, _) = Assert.Single(report.Refusals);
         Assert.Contains("--party", reason, StringComparison.Ordinal);
         Assert.Equal(records, count);
     }

@@ -36,29 +36,29 @@ public class OcpiRuleTests
     }
 
     [Theory]
-    [InlineData("\"power_type\":\"DC\"", "\"power_type\":\"AC_3_PHASE\"", "direct current alone")]
-    [InlineData("\"max_electric_power\":60000", "\"max_electric_power\":60", "taken for kW")]
-    [InlineData("\"max_electric_power\":60000,", "", "follows from voltage and current")]
-    [InlineData("\"max_voltage\":500", "\"max_voltage\":5", "a voltage that cannot be")]
-    [InlineData("\"max_voltage\":500", "\"voltage\":500", "'voltage' of OCPI 2.1.1")]
-    [InlineData("\"format\":\"CABLE\",", "", "without a format")]
-    [InlineData("\"status\":\"AVAILABLE\"", "\"status\":\"FREE\"", "became UNKNOWN")]
+    [InlineData("\"power_type\":\"DC\"", "\"power_type\":\"AC_3_PHASE\"", "DC-only standard")]
+    [InlineData("\"max_electric_power\":60000", "\"max_electric_power\":60", "read as kW")]
+    [InlineData("\"max_electric_power\":60000,", "", "computed from voltage and current")]
+    [InlineData("\"max_voltage\":500", "\"max_voltage\":5", "impossible voltage replaced")]
+    [InlineData("\"max_voltage\":500", "\"voltage\":500", "OCPI 2.1.1 'voltage'")]
+    [InlineData("\"format\":\"CABLE\",", "", "missing format")]
+    [InlineData("\"status\":\"AVAILABLE\"", "\"status\":\"FREE\"", "replaced by UNKNOWN")]
     [InlineData("12:00:00Z\",\"evses\"", "12:00:00\",\"evses\"", "without Z")]
     [InlineData(
         "2026-11-23T12:00:00Z\",\"evses\"", "1026-11-23T12:00:00Z\",\"evses\"",
-        "a time that is none")]
-    [InlineData("\"Salvador\"", "\"Salvador  \"", "blanks around a text")]
-    [InlineData("\"country\":\"BRA\"", "\"country\":\"Brasil\"", "no code of three letters")]
-    [InlineData("\"publish\":true,", "", "without 'publish'")]
+        "invalid timestamp")]
+    [InlineData("\"Salvador\"", "\"Salvador  \"", "surrounding whitespace")]
+    [InlineData("\"country\":\"BRA\"", "\"country\":\"Brasil\"", "three-letter code")]
+    [InlineData("\"publish\":true,", "", "missing 'publish'")]
     [InlineData("America/Bahia", "Brasil/Bahia", "that of the city it names")]
-    [InlineData("America/Bahia", "America/Bahai", "a misspelled time zone")]
+    [InlineData("America/Bahia", "America/Bahai", "misspelled time zone")]
     [InlineData("America/Bahia", "Nowhere", "the country's nearest")]
     [InlineData("America/Bahia", "UTC", "the country's nearest")]
-    [InlineData("\"BRA\",\"time_zone\":\"America/Bahia\"", "\"NLD\"", "that of the country")]
-    [InlineData("\"time_zone\"", "\"timeZone\"", "spelled in another way")]
-    [InlineData("\"format\"", "\"tariff_ids\":\"day\",\"format\"", "no list")]
-    [InlineData("\"-12.970000\"", "-12.97", "became texts")]
-    [InlineData("\"uid\":\"1\",", "", "without a uid")]
+    [InlineData("\"BRA\",\"time_zone\":\"America/Bahia\"", "\"NLD\"", "country's only zone")]
+    [InlineData("\"time_zone\"", "\"timeZone\"", "renamed to 'time_zone'")]
+    [InlineData("\"format\"", "\"tariff_ids\":\"day\",\"format\"", "not an array")]
+    [InlineData("\"-12.970000\"", "-12.97", "converted to a string")]
+    [InlineData("\"uid\":\"1\",", "", "missing uid")]
     public void A_defect_is_corrected_and_counted(string sound, string dirty, string rule)
     {
         string compact = JsonNode.Parse(Sound)!.ToJsonString();
@@ -68,7 +68,7 @@ public class OcpiRuleTests
         Assert.Single(locations);
         Assert.Contains(
             import.Report.Corrections,
-            each => each.Key.Contains(rule, StringComparison.Ordinal) && each.Value >= 1);
+            each => each.Rule.Contains(rule, StringComparison.Ordinal) && each.Count >= 1);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public class OcpiRuleTests
         Assert.Single(import.Finish().Locations);
         Assert.Equal(
             ["location: directions", "location: mood"],
-            import.Report.NotApplied.Select(each => each.Key).Order(StringComparer.Ordinal));
+            import.Report.NotApplied.Select(each => each.Rule).Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -94,19 +94,20 @@ public class OcpiRuleTests
 
     [Theory]
     [InlineData("\"coordinates\"", "\"where\"", "no coordinates")]
-    [InlineData("\"-12.970000\"", "\"97.1\"", "nowhere")]
+    [InlineData("\"-12.970000\"", "\"97.1\"", "invalid coordinates")]
     [InlineData("\"id\":\"one\"", "\"id\":\"\"", "no id")]
-    [InlineData("\"party_id\":\"AAA\"", "\"party_id\":\"\"", "whose it is")]
-    [InlineData("\"standard\":\"IEC_62196_T2_COMBO\"", "\"standard\":\"HOSE\"", "no EVSE of it")]
-    [InlineData("\"max_electric_power\":60000", "\"max_electric_power\":9e9", "no EVSE of it")]
+    [InlineData("\"party_id\":\"AAA\"", "\"party_id\":\"\"", "pass --party")]
+    [InlineData("\"standard\":\"IEC_62196_T2_COMBO\"", "\"standard\":\"HOSE\"", "no usable EVSE")]
+    [InlineData("\"max_electric_power\":60000", "\"max_electric_power\":9e9", "no usable EVSE")]
     [InlineData(
-        "\"max_amperage\":120,\"max_electric_power\":60000", "\"max_amperage\":7e28", "no EVSE")]
-    [InlineData("\"status\":\"AVAILABLE\"", "\"status\":\"REMOVED\"", "no EVSE of it")]
-    [InlineData("\"BRA\",\"time_zone\":\"America/Bahia\"", "\"XKX\"", "its time zone is none")]
-    [InlineData("\"publish\":true", "\"publish\":\"false\"", "does not publish it")]
-    [InlineData("\"evses\"", "\"opening_times\":\"daily\",\"evses\"", "its opening times")]
-    [InlineData("\"id\":\"one\"", "\"id\":\"one\",\"id\":\"two\"", "a field twice")]
-    [InlineData("\"Posto\"", "\"\\ud800\"", "a text that is none")]
+        "\"max_amperage\":120,\"max_electric_power\":60000", "\"max_amperage\":7e28",
+        "no usable EVSE")]
+    [InlineData("\"status\":\"AVAILABLE\"", "\"status\":\"REMOVED\"", "no usable EVSE")]
+    [InlineData("\"BRA\",\"time_zone\":\"America/Bahia\"", "\"XKX\"", "no valid time zone")]
+    [InlineData("\"publish\":true", "\"publish\":\"false\"", "'publish' is not true")]
+    [InlineData("\"evses\"", "\"opening_times\":\"daily\",\"evses\"", "opening_times is not")]
+    [InlineData("\"id\":\"one\"", "\"id\":\"one\",\"id\":\"two\"", "duplicate field")]
+    [InlineData("\"Posto\"", "\"\\ud800\"", "invalid string")]
     public void What_no_rule_can_correct_is_refused_with_its_reason(
         string sound, string dirty, string reason)
     {
@@ -116,7 +117,7 @@ public class OcpiRuleTests
         (JsonArray locations, _) = import.Finish();
         Assert.Empty(locations);
         Assert.Contains(
-            reason, Assert.Single(import.Report.Refusals).Key, StringComparison.Ordinal);
+            reason, Assert.Single(import.Report.Refusals).Rule, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -203,6 +204,56 @@ public class OcpiRuleTests
     [InlineData("[1,")]
     public void What_is_no_feed_is_refused_whole(string text) => Assert.Throws<UserException>(
         () => OcpiFeed.Parse(Encoding.UTF8.GetBytes(text), "feed"));
+
+    [Theory]
+    [InlineData("IEC_62196_T2", "AC_3_PHASE", "\"voltage\":11,\"amperage\":0", "11000 230 16")]
+    [InlineData("IEC_62196_T2", "AC_1_PHASE", "\"max_voltage\":\"7,4\"", "7400 230 33")]
+    [InlineData("IEC_62196_T2", "", "\"max_voltage\":22000", "22000 230 32")]
+    [InlineData("CHADEMO", "DC", "\"max_voltage\":50,\"max_electric_power\":0", "50000 400 125")]
+    [InlineData("IEC_62196_T2_COMBO", "", "\"max_voltage\":150", "150000 400 375")]
+    [InlineData("IEC_62196_T2", "AC_3_PHASE", "\"voltage\":22,\"amperage\":16", "11040 230 16")]
+    [InlineData("IEC_62196_T2", "AC_3_PHASE", "\"max_voltage\":230", null)]
+    [InlineData("IEC_62196_T2", "AC_3_PHASE", "\"max_voltage\":60", null)]
+    [InlineData("CHADEMO", "DC", "\"max_voltage\":500", null)]
+    [InlineData("CHADEMO", "DC", "\"max_voltage\":0.4", null)]
+    public void An_impossible_voltage_is_the_power_if_nothing_else_gives_one(
+        string standard, string type, string fields, string? wattsVoltsAmperes)
+    {
+        JsonNode location = JsonNode.Parse(Sound)!;
+        location["evses"]![0]!["connectors"]![0] =
+            JsonNode.Parse($$"""{"standard":"{{standard}}","power_type":"{{type}}",{{fields}}}""");
+        JsonNode? result = Import(location.ToJsonString()).Finish().Locations
+            .SingleOrDefault()?["evses"]![0]!["connectors"]![0];
+        Assert.Equal(wattsVoltsAmperes, result is null
+            ? null
+            : $"{result["max_electric_power"]} {result["max_voltage"]} {result["max_amperage"]}");
+    }
+
+    [Theory]
+    [InlineData("\"status_code\":\" 1000 \"", 0)]
+    [InlineData("\"status_code\":1000.0", 0)]
+    [InlineData("\"status_code\":\"SUCCESS\"", 1)]
+    [InlineData("\"status_code\":\"Ok\"", 1)]
+    [InlineData("\"status_code\":\"1000 - Generic success\"", 1)]
+    [InlineData("\"status_code\":true", 1)]
+    [InlineData("\"statusCode\":200", 1)]
+    public void A_status_that_clearly_means_success_is_accepted(string status, int warnings)
+    {
+        OcpiImport import = Import($$"""{{{status}},"data":[{{Sound}}]}""");
+        Assert.Single(import.Finish().Locations);
+        Assert.Equal(warnings, import.Report.Warnings.Count);
+    }
+
+    [Theory]
+    [InlineData("\"status_code\":\"Unsuccessful\"")]
+    [InlineData("\"status_code\":\"not ok\"")]
+    [InlineData("\"status_code\":false")]
+    [InlineData("\"status_code\":2000,\"status_message\":\"Success\"")]
+    [InlineData("\"statusCode\":3000")]
+    public void Any_other_status_rejects_the_feed(string status) => Assert.Contains(
+        "reports OCPI status",
+        Assert.Throws<UserException>(() => Import($$"""{{{status}},"data":[{{Sound}}]}""")).Message,
+        StringComparison.Ordinal);
 
     private static OcpiImport Import(string json)
     {

@@ -104,7 +104,7 @@ public class TariffNormalizerTests
             out ImportReport report));
         Assert.Equal(
             ["tariff: mood", "tariff: tariff_alt_url"],
-            report.NotApplied.Select(each => each.Key).Order(StringComparer.Ordinal));
+            report.NotApplied.Select(each => each.Rule).Order(StringComparer.Ordinal));
     }
 
     private static string Of(string component, string more = "") =>
@@ -123,7 +123,7 @@ public class TariffNormalizerTests
     private static OcpiTariff? TryRead(string json, out string? why, out ImportReport report)
     {
         report = new ImportReport("tariffs");
-        return TariffNormalizer.Mend(
-            JsonNode.Parse(json)!.AsObject(), new Mending(report, "one"), out why);
+        return TariffNormalizer.Normalize(
+            JsonNode.Parse(json)!.AsObject(), new RecordLog(report, "one"), out why);
     }
 }

@@ -31,18 +31,18 @@ public sealed class HeightTests : IDisposable
     }
 
     [Theory]
-    [InlineData("up", "incline without an amount not applied")]
-    [InlineData("down", "incline without an amount not applied")]
-    [InlineData("steep", "incline that is no slope of a road not applied")]
-    [InlineData("36%", "incline that is no slope of a road not applied")]
-    [InlineData("-45°", "incline that is no slope of a road not applied")]
-    [InlineData("1000%", "incline that is no slope of a road not applied")]
+    [InlineData("up", "incline without a value ignored")]
+    [InlineData("down", "incline without a value ignored")]
+    [InlineData("steep", "invalid or implausible incline ignored")]
+    [InlineData("36%", "invalid or implausible incline ignored")]
+    [InlineData("-45°", "invalid or implausible incline ignored")]
+    [InlineData("1000%", "invalid or implausible incline ignored")]
     public void An_incline_that_says_no_slope_is_counted_and_the_road_is_level(
         string incline, string rule)
     {
         MapText map = Road("incline=" + incline);
         Assert.Equal(default, SlopeOf(map.Import(), 1, 5));
-        Assert.Equal([KeyValuePair.Create(rule, 1L)], map.Report.Corrections);
+        Assert.Equal([(rule, 1L)], Counts(map.Report));
     }
 
     /// <summary>Ways that are joined, and seen from either end, keep what they climb.</summary>
@@ -114,15 +114,15 @@ public sealed class HeightTests : IDisposable
         MapText missing = Road("incline=10%");
         Assert.Equal(new Slope(334, 0), SlopeOf(missing.Import(_folder), 1, 5));
         Assert.Equal(
-            [KeyValuePair.Create("elevation tile missing: no heights there", 1L)],
-            missing.Report.Corrections);
+            [("elevation tile missing", 1L)],
+            Counts(missing.Report));
 
         Tile(1_201, (_, _) => short.MinValue);
         MapText gap = Road("incline=10%");
         Assert.Equal(new Slope(334, 0), SlopeOf(gap.Import(_folder), 1, 5));
         Assert.Equal(
-            [KeyValuePair.Create("node at a gap of its elevation tile: no height", 3L)],
-            gap.Report.Corrections);
+            [("node without elevation: gap in its tile", 3L)],
+            Counts(gap.Report));
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public sealed class HeightTests : IDisposable
         Assert.InRange(steep, 100, 1_000);
         Assert.Contains(
             report.Corrections,
-            each => each.Key == "incline without an amount not applied" && each.Value > 10);
+            each => each.Rule == "incline without a value ignored" && each.Count > 10);
     }
 
     /// <summary>3.3 km to the east along the equator, with a bend.</summary>
@@ -186,4 +186,7 @@ public sealed class HeightTests : IDisposable
 
         File.WriteAllBytes(Path.Combine(_folder, "N00E000.hgt"), tile);
     }
+
+    private static (string Rule, long Count)[] Counts(ImportReport report) =>
+        [.. report.Corrections.Select(each => (each.Rule, each.Count))];
 }

@@ -29,7 +29,7 @@ public class MapFileTests
         RoadGraph graph = Import(name, report);
         Assert.InRange(graph.Places.Length, 1_000, 20_000);
         Assert.Equal(report.Read, report.Written + report.Refused);
-        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Value));
+        Assert.Equal(report.Refused, report.Refusals.Sum(each => each.Count));
         byte[] file = RoadGraphFile.Write(graph).ToArray();
         Assert.True(RoadGraphFile.TryRead(file, out RoadGraph? read, out string? why), why);
         Assert.Equal(graph.Places, read.Places);
@@ -147,7 +147,7 @@ public class MapFileTests
     }
 
     [Theory]
-    [InlineData("map.txt", "allowed are files named")]
+    [InlineData("map.txt", "unknown file type")]
     [InlineData("map.osm", "cannot be read")]
     [InlineData("map.osm.gz", "cannot be read")]
     [InlineData("map.osm.pbf", "map.osm.pbf")]

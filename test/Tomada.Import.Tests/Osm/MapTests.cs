@@ -67,8 +67,8 @@ public class MapTests
         Assert.Equal([1], Edges(map, (1, 2)));
         Assert.Contains(
             map.Report.Corrections,
-            each => each.Key.StartsWith(name, StringComparison.Ordinal)
-                && each.Key.Contains("not applied"));
+            each => each.Rule.StartsWith(name, StringComparison.Ordinal)
+                && each.Rule.Contains("ignored"));
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public class MapTests
     {
         MapText map = Square("maxspeed=30").Restriction(20, 11, 3, 12, kind, more);
         Assert.Equal(2, Route(map.Import(), 2, 4).Length - 1);
-        Assert.Contains(map.Report.Corrections, each => each.Key.Contains("not applied"));
+        Assert.Contains(map.Report.Corrections, each => each.Rule.Contains("ignored"));
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public class MapTests
         MapText map = Square().Node(6, 0, 2, "barrier=bollard").Node(7, 0, 3)
             .Way(15, [4, 6, 7], "highway=residential");
         Assert.Null(map.Import().Find(MapText.Id(7)));
-        Assert.Contains(map.Report.Corrections, each => each.Key.Contains("bollard"));
+        Assert.Contains(map.Report.Corrections, each => each.Rule.Contains("bollard"));
     }
 
     [Fact]

@@ -51,7 +51,7 @@ public sealed class FilePlanTests : IDisposable
         _stations.Priced(StationFolder.Tariff("A", 1), StationFolder.Tariff("B", 2))
             .EachEvse(Names("A", "B")).Save();
         UserException refused = Assert.Throws<UserException>(() => Plan(Noon));
-        Assert.Contains("two price lists hold at once", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("two tariffs are valid", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]

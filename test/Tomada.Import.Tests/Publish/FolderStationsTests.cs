@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Tomada.Cli.Publish;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -41,7 +41,7 @@ public sealed class FolderStationsTests : IDisposable
             Assert.Equal(60_000, Assert.Single(each.Connectors).MaxPowerW);
         });
         Assert.Contains(
-            read.LeftOut, each => each.Key.Contains("one price for an EVSE") && each.Value == 3);
+            read.LeftOut, each => each.Key.Contains("has its own tariff") && each.Value == 3);
 
         // The second edition can say each.
         FolderStations all = Read(new Edition(2));
@@ -65,7 +65,7 @@ public sealed class FolderStationsTests : IDisposable
         FolderStations read = Read();
         Assert.Equal(3, read.Evses.Count);
         Assert.All(read.Evses, each => Assert.False(each.IsOffered));
-        Assert.Contains(read.LeftOut, each => each.Key.Contains("closes at times"));
+        Assert.Contains(read.LeftOut, each => each.Key.Contains("opening hours"));
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class FolderStationsTests : IDisposable
         FolderStations read = Read();
         Assert.Equal(
             "br-aaa/t1", Assert.Single(read.First.OfType<PutOcpiTariff>()).Id.ToString());
-        Assert.Contains(read.LeftOut, each => each.Key.Contains("does not hold today"));
+        Assert.Contains(read.LeftOut, each => each.Key.Contains("not valid today"));
     }
 
     [Theory]
@@ -128,7 +128,7 @@ public sealed class FolderStationsTests : IDisposable
         _stations.Each(location => location["id"] = number++ == 0 ? "A_1" : "A.1");
         FolderStations read = Read();
         Assert.Single(read.First.OfType<PutLocation>());
-        Assert.Contains(read.LeftOut, each => each.Key.Contains("another one has its id"));
+        Assert.Contains(read.LeftOut, each => each.Key.Contains("duplicate ID"));
     }
 
     [Fact]

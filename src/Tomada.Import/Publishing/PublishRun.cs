@@ -3,21 +3,21 @@ using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Publish;
+namespace Tomada.Import.Publishing;
 
 /// <summary>
-/// Puts a folder's sites, prices and EVSEs on the ledger, each in a transaction of its own, except
-/// for what is there already: a second run changes nothing, and takes up one that was interrupted.
+/// Publishes a folder's tariffs, locations and EVSEs, one transaction each. It skips what is
+/// already on the ledger, so a second run changes nothing or resumes an interrupted one.
 /// </summary>
 /// <param name="control">The company's own node.</param>
-/// <param name="progress">Told now and then how far it is.</param>
-internal sealed class PublishRun(ControlClient control, Action<string> progress)
+/// <param name="progress">Receives progress messages.</param>
+public sealed class PublishRun(ControlClient control, Action<string> progress)
 {
-    /// <summary>Transactions on their way at once: many come into one block.</summary>
-    private const int AtOnce = 64;
+    /// <summary>Transactions in flight, so that many share a block.</summary>
+    private const int InFlightMax = 64;
 
-    /// <summary>How often progress is said, in steps.</summary>
-    private const int SaidEvery = 100;
+    /// <summary>The number of transactions between progress messages.</summary>
+    private const int ProgressEvery = 100;
 
     private readonly ConcurrentDictionary<string, int> _refused = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _onLedger = new(StringComparer.Ordinal);
@@ -31,16 +31,16 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
     /// <summary>Transactions that were not needed.</summary>
     public int Unchanged => _unchanged;
 
-    /// <summary>What the rules refused, by their words.</summary>
+    /// <summary>How many transactions were rejected, by reason.</summary>
     public IReadOnlyDictionary<string, int> Refused => _refused;
 
-    /// <summary>EVSEs of the company that the ledger has and the folder has not.</summary>
+    /// <summary>The company's EVSEs that are on the ledger but not in the folder.</summary>
     public IReadOnlyCollection<EvseId> Others { get; private set; } = [];
 
     /// <param name="stations">What is published.</param>
     /// <param name="keyOf">The key of an EVSE's station.</param>
-    /// <param name="offer">For how long working EVSEs are offered; null: they are not.</param>
-    /// <param name="stop">Ends it between two transactions.</param>
+    /// <param name="offer">How long working EVSEs are offered; null changes no offer.</param>
+    /// <param name="stop">Cancels between transactions.</param>
     public async Task RunAsync(
         FolderStations stations, Func<FolderEvse, PublicKey> keyOf, TimeSpan? offer,
         CancellationToken stop)
@@ -48,16 +48,16 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
         foreach (Body each in await control.PublishedAsync(stop))
         {
             _onLedger.Add(KeyOf(each));
-            if (each is SetEvseAvailability said)
+            if (each is SetEvseAvailability existing)
             {
-                _offers[said.Evse] = said;
+                _offers[existing.Evse] = existing;
             }
         }
 
         Others = [.. _offers.Keys.Except(stations.Evses.Select(each => each.Id))];
         int all = stations.First.Count + stations.Evses.Count;
-        await EachAsync(stations.First, all, stop);
-        await EachAsync(
+        await SubmitAllAsync(stations.First, all, stop);
+        await SubmitAllAsync(
             stations.Evses.Select(each => new PutEvse(
                 each.Id, each.Location, keyOf(each), each.Connectors, each.Tariff)),
             all,
@@ -65,12 +65,12 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
         if (offer is { } time)
         {
             Timestamp now = Timestamp.Parse((await control.StatusAsync(stop)).LedgerNow);
-            await EachAsync(
+            await SubmitAllAsync(
                 stations.Evses.Where(each => each.IsOffered && !IsOffered(each.Id, now, time))
                     .Select(each => new SetEvseAvailability(
                         each.Id, Availability.Available, now.Plus(time)))
                     .Concat(stations.Evses
-                        .Where(each => !each.IsOffered && StillHolds(each.Id, now))
+                        .Where(each => !each.IsOffered && HasValidOffer(each.Id, now))
                         .Select(each => new SetEvseAvailability(
                             each.Id, Availability.Inoperative, now.Plus(time)))),
                 all,
@@ -78,23 +78,25 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
         }
     }
 
-    /// <summary>An offer that still holds for half of the time is not renewed.</summary>
+    /// <summary>
+    /// Checks for an offer that lasts at least half the time, and needs no renewal.
+    /// </summary>
     private bool IsOffered(EvseId evse, Timestamp now, TimeSpan time) =>
-        _offers.TryGetValue(evse, out SetEvseAvailability? said)
-        && said.Availability == Availability.Available
-        && said.ValidUntil >= now.Plus(time / 2);
+        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
+        && existing.Availability == Availability.Available
+        && existing.ValidUntil >= now.Plus(time / 2);
 
-    /// <summary>Whether the ledger offers it since an earlier run, when that was true.</summary>
-    private bool StillHolds(EvseId evse, Timestamp now) =>
-        _offers.TryGetValue(evse, out SetEvseAvailability? said)
-        && said.Availability == Availability.Available && said.ValidUntil > now;
+    /// <summary>Checks whether an offer from an earlier run is still valid.</summary>
+    private bool HasValidOffer(EvseId evse, Timestamp now) =>
+        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
+        && existing.Availability == Availability.Available && existing.ValidUntil > now;
 
     private static string KeyOf(Body body) => Digest.Of(Body.Codec.Encode(body)).ToString();
 
-    private Task EachAsync(IEnumerable<Body> bodies, int all, CancellationToken stop) =>
+    private Task SubmitAllAsync(IEnumerable<Body> bodies, int all, CancellationToken stop) =>
         Parallel.ForEachAsync(
             bodies,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stop },
+            new ParallelOptions { MaxDegreeOfParallelism = InFlightMax, CancellationToken = stop },
             async (body, ct) =>
             {
                 if (_onLedger.Contains(KeyOf(body)))
@@ -107,10 +109,10 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
                 }
 
                 int done = Interlocked.Increment(ref _done);
-                if (done % SaidEvery == 0)
+                if (done % ProgressEvery == 0)
                 {
-                    progress($"{done} of {Math.Max(all, done)}: {_published} published, "
-                        + $"{_unchanged} there already");
+                    progress($"{done} of {Math.Max(all, done)} done: {_published} published, "
+                        + $"{_unchanged} unchanged");
                 }
             });
 
@@ -124,7 +126,7 @@ internal sealed class PublishRun(ControlClient control, Action<string> progress)
         else
         {
             _refused.AddOrUpdate(
-                $"{body.Kind} was {answer.Explanation}", 1, (_, count) => count + 1);
+                $"{body.Kind}: {answer.Explanation}", 1, (_, count) => count + 1);
         }
     }
 }

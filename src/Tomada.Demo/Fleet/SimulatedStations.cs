@@ -1,32 +1,33 @@
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Devices;
+using Tomada.Import.Publishing;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Publish;
+namespace Tomada.Demo.Fleet;
 
 /// <summary>
-/// The stations that stand behind published EVSEs: one for each site, with a key and a secret of
-/// its own, in a folder that 'tomada station' runs. A second run finds the same keys.
+/// Simulated stations for published EVSEs, one for each location. Their keys and secrets are kept
+/// in a folder, so a second run reuses them.
 /// </summary>
-internal sealed class StationFolder(string folder, CompanyId company)
+public sealed class SimulatedStations(string folder, CompanyId company)
 {
     private readonly SortedDictionary<string, StationConfig> _stations =
         new(StringComparer.Ordinal);
 
-    /// <summary>What 'tomada station --config' reads.</summary>
+    /// <summary>The file for 'tomada station --config'.</summary>
     public string Configuration { get; } = Path.Combine(folder, "stations.json");
 
     public int Count => _stations.Count;
 
-    /// <summary>The key of a site's station, made when there is none.</summary>
+    /// <summary>Returns the key of a location's station, creating it if needed.</summary>
     public PublicKey KeyOf(LocationId site)
     {
         using StationKey key = StationKey.LoadOrCreate(Path.Combine(folder, site.Name));
         return key.Public;
     }
 
-    /// <summary>Enrols the stations that have no secret yet, and writes them all down.</summary>
+    /// <summary>Enrolls the new stations and writes the configuration file.</summary>
     public async Task EnrolAsync(
         IEnumerable<FolderEvse> evses, ControlClient control, string broker, CancellationToken stop)
     {

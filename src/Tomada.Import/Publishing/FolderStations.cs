@@ -1,31 +1,36 @@
 using System.Collections.Immutable;
 using System.Text;
+using Tomada.Api.Control;
 using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Routing;
 
-namespace Tomada.Cli.Publish;
+namespace Tomada.Import.Publishing;
 
-/// <summary>An EVSE of a folder, which lacks only its station's key to be published.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Location">Where it stands.</param>
-/// <param name="Connectors">Its plugs, with their prices where these are others.</param>
-/// <param name="Tariff">The strongest plug's.</param>
-/// <param name="IsOffered">Whether it can be offered at any hour from now on.</param>
-internal sealed record FolderEvse(
+/// <summary>An EVSE that needs only its station's key to be published.</summary>
+/// <param name="Id">Its ID.</param>
+/// <param name="Location">Its location.</param>
+/// <param name="Connectors">
+/// Its connectors. Each names a tariff only if it differs from the EVSE's.
+/// </param>
+/// <param name="Tariff">The tariff of its most powerful connector.</param>
+/// <param name="IsOffered">Whether it can be offered for reservations.</param>
+public sealed record FolderEvse(
     EvseId Id, LocationId Location, ImmutableArray<Connector> Connectors, TariffId Tariff,
     bool IsOffered);
 
 /// <summary>
-/// What a company can publish of a folder as 'tomada import' writes it. The first edition of the
-/// ledger has one price for an EVSE and no hours: what would be said wrongly is left out and
-/// counted.
+/// The part of a station folder that a company can publish. Whatever the network's edition cannot
+/// represent is skipped and counted.
 /// </summary>
-internal sealed class FolderStations
+public sealed class FolderStations
 {
-    /// <summary>EVSEs of one station, which has one key.</summary>
+    /// <summary>The EVSEs of one location share a station and its key.</summary>
     private const int EvsesPerSiteMax = 64;
+
+    /// <summary>How far ahead a reservation can end under the default network rules.</summary>
+    private static readonly TimeSpan s_bookingHorizon = TimeSpan.FromDays(30);
 
     private readonly StationList _list;
     private readonly List<Body> _first = [];
@@ -37,7 +42,7 @@ internal sealed class FolderStations
     private FolderStations(
         StationList list, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition)
     {
-        (_list, _time, _edition) = (list, time, edition);
+        (_list, _time, _edition, Company) = (list, time, edition, company);
         if (pricePerKwh is { } price)
         {
             long minor = price.Currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 };
@@ -49,19 +54,34 @@ internal sealed class FolderStations
         }
     }
 
-    /// <summary>What was left out, and how often each reason was.</summary>
+    public CompanyId Company { get; }
+
+    /// <summary>How many items were skipped, by reason.</summary>
     public IReadOnlyDictionary<string, int> LeftOut => _list.LeftOut;
 
-    /// <summary>Price lists, then sites: what EVSEs need first.</summary>
+    /// <summary>Tariffs and locations, which must be published before the EVSEs.</summary>
     public IReadOnlyList<Body> First => _first;
 
     public IReadOnlyList<FolderEvse> Evses => _evses;
 
-    /// <param name="folder">With both files; without prices every EVSE needs the price.</param>
-    /// <param name="company">Whose records are taken.</param>
-    /// <param name="pricePerKwh">Of EVSEs without a known tariff; null leaves them out.</param>
-    /// <param name="time">From now to the end of the last window that an offer allows.</param>
-    /// <param name="edition">What the ledger can say.</param>
+    /// <summary>Reads a folder for a node's company, ledger time and edition.</summary>
+    public static async Task<FolderStations> ReadAsync(
+        ControlClient control, string folder, Money? pricePerKwh, TimeSpan? offer,
+        CancellationToken stop)
+    {
+        StatusAnswer status = await control.StatusAsync(stop);
+        Timestamp now = Timestamp.Parse(status.LedgerNow);
+        TimeWindow time = new(now, now.Plus(s_bookingHorizon + (offer ?? TimeSpan.Zero)));
+        Edition edition =
+            new((await control.NetworkAsync(stop)).Upgrade?.Edition ?? Edition.First.Number);
+        return Read(folder, CompanyId.Parse(status.Company), pricePerKwh, time, edition);
+    }
+
+    /// <param name="folder">The station folder.</param>
+    /// <param name="company">The company whose records are read.</param>
+    /// <param name="pricePerKwh">The price of EVSEs without a tariff; null skips them.</param>
+    /// <param name="time">From now until the last reservation that an offer allows ends.</param>
+    /// <param name="edition">The network's edition.</param>
     public static FolderStations Read(
         string folder, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition)
     {
@@ -84,11 +104,11 @@ internal sealed class FolderStations
     {
         if (!prices.IsForRoaming)
         {
-            _list.Count($"tariff: it is for other drivers ({prices.Type})");
+            _list.Count($"tariff: type {prices.Type} is not for roaming");
         }
         else if (!prices.HoldsAt(_time.From))
         {
-            _list.Count("tariff: it does not hold today; publish the folder again when it does");
+            _list.Count("tariff: not valid today; publish again when it is");
         }
         else
         {
@@ -105,7 +125,7 @@ internal sealed class FolderStations
         {
             if (evses.Count >= EvsesPerSiteMax)
             {
-                _list.Count($"EVSE: beyond {EvsesPerSiteMax} of one site");
+                _list.Count($"EVSE: more than {EvsesPerSiteMax} at one location");
             }
             else if (ReadEvse(each, site.Id, isOpen) is { } evse)
             {
@@ -133,7 +153,8 @@ internal sealed class FolderStations
         _evses.AddRange(evses);
     }
 
-    /// <summary>The hours where the ledger can say them; null: always open, or not to be said.
+    /// <summary>
+    /// Returns the opening hours; null if always open or if the ledger cannot store them.
     /// </summary>
     private OpenHours? HoursOf(StationSite site)
     {
@@ -149,7 +170,7 @@ internal sealed class FolderStations
 
     private FolderEvse? ReadEvse(StationEvse evse, LocationId site, bool isOpen)
     {
-        // The strongest plug is what others come for: its price is the EVSE's.
+        // The EVSE gets the tariff of its most powerful connector, which roaming drivers use.
         (PlannerConnector Plug, TariffId Tariff)[] priced =
         [
             .. from plug in evse.Plugs
@@ -159,7 +180,7 @@ internal sealed class FolderStations
         ];
         if (priced.Length == 0)
         {
-            _list.Count("EVSE: no price is known; --price says one for all of them");
+            _list.Count("EVSE: no tariff; set a default with --price");
             return null;
         }
 
@@ -175,17 +196,16 @@ internal sealed class FolderStations
         for (int i = plugs.Length; i < evse.Plugs.Length; i++)
         {
             _list.Count(i < priced.Length
-                ? $"connector: {_edition} of the ledger has one price for an EVSE, and this one's "
-                    + "is another"
-                : "connector: no price is known");
+                ? $"connector: has its own tariff, which {_edition} does not support"
+                : "connector: no tariff");
         }
 
         bool works = !evse.States.Unusable(_time).Any();
         if (!isOpen || !works)
         {
             _list.Count(isOpen
-                ? "offer: the EVSE does not work, or will not for a time"
-                : $"offer: the site closes at times, which {_edition} of the ledger cannot say");
+                ? "offer: the EVSE is or will be out of service"
+                : $"offer: {_edition} cannot store the location's opening hours");
         }
 
         return new FolderEvse(
@@ -198,7 +218,7 @@ internal sealed class FolderStations
 
     private TariffId? TariffOf(StationPlug plug) => plug.PriceAt(_time.From)?.Id ?? _usual;
 
-    /// <summary>Without control characters, and no longer than the ledger takes.</summary>
+    /// <summary>Removes control characters and truncates to the ledger's limit.</summary>
     private string? Plain(string? text)
     {
         StringBuilder plain = new();
@@ -208,7 +228,7 @@ internal sealed class FolderStations
             bytes += rune.Utf8SequenceLength;
             if (bytes > LedgerLimits.TextMax)
             {
-                _list.Count($"text: what is beyond {LedgerLimits.TextMax} bytes of it");
+                _list.Count($"text: truncated to {LedgerLimits.TextMax} bytes");
                 break;
             }
 
