@@ -5,37 +5,44 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary><c>tomada ocpp add</c>: what a charger's own web page needs, printed once.</summary>
+/// <summary>Defines <c>tomada ocpp add</c>.</summary>
 internal static class AddCharger
 {
+    private const string Help =
+        """
+        Allow a charging station to connect, and print its password.
+
+        Enter the printed address, name and password in the station's settings. The password is
+        shown only once. Run the command again to replace it. The EVSEs must already be on the
+        ledger; the command sets their key to the one that the gateway uses for this station.
+
+        Example: tomada ocpp add --data aratu ALP-0012 --evse br-aaa/posto-1-1
+        """;
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = new("charger")
-        {
-            Description = $"What the charger calls itself; 1 to {ChargerConfig.IdMax} characters.",
-        };
+        Argument<string> charger = OcppCommand.ChargerArgument();
         Option<string[]> evses = new("--evse")
         {
-            Description = "What it has on the ledger, in the order of its plugs: COMPANY/EVSE, or "
-                + "COMPANY/EVSE=1,2 for plugs of which one can charge at a time. Repeat it.",
+            Description = "An EVSE of the station, as COMPANY/EVSE. Repeat it in the order of the "
+                + "station's connector numbers. Write COMPANY/EVSE=1,2 for an EVSE with several "
+                + "connectors.",
             Required = true,
         };
         Option<bool> open = new("--no-password")
         {
-            Description =
-                "For a charger that can show none, where nobody else reaches the gateway.",
+            Description = "Require no password. Use it only on a private network.",
         };
         Option<bool> kiloWattHours = new("--meter-kwh")
         {
-            Description = "Its meter says Wh and means kWh.",
+            Description = "Multiply readings by 1,000, for a meter that labels kWh as Wh.",
         };
         Option<bool> keep = new("--keep-password")
         {
-            Description = "Changes the rest of a charger that was added before.",
+            Description = "Update a station without replacing its password.",
         };
-        Command command = new(
-            "add", "Lets a charger in, and prints its address and password once. Again: a new one.")
+        Command command = new("add", Help)
         {
             data, charger, evses, open, kiloWattHours, keep,
         };
@@ -53,7 +60,7 @@ internal static class AddCharger
             Console.WriteLine($"Address   {access.Address}");
             Console.WriteLine($"Name      {access.Name}");
             Console.WriteLine($"Password  {access.Password
-                ?? (parsed.GetValue(keep) ? "as before" : "none")}");
+                ?? (parsed.GetValue(keep) ? "unchanged" : "none")}");
             return ExitCodes.Passed;
         });
         return command;

@@ -5,20 +5,23 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary>
-/// <c>tomada ocpp key</c>: what an EVSE on the ledger names, before its charger is let in.
-/// </summary>
+/// <summary>Defines <c>tomada ocpp key</c>.</summary>
 internal static class ChargerKey
 {
+    private const string Help =
+        """
+        Print a charging station's public key, creating it if needed.
+
+        The gateway signs the station's sessions with this key. Use it to publish the EVSEs.
+
+        Example: tomada ocpp key --data aratu ALP-0012
+        """;
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = new("charger") { Description = "What it calls itself." };
-        Command command = new(
-            "key", "Prints the public key that the gateway signs with for a charger, new or not.")
-        {
-            data, charger,
-        };
+        Argument<string> charger = OcppCommand.ChargerArgument();
+        Command command = new("key", Help) { data, charger };
         command.SetAction(parsed =>
         {
             string file = GatewayFile.PathOf(parsed.GetRequiredValue(data).FullName);

@@ -5,20 +5,29 @@ using Tomada.Node.Control.Chargers;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary><c>tomada ocpp list</c>: what each charger last said of itself.</summary>
+/// <summary>Defines <c>tomada ocpp list</c>.</summary>
 internal static class ListChargers
 {
+    private const string Help =
+        """
+        List the charging stations that are allowed to connect.
+
+        Shows each station's protocol, last message and model, and the requests that it rejected
+        or did not answer. Times are local. It does not show the status of the EVSEs.
+
+        Example: tomada ocpp list --data aratu
+        """;
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new(
-            "list", "Shows the chargers that may connect, and what each cannot do.") { data };
+        Command command = new("list", Help) { data };
         command.SetAction(parsed =>
         {
             ChargerAnswer[] all = ChargerList.Read(parsed.GetRequiredValue(data).FullName);
             string[][] rows =
             [
-                ["charger", "speaks", "last heard", "model and firmware", "EVSEs"],
+                ["station", "protocol", "last message", "model and firmware", "EVSEs"],
                 .. all.Select(RowOf),
             ];
             int[] widths =
@@ -29,7 +38,7 @@ internal static class ListChargers
                 Write(row, widths);
                 if (charger.Cannot.Length > 0)
                 {
-                    Console.WriteLine($"  cannot: {string.Join(", ", charger.Cannot)}");
+                    Console.WriteLine($"  unsupported: {string.Join(", ", charger.Cannot)}");
                 }
             }
 
@@ -42,7 +51,7 @@ internal static class ListChargers
     [
         each.Charger,
         each.Version,
-        each.HeardAt is { } at ? $"{at:yyyy-MM-dd HH:mm}Z" : "never",
+        each.HeardAt is { } at ? Display.Time(at) : "never",
         $"{each.Model} {each.Firmware}".Trim(),
         string.Join(' ', each.Evses),
     ];

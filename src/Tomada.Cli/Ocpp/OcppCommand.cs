@@ -4,34 +4,41 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary><c>tomada ocpp</c>: chargers that a company already owns join as they are.</summary>
+/// <summary>Defines <c>tomada ocpp</c>.</summary>
 internal static class OcppCommand
 {
-    private const string Help = """
-        Lets chargers that speak OCPP 1.6-J or 2.0.1 join the company as its stations.
+    private const string Help =
+        """
+        Connect charging stations over OCPP 1.6-J or 2.0.1.
 
-        A charger's plug comes to the ledger, and then the charger itself:
+        The node runs a gateway if its tomada.json has "ocpp": {"listen": "ADDRESS:PORT"}. Publish a
+        station's EVSE, add the station, and enter the printed values in the station's settings:
           key=$(tomada ocpp key ALP-0012 --data aratu)
           tomada company sample evse --data aratu --key $key > evse.json
           tomada company put-evse --data aratu evse.json
           tomada ocpp add ALP-0012 --data aratu --evse br-aaa/posto-1-1
 
-        It prints what to write into the charger's own web page. A few chargers are served by the
-        node itself, when its tomada.json has "ocpp": {"listen": "ADDRESS:PORT"}. For many, run this
-        command with --config beside the node: it works until Ctrl-C and prints what happens as JSON
-        lines:  tomada ocpp --config=DIR/ocpp/gateway.json
+        For many stations, run the gateway as its own process with --config instead. It prints
+        events as JSON lines until you press Ctrl-C.
+
+        Example: tomada ocpp --config aratu/ocpp/gateway.json
         """;
+
+    public static Argument<string> ChargerArgument() => new("charger")
+    {
+        Description = "The charging station's OCPP identity (charge point ID), "
+            + $"1 to {ChargerConfig.IdMax} characters.",
+    };
 
     public static Command Create()
     {
         Option<FileInfo?> config = new("--config")
         {
-            Description =
-                "The gateway's file, as 'tomada ocpp add' writes it: DIR/ocpp/gateway.json.",
+            Description = "Run a gateway with this file. 'tomada ocpp add' writes it.",
         };
         Option<string?> trace = new("--trace")
         {
-            Description = "Also print every message of this charger, as it is on the wire.",
+            Description = "Also print every OCPP message of the station with this identity.",
         };
         Command command = new("ocpp", Help)
         {
@@ -41,7 +48,7 @@ internal static class OcppCommand
         };
         command.SetAction((parsed, stop) => RunAsync(
             parsed.GetValue(config) ?? throw new UserException(
-                ExitCodes.Usage, "--config is needed. See 'tomada ocpp --help'."),
+                ExitCodes.Usage, "give a subcommand or --config. See 'tomada ocpp --help'."),
             parsed.GetValue(trace),
             stop));
         return command;
@@ -66,19 +73,19 @@ internal static class OcppCommand
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Being stopped is how a gateway ends.
+            // Cancellation is the normal way to stop.
         }
 
         return ExitCodes.Passed;
     }
 
-    /// <summary>What a station tells has the same lines as of <c>tomada station</c>.</summary>
+    /// <summary>Prints events. Station events look the same as in <c>tomada station</c>.</summary>
     private sealed class Lines : IProgress<ChargerEvent>
     {
         public void Report(ChargerEvent value)
         {
-            object told = value is ChargerEvent.Station station ? station.Said : value;
-            EventLines.Write(told.GetType().Name, told);
+            object payload = value is ChargerEvent.Station station ? station.Said : value;
+            EventLines.Write(payload.GetType().Name, payload);
         }
     }
 }

@@ -4,31 +4,45 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary>
-/// <c>tomada ocpp reset</c> and <c>tomada ocpp unlock</c>: what a person tells a charger to do.
-/// </summary>
+/// <summary>Defines <c>tomada ocpp reset</c> and <c>tomada ocpp unlock</c>.</summary>
 internal static class OrderCharger
 {
-    public static Command CreateReset() => Create(
-        "reset", "Starts a charger anew; not while a car charges there.", PersonOrderKind.Reset,
-        null);
+    private const string ResetHelp =
+        """
+        Restart a charging station.
+
+        The command fails while a car is charging, unless you add --force.
+
+        Example: tomada ocpp reset --data aratu ALP-0012
+        """;
+
+    private const string UnlockHelp =
+        """
+        Unlock a connector whose cable is stuck.
+
+        The command fails while a car is charging at that connector, unless you add --force.
+
+        Example: tomada ocpp unlock --data aratu ALP-0012 --plug 2
+        """;
+
+    public static Command CreateReset() =>
+        Create("reset", ResetHelp, PersonOrderKind.Reset, null);
 
     public static Command CreateUnlock() => Create(
-        "unlock", "Lets go of a cable that is stuck; not while its car charges.",
-        PersonOrderKind.Unlock,
+        "unlock", UnlockHelp, PersonOrderKind.Unlock,
         new Option<int>("--plug")
         {
-            Description = "The charger's number of the plug; 1 when not said.",
+            Description = "The station's number for the connector.",
             DefaultValueFactory = _ => 1,
         });
 
     private static Command Create(
-        string name, string what, PersonOrderKind kind, Option<int>? plug)
+        string name, string help, PersonOrderKind kind, Option<int>? plug)
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = new("charger") { Description = "What it calls itself." };
-        Option<bool> force = new("--force") { Description = "Also while a car charges." };
-        Command command = new(name, what) { data, charger, force };
+        Argument<string> charger = OcppCommand.ChargerArgument();
+        Option<bool> force = new("--force") { Description = "Do it even if a car is charging." };
+        Command command = new(name, help) { data, charger, force };
         if (plug is not null)
         {
             command.Add(plug);
@@ -43,7 +57,7 @@ internal static class OrderCharger
             PersonAnswer answer = await PersonOrders.GiveAsync(
                 GatewayFile.FolderOf(parsed.GetRequiredValue(data).FullName, id), order, stop)
                 ?? throw UserException.Unreachable(
-                    "no gateway took the order: does the node run, or 'tomada ocpp'?");
+                    "no gateway responded. Start the node, or 'tomada ocpp --config'.");
             Console.WriteLine($"{id}: {answer.Why}");
             return answer.IsDone ? ExitCodes.Passed : ExitCodes.Failed;
         });

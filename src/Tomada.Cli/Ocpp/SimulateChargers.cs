@@ -6,37 +6,43 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary><c>tomada ocpp simulate</c>: chargers without hardware, to try a gateway.</summary>
+/// <summary>Defines <c>tomada ocpp simulate</c>.</summary>
 internal static class SimulateChargers
 {
+    private const string Help =
+        """
+        Simulate OCPP 1.6 charging stations to test a gateway.
+
+        Simulates every station that was added with --no-password, until you press Ctrl-C. Cars
+        of 'tomada car' on this machine can plug in.
+
+        Example: tomada ocpp simulate --config aratu/ocpp/gateway.json
+        """;
+
     public static Command Create()
     {
         Option<FileInfo> config = new("--config")
         {
-            Description = "The gateway's file: its chargers without a password are simulated.",
+            Description = "The gateway.json file that lists the stations.",
             Required = true,
         };
         Option<Uri?> gateway = new("--gateway")
         {
-            Description = "Where it listens, ws://ADDRESS:PORT/; default: as its file says.",
+            Description = "The gateway's URL, as ws://ADDRESS:PORT/. Default: from --config.",
             CustomParser = result => OptionValue.Parse(result, Parse),
         };
         Option<DirectoryInfo> cables = new("--cables")
         {
-            Description = "A folder that simulated cars of this machine share; default: cables.",
+            Description = "The folder through which simulated cars and stations connect.",
             DefaultValueFactory = _ => new DirectoryInfo("cables"),
         };
-        Command command = new(
-            "simulate", "Runs chargers that speak OCPP 1.6 until Ctrl-C; 'tomada car' plugs in.")
-        {
-            config, gateway, cables,
-        };
+        Command command = new("simulate", Help) { config, gateway, cables };
         command.SetAction((parsed, stop) =>
         {
             GatewayConfig read = GatewayFile.Load(parsed.GetRequiredValue(config).FullName);
             return RunAsync(
                 read, parsed.GetValue(gateway) ?? AddressOf(read),
-                parsed.GetRequiredValue(cables).FullName, stop);
+                $"{parsed.GetRequiredValue(cables)}", stop);
         });
         return command;
     }
@@ -52,24 +58,24 @@ internal static class SimulateChargers
                     Gateway = gateway,
                     Charger = each,
                     CableFolder = cables,
-                    Tell = said => Console.WriteLine($"{each.Id}: {said}"),
+                    Tell = message => Console.WriteLine($"{each.Id}: {message}"),
                 })),
         ];
         if (chargers.Length == 0)
         {
             throw UserException.Configuration(
-                "every charger there has a password. Let one in that has none: 'tomada ocpp add "
-                + "CHARGER … --no-password'");
+                "there is no station without a password to simulate. Add one with "
+                + "'tomada ocpp add --no-password'.");
         }
 
-        Console.WriteLine($"Cars plug in at {cables}; Ctrl-C ends it.");
+        Console.WriteLine($"Cars can plug in through {cables}. Press Ctrl-C to stop.");
         try
         {
             await Task.WhenAll(chargers.Select(each => each.RunAsync(stop)));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Being stopped is how chargers end.
+            // Cancellation is the normal way to stop.
         }
         finally
         {
@@ -79,7 +85,9 @@ internal static class SimulateChargers
         return ExitCodes.Passed;
     }
 
-    /// <summary>Who listens everywhere is found on this machine.</summary>
+    /// <summary>
+    /// Returns the URL, using loopback for a gateway that listens on all addresses.
+    /// </summary>
     private static Uri AddressOf(GatewayConfig config)
     {
         IPEndPoint listen = IPEndPoint.Parse(config.Listen);
@@ -92,5 +100,5 @@ internal static class SimulateChargers
     private static Uri Parse(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out Uri? parsed) && parsed.Scheme is "ws" or "wss"
             ? parsed!
-            : throw new FormatException($"'{text}' is not a ws or wss address.");
+            : throw new FormatException($"'{text}' is not a ws:// or wss:// URL.");
 }

@@ -5,22 +5,26 @@ using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
 
-/// <summary><c>tomada ocpp trace</c>: what is said between a charger and its gateway.</summary>
+/// <summary>Defines <c>tomada ocpp trace</c>.</summary>
 internal static class TraceCharger
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(200);
+    private const string Help =
+        """
+        Print a charging station's OCPP messages until you press Ctrl-C.
+
+        '<' marks messages from the station and '>' messages to it. Times are in UTC. It works
+        with the node's gateway and with a separate one.
+
+        Example: tomada ocpp trace --data aratu ALP-0012
+        """;
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = new("charger") { Description = "What it calls itself." };
-        Command command = new(
-            "trace",
-            "Prints every message of a charger (<) and to it (>) until Ctrl-C, whichever process "
-            + "serves it.")
-        {
-            data, charger,
-        };
+        Argument<string> charger = OcppCommand.ChargerArgument();
+        Command command = new("trace", Help) { data, charger };
         command.SetAction((parsed, stop) => RunAsync(
             GatewayFile.FolderOf(
                 parsed.GetRequiredValue(data).FullName, parsed.GetRequiredValue(charger)),
@@ -33,31 +37,31 @@ internal static class TraceCharger
         MessageFile messages = new(folder, TimeProvider.System);
         string path = messages.Today;
         long read = File.Exists(path) ? new FileInfo(path).Length : 0;
-        using PeriodicTimer look = new(s_look);
+        using PeriodicTimer poll = new(s_pollInterval);
         try
         {
             do
             {
                 messages.Trace();
-                read = await TellAsync(path, read, stop);
+                read = await PrintAsync(path, read, stop);
                 if (messages.Today != path)
                 {
                     path = messages.Today;
                     read = 0;
                 }
             }
-            while (await look.WaitForNextTickAsync(stop));
+            while (await poll.WaitForNextTickAsync(stop));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Being stopped is how this ends.
+            // Cancellation is the normal way to stop.
         }
 
         return ExitCodes.Passed;
     }
 
-    /// <summary>Prints the whole lines from a place on: where the next begins.</summary>
-    private static async Task<long> TellAsync(string path, long from, CancellationToken stop)
+    /// <summary>Prints the complete lines after an offset and returns the new offset.</summary>
+    private static async Task<long> PrintAsync(string path, long from, CancellationToken stop)
     {
         if (!File.Exists(path))
         {

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Import.Ocpi;
 

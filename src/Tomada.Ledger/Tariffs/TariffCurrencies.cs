@@ -5,7 +5,8 @@ namespace Tomada.Ledger;
 
 /// <summary>
 /// The currencies that a tariff may use from edition 3 on: the active codes of ISO 4217 in February
-/// 2026, without funds, units of account, metals and test codes (docs/data.md names the source).
+/// 2026, without funds, units of account, metals and test codes. For the source, see
+/// docs/internals/data-sources.md.
 /// Stored chains replay by this list, so a change needs a new edition with a list of its own.
 /// </summary>
 public static class TariffCurrencies

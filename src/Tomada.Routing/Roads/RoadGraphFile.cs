@@ -9,7 +9,7 @@ namespace Tomada.Routing;
 
 /// <summary>
 /// A road graph as one file in compressed sparse rows, ended by the SHA-256 of all before it;
-/// docs/data.md lists the bytes. One graph has one form: what is read is written back the same.
+/// docs/reference/import-files.md describes the format. Each graph has exactly one encoding.
 /// </summary>
 public static class RoadGraphFile
 {

@@ -14,7 +14,7 @@ public sealed record Consumption(int RollingWhPerKm, int AirWhPerKmAt100, int Au
 {
     /// <summary>
     /// Rolling resistance in permille of the weight: a kilometre of it takes what lifting the car
-    /// by so many metres takes, whatever it weighs (docs/data.md).
+    /// by so many metres takes, whatever it weighs (docs/internals/data-sources.md).
     /// </summary>
     private const double RollingPermille = 8.5;
 
