@@ -38,9 +38,11 @@ internal static class InitCommand
     private static readonly Option<string> s_name =
         new("--name") { Description = "The company's display name.", Required = true };
 
-    private static readonly Option<string> s_network =
-        new("--network") { Description = "The network's name. Every member must use the same "
-            + "one.", Required = true };
+    private static readonly Option<string> s_network = new("--network")
+    {
+        Description = "The network's name. Every member must use the same one.",
+        Required = true,
+    };
 
     private static readonly Option<string?> s_code = new("--code")
     {

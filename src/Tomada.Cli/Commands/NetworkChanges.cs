@@ -86,8 +86,8 @@ internal static class NetworkChanges
             {
                 await Console.Error.WriteLineAsync(
                     "tomada: warning: the invitation has no address that another machine can "
-                    + "reach.\nSet 'advertise' in tomada.json, or give the new member a seed "
-                    + "address.");
+                    + "reach.\n"
+                    + "Set 'advertise' in tomada.json, or give the new member a seed address.");
             }
 
             return ExitCodes.Passed;
@@ -139,7 +139,7 @@ internal static class NetworkChanges
     private static Command Approve()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> what = new("what")
+        Argument<string> what = new("company-or-proposal")
         {
             Description = "The company ID of a candidate, or the ID of a proposal.",
         };
@@ -175,8 +175,7 @@ internal static class NetworkChanges
     private static Command Replace()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<string> company = new("company") { Description =
-            "The company ID of the member to remove." };
+        Argument<string> company = new("company") { Description = "The member to remove." };
         Option<string> with = new("--with")
         {
             Description = "The company ID of the candidate that takes its place.",

@@ -12,13 +12,13 @@ using Tomada.Transparency;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Validates everything that the store has of the chain: checksums, how blocks hang together,
-/// roots, certificates of each height's own members, and the state by executing from genesis. What
-/// is wrong is set aside and comes back from peers; then the check is run again.
+/// Validates the stored chain: checksums, parent links, roots, each height's certificate, and the
+/// state by replaying from genesis. Invalid blocks are set aside and fetched from peers, after
+/// which the check should be run again.
 /// </summary>
 internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog log)
 {
-    /// <summary>Faults that one run tells; the rest is found by the next.</summary>
+    /// <summary>The most faults that one run reports. The next run finds the rest.</summary>
     public const int FaultsMax = 100;
 
     private readonly List<ChainFault> _faults = [];
@@ -30,10 +30,10 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
     private Digest _previous;
     private long _size;
 
-    /// <summary>Checks every block up to the newest one; beside the loop.</summary>
-    /// <param name="progress">Told how many blocks were looked at, from this thread.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <returns>The faults, lowest first; none when everything is sound.</returns>
+    /// <summary>Checks every block up to the newest one, outside the replication loop.</summary>
+    /// <param name="progress">Receives the number of blocks checked, on this thread.</param>
+    /// <param name="stop">Cancels the check.</param>
+    /// <returns>The faults, lowest block first; empty if the chain is valid.</returns>
     public IReadOnlyList<ChainFault> Run(Action<long> progress, CancellationToken stop)
     {
         long tip = desk.State.Height;
@@ -48,7 +48,7 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
             progress(height - 1);
             if (WhyNot(height) is { } fault)
             {
-                // Its successors are still checked as far as they prove themselves.
+                // Later blocks still get the checks that need no state.
                 _faults.Add(fault);
                 _state = null;
                 store.Chain.Suspect(height);
@@ -83,7 +83,7 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
         if (_state is null)
         {
             _previous = block.Digest;
-            // From a snapshot on all can be checked again.
+            // A snapshot provides the state again, so full checks resume.
             _state = _standing?.State is { } state && state.Tip == block.Digest ? state : null;
             return null;
         }
@@ -107,7 +107,7 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
     }
 
     /// <summary>
-    /// The first entry that is not the one that the log's tree has; null when none can be told.
+    /// Finds the first entry that differs from the log's tree; null if none can be identified.
     /// </summary>
     private long? Differing(byte[] value)
     {

@@ -13,9 +13,9 @@ using StoredAppend = Tomada.Node.Storage.AppendedBlock;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Fills the holes of the stored chain from peers, beside the loop: blocks that a read found
-/// damaged, and everything below a snapshot that came from a peer. The lowest hole first, upwards,
-/// so that each block hangs on the one before it; each is proven by the members of its height.
+/// Fetches missing blocks from peers, outside the replication loop: damaged blocks, and those below
+/// a downloaded snapshot. It fills the lowest gap first and works upwards, so that each block links
+/// to its parent. Each block's certificate is checked against the members at its height.
 /// </summary>
 internal sealed partial class ChainRepair(
     NodeStore store, IPeerChannel peers, TimeProvider wall, ILogger logger, Genesis genesis)
@@ -27,17 +27,17 @@ internal sealed partial class ChainRepair(
     private ImmutableSortedSet<CompanyId> _reachable = [];
     private CompanyId? _asked;
 
-    /// <summary>Whom to ask; from any thread.</summary>
+    /// <summary>The peers that can be asked. Thread-safe.</summary>
     public ImmutableSortedSet<CompanyId> Reachable
     {
         get => Volatile.Read(ref _reachable);
         set => Volatile.Write(ref _reachable, value);
     }
 
-    /// <summary>Blocks below the tip came from a peer; taken only if they were asked for.</summary>
+    /// <summary>Accepts blocks below the tip from a peer, if they were requested.</summary>
     public void Offer(OlderBlocks blocks) => _answers.Writer.TryWrite(blocks);
 
-    /// <summary>Looks for holes and fills them until stopped.</summary>
+    /// <summary>Finds and fills gaps until stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
         store.Chain.WriteGovernance(Governance.Of(
@@ -66,10 +66,11 @@ internal sealed partial class ChainRepair(
         while (await timer.WaitForNextTickAsync(stop));
     }
 
-    /// <summary>Asks one peer for the beginning of a hole; whether it helped.</summary>
+    /// <summary>Requests the start of a gap from one peer; returns whether that helped.</summary>
     private async Task<bool> FillAsync(MissingBlocks hole, CancellationToken stop)
     {
-        // In turn, also after an answer: one that sends a block at a time would else hold it up.
+        // Rotate peers even after a response, or one that sends single blocks would slow the
+        // repair.
         ImmutableSortedSet<CompanyId> all = Reachable;
         if (all.IsEmpty)
         {
@@ -80,7 +81,7 @@ internal sealed partial class ChainRepair(
         _asked = peer;
         while (_answers.Reader.TryRead(out _))
         {
-            // What came too late is asked again.
+            // Late responses are requested again.
         }
 
         peers.Send(peer, PeerMessage.Codec.Encode(new PeerMessage.BlockRequest(hole.From)));
@@ -146,7 +147,7 @@ internal sealed partial class ChainRepair(
                 root = block.Seal.GovernanceRoot;
                 if (store.Chain.ReadGovernance(root) is not { } next)
                 {
-                    // It is learnt from the state when the chain is executed, or with a snapshot.
+                    // The members become known when the chain is replayed or a snapshot is loaded.
                     break;
                 }
 
@@ -163,7 +164,7 @@ internal sealed partial class ChainRepair(
         return found.Count;
     }
 
-    /// <summary>Digest and governance root that the block at a height hangs on.</summary>
+    /// <summary>Returns the digest and governance root of a block's parent.</summary>
     private (Digest Tip, Digest Root)? Before(long height)
     {
         if (height == 1)
@@ -182,7 +183,7 @@ internal sealed partial class ChainRepair(
                 : null;
     }
 
-    /// <summary>Whether the stored block above hangs on this one.</summary>
+    /// <summary>Returns whether the next stored block has this one as its parent.</summary>
     private bool Meets(SealedBlock block) =>
         ChainRows.Read(store, block.Seal.Height + 1) is not { } proof
         || (SealedBlock.TryRead(proof.Value, out SealedBlock? above)

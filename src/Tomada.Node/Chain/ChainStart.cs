@@ -10,9 +10,9 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Brings a replicator to the stored tip before it takes part. Blocks that are damaged or missing
-/// come from peers, and each is proven before it is executed; until the tip is reached nothing is
-/// voted on, because a vote may have been given at each of these heights.
+/// Brings a replicator to the stored tip before it joins consensus. Damaged or missing blocks are
+/// fetched from peers and verified before they are executed. The node does not vote until it
+/// reaches the tip, because it may already have voted at each of these heights.
 /// </summary>
 internal sealed partial class ChainStart(
     Replicator replicator, NodeStore store, IPeerChannel peers, ILogger logger)
@@ -28,12 +28,11 @@ internal sealed partial class ChainStart(
     private long _askedAtMs;
     private bool _keepsStates = true;
 
-    /// <summary>Whether the replicator stands at the stored tip.</summary>
+    /// <summary>Whether the replicator has reached the stored tip.</summary>
     public bool IsWhole => replicator.State.Height >= store.Chain.TipHeight;
 
     /// <summary>
-    /// Who is reachable, and the newest messages of peers that came meanwhile; step them after the
-    /// start.
+    /// The reachable peers and their newest messages, to be processed after the start.
     /// </summary>
     public IReadOnlyList<ReplicatorInput> Kept => _kept;
 
@@ -44,10 +43,10 @@ internal sealed partial class ChainStart(
         replicator.Halt is null ? RepairingText : RuleFault.HaltedText);
 
     /// <summary>
-    /// Keeps who decides from now on, to check the certificates of old blocks by, and the state, to
-    /// prove what it said.
+    /// Stores the current members, for checking the certificates of old blocks, and the state, for
+    /// serving proofs.
     /// </summary>
-    /// <param name="block">The newest.</param>
+    /// <param name="block">The newest block.</param>
     /// <param name="isPatient">Whether it may wait for the disk, as at a start.</param>
     public void Remember(AppliedBlock block, bool isPatient = false)
     {
@@ -70,8 +69,8 @@ internal sealed partial class ChainStart(
     }
 
     /// <summary>
-    /// Executes what the store has above the snapshot, up to the first hole. If a rule throws, the
-    /// node stays at the block before: the program is at fault, not the store.
+    /// Replays the stored blocks above the snapshot, up to the first gap. If a rule throws, the
+    /// node stays at the previous block, because the software is at fault, not the database.
     /// </summary>
     /// <exception cref="StoreCorruptException">A stored block does not follow from its
     /// parent.</exception>
@@ -127,9 +126,9 @@ internal sealed partial class ChainStart(
 
     /// <summary>Takes one input while blocks are missing.</summary>
     /// <param name="input">The input.</param>
-    /// <param name="server">Serves what is there: a peer may miss just that, and this node what
-    /// the peer has.</param>
-    /// <returns>The blocks that were executed because of it.</returns>
+    /// <param name="server">Serves the stored blocks, because two nodes may each lack a block that
+    /// the other has.</param>
+    /// <returns>The blocks that were executed as a result.</returns>
     public IEnumerable<AppliedBlock> Step(ReplicatorInput input, ChainServer server)
     {
         switch (input)
@@ -156,7 +155,7 @@ internal sealed partial class ChainStart(
 
                 break;
             default:
-                // What is submitted is answered by the loop.
+                // The loop responds to submissions.
                 break;
         }
 
@@ -172,7 +171,7 @@ internal sealed partial class ChainStart(
         }
         else if (_kept.Count >= NodeLimits.KeptMessagesMax)
         {
-            // The oldest: its sender says it again, as everything in consensus.
+            // Drop the oldest. Its sender resends it, like every consensus message.
             _kept.RemoveAt(0);
         }
 
@@ -223,7 +222,7 @@ internal sealed partial class ChainStart(
             return;
         }
 
-        // The next one in turn, also after an answer: it may have had nothing in it.
+        // Move to the next peer even after a response, which may have been empty.
         CompanyId peer =
             _reachable.FirstOrDefault(each => _asked is null || each > _asked, _reachable.Min);
         (_asked, _isAwaited, _askedAtMs) = (peer, true, nowMs);

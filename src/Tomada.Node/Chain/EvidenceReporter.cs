@@ -7,8 +7,8 @@ using Tomada.Transparency;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Brings found evidence onto the ledger: each member a little later than the one before it, and
-/// only what is not there yet.
+/// Reports detected equivocation to the ledger. Members take turns with increasing delays, and skip
+/// evidence that is already there.
 /// </summary>
 internal sealed partial class EvidenceReporter(
     LedgerClient desk, EvidenceStore store, HeadStore heads, TimeProvider wall, ILogger logger)
@@ -67,7 +67,7 @@ internal sealed partial class EvidenceReporter(
             return;
         }
 
-        // Who is accused leaves it to the others, who must be able to say it without it.
+        // The accused leaves the report to the others, who must be able to decide without it.
         if (id.Guilty == desk.Self || !state.Members.ContainsKey(desk.Self) || !IsDue(state, id)
             || report() is not { } body)
         {
@@ -80,7 +80,9 @@ internal sealed partial class EvidenceReporter(
         _dueMs[id.ToString()] = NowMs() + (long)EvidenceLimits.ReportAgain.TotalMilliseconds;
     }
 
-    /// <summary>It is on the ledger, or so much else is that it need not be.</summary>
+    /// <summary>
+    /// Returns whether the ledger has this evidence, or enough other evidence against the company.
+    /// </summary>
     private static bool IsDone(LedgerState state, GuiltId id) => state.Guilts.ContainsKey(id)
         || state.HeadGuilts.ContainsKey(id)
         || state.Guilts.Keys.Concat(state.HeadGuilts.Keys)

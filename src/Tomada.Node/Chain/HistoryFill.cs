@@ -9,9 +9,9 @@ using Tomada.Node.Storage.History;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Makes what the index lacks from the stored blocks, beside the loop and seldom enough that no
-/// vote is late: what entries say by reading them, and what left the state by executing the chain
-/// once more. Blocks that are missing come from the peers first.
+/// Fills gaps in the history index from the stored blocks, outside the replication loop and slowly
+/// enough not to delay votes. Entries are indexed by reading blocks. Records that left the state
+/// are recovered by replaying the chain. Missing blocks are first fetched from peers.
 /// </summary>
 internal sealed partial class HistoryFill(
     LedgerClient desk, NodeStore store, TimeProvider wall, ILogger logger)
@@ -37,7 +37,7 @@ internal sealed partial class HistoryFill(
             }
             catch (Exception failed) when (failed is SqliteException or StoreCorruptException)
             {
-                // The ledger goes on without it.
+                // The ledger keeps running without the index.
                 isWell = false;
                 LogFailed(logger, failed.Message);
             }
@@ -45,10 +45,10 @@ internal sealed partial class HistoryFill(
         while (await timer.WaitForNextTickAsync(stop));
     }
 
-    /// <summary>Fills what is missing now, as far as the store has its blocks.</summary>
+    /// <summary>Fills the current gaps, as far as their blocks are stored.</summary>
     private async Task FillAsync(CancellationToken stop)
     {
-        // In this order: what was given before this height was given is written then.
+        // The order matters: everything queued before this height is then already written.
         LedgerState newest = desk.State;
         if (Unread(newest) is null && Hole(HistoryPart.Retired, newest) is null)
         {
@@ -66,7 +66,7 @@ internal sealed partial class HistoryFill(
 
         if (!newest.Edition.LetsGoOfWhatEnded)
         {
-            // Editions only rise: nothing ever left this state.
+            // Editions only rise, so no record has ever left this state.
             while (Hole(HistoryPart.Retired, newest) is { } hole)
             {
                 _index.Fill(hole, []);
@@ -78,21 +78,21 @@ internal sealed partial class HistoryFill(
         }
     }
 
-    /// <summary>What is missing of all that blocks say by themselves.</summary>
+    /// <summary>Returns the first gap in the data that can be read directly from blocks.</summary>
     private MissingBlocks? Unread(LedgerState newest) =>
         Hole(HistoryPart.Entries, newest)
             ?? Hole(HistoryPart.Days, newest)
             ?? Hole(HistoryPart.Netting, newest)
             ?? Hole(HistoryPart.Marks, newest);
 
-    /// <summary>What can still be made: not from blocks that are not kept.</summary>
+    /// <summary>Returns the first gap that can be filled; pruned blocks are skipped.</summary>
     private MissingBlocks? Hole(HistoryPart part, LedgerState newest) =>
         part == HistoryPart.Retired
             && newest.Edition.LetsGoOfWhatEnded && store.Chain.KeptHeight > 1
             ? null
             : _index.Hole(part, newest.Height, store.Chain.KeptHeight);
 
-    /// <summary>Reads the first blocks of a hole; false when they are not in the store.</summary>
+    /// <summary>Indexes the first blocks of a gap; returns false if they are not stored.</summary>
     private async Task<bool> ReadAsync(MissingBlocks hole, CancellationToken stop)
     {
         _worked.Restart();
@@ -115,14 +115,14 @@ internal sealed partial class HistoryFill(
         return true;
     }
 
-    /// <summary>Executes the chain from its beginning through all holes.</summary>
+    /// <summary>Replays the chain from genesis through every gap.</summary>
     private async Task ExecuteAsync(LedgerState newest, CancellationToken stop)
     {
         LedgerState beginning = LedgerState.FromGenesis(newest.Genesis);
         LedgerState state = beginning;
         while (Hole(HistoryPart.Retired, newest) is { } hole)
         {
-            // A file that was damaged meanwhile lacks what it had.
+            // The file may have been damaged and replaced in the meantime.
             state = state.Height < hole.From ? state : beginning;
             _worked.Restart();
             long from = state.Height;
@@ -151,8 +151,8 @@ internal sealed partial class HistoryFill(
     }
 
     /// <summary>
-    /// Repeats a block. A quorum decided its every byte, so signatures are taken as good, and
-    /// checked only where the result is another: there a rule refused one.
+    /// Replays a block. A quorum decided it, so signatures are assumed valid. They are checked only
+    /// if the result differs, which means that a rule rejected one.
     /// </summary>
     private static AppliedBlock Execute(LedgerState parent, StoredBlock stored)
     {
@@ -169,8 +169,9 @@ internal sealed partial class HistoryFill(
         return applied!;
     }
 
-    /// <summary>The block; null when it is missing, or damaged: then it is remembered for
-    /// repair.</summary>
+    /// <summary>
+    /// Reads a block; null if it is missing or damaged. A damaged block is queued for repair.
+    /// </summary>
     private StoredBlock? Read(long height)
     {
         try

@@ -9,19 +9,19 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Where the rest of the node meets the ledger: read the newest state, submit a transaction and
-/// wait for its end, follow the blocks. Any thread may call it; the replication loop feeds it.
+/// The node's interface to the ledger: read the newest state, submit a transaction and wait for its
+/// result, or follow the blocks. Thread-safe; the replication loop feeds it.
 /// </summary>
 public sealed class LedgerClient
 {
     /// <summary>
-    /// Newest blocks that followers can still get from memory; older ones are in the store.
+    /// The newest blocks that followers can read from memory. Older ones are in the database.
     /// </summary>
     public const int RecentBlocksMax = 1_024;
 
     /// <summary>
-    /// Bytes of those blocks, as encoded; in memory they take five times as much. What is above
-    /// goes earlier, but never the newest block.
+    /// The encoded size limit for those blocks; in memory they take five times as much. Above it,
+    /// older blocks are evicted early, but never the newest.
     /// </summary>
     public const long RecentBytesMax = 8L * 1024 * 1024;
 
@@ -31,8 +31,8 @@ public sealed class LedgerClient
     public static readonly TimeSpan Validity = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How long a submitter waits, in wall time. Only a block says that a transaction expired, and
-    /// on an idle chain, or without a quorum, none may come.
+    /// The submission timeout, in wall time. Only a block can expire a transaction, and none may
+    /// come on an idle chain or without a quorum.
     /// </summary>
     public static readonly TimeSpan Patience = Validity + TimeSpan.FromSeconds(5);
 
@@ -54,7 +54,7 @@ public sealed class LedgerClient
     private long _lastNumber;
     private long _editionFrom;
 
-    // The dictionary would take all of its locks to count.
+    // Counting the dictionary would take all of its locks.
     private int _waitingCount;
 
     internal LedgerClient(
@@ -89,13 +89,15 @@ public sealed class LedgerClient
     /// <summary>Whether the node has stopped at a decided block that it cannot repeat.</summary>
     internal Func<bool> IsHalted { get; set; } = () => false;
 
-    /// <summary>How long own transactions took lately.</summary>
+    /// <summary>How long this company's recent transactions took.</summary>
     internal DecisionTimes Times { get; }
 
     /// <summary>Who voted on the newest blocks.</summary>
     internal VoteRoll Votes { get; } = new();
 
-    /// <summary>Completes when <see cref="State"/> changes; take it before looking.</summary>
+    /// <summary>
+    /// Completes when <see cref="State"/> changes. Get it before reading the state.
+    /// </summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
     /// <summary>The ledger clock.</summary>
@@ -105,16 +107,17 @@ public sealed class LedgerClient
     public Timestamp WallNow() => new(_wall.GetUtcNow().ToUnixTimeMilliseconds());
 
     /// <summary>
-    /// Signs, queues and waits until the transaction is in a block or never will be, or
-    /// <see cref="Patience"/> is over.
+    /// Signs and queues a transaction, then waits until it is in a block, can never be in one, or
+    /// <see cref="Patience"/> has elapsed.
     /// </summary>
-    /// <param name="body">What is asked.</param>
+    /// <param name="body">The transaction's content.</param>
     /// <param name="stop">Stops waiting; the transaction may still be decided.</param>
     public Task<TransactionResult> SubmitAsync(Body body, CancellationToken stop) =>
         SubmitAsync(body, Patience, stop);
 
     /// <summary>
-    /// The same without losing patience: for who must not say no as long as it may be yes.
+    /// Submits without a timeout, for callers that must not report failure while success is
+    /// possible.
     /// </summary>
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
         SubmitAsync(body, Timeout.InfiniteTimeSpan, stop);
@@ -124,7 +127,8 @@ public sealed class LedgerClient
     {
         if (Volatile.Read(ref _waitingCount) >= ReplicationLimits.PendingPerCompanyMax)
         {
-            // Before a number is taken: numbers that lead nowhere would leave gaps in the lane.
+            // Check before taking a sequence number, because unused numbers leave gaps in the
+            // stream.
             return new TransactionResult(
                 default, TransactionEnd.Busy, null, [], 0, -1,
                     "too many transactions are waiting; try again later");
@@ -161,8 +165,8 @@ public sealed class LedgerClient
     }
 
     /// <summary>
-    /// Every block above a height, once, in order, for as long as the caller reads. Blocks older
-    /// than the newest <see cref="RecentBlocksMax"/> come from the store, not from here.
+    /// Yields every block above a height once, in order, for as long as the caller reads. Blocks
+    /// older than the newest <see cref="RecentBlocksMax"/> must be read from the database.
     /// </summary>
     /// <param name="afterHeight">The height that the caller already knows.</param>
     /// <param name="stop">Ends the stream.</param>
@@ -177,7 +181,7 @@ public sealed class LedgerClient
         {
             while (true)
             {
-                // The signal is taken before the look, so that a block in between is not missed.
+                // Get the signal before reading, so that a block in between is not missed.
                 Task moved = Volatile.Read(ref _moved).Task;
                 long newest = State.Height;
                 while (_recent.Find(known.Value + 1) is { } block)
@@ -201,18 +205,18 @@ public sealed class LedgerClient
     }
 
     /// <summary>
-    /// How many need every block. While all of them follow, what they have read can go: each block
-    /// holds a state, and what lives long costs the garbage collector most.
+    /// Sets how many followers need every block. Blocks that all of them have read can be released:
+    /// each block holds a state, and long-lived objects cost the garbage collector most.
     /// </summary>
     internal void ExpectFollowers(int count) => _recent.Expect(count);
 
-    /// <summary>The loop took up a snapshot, before anybody followed.</summary>
+    /// <summary>Moves to a snapshot that the loop loaded before any follower started.</summary>
     internal void StandAt(LedgerState state) => Volatile.Write(ref _state, state);
 
-    /// <summary>The loop appended a block: its end is known to whoever waits.</summary>
+    /// <summary>Publishes an appended block and completes the submissions in it.</summary>
     internal void Publish(AppliedBlock block)
     {
-        // Before the state: who sees a height finds its block.
+        // Add the block before the state, so that a reader who sees a height can find its block.
         _recent.Add(block);
         if (block.After.Edition != State.Edition)
         {
@@ -224,7 +228,7 @@ public sealed class LedgerClient
         Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
     }
 
-    /// <summary>An own transaction ended outside of any block.</summary>
+    /// <summary>Completes one of this company's transactions that ended without a block.</summary>
     internal void Publish(EndedTransaction ended)
     {
         if (_waiting.TryRemove(ended.Id, out TaskCompletionSource<TransactionResult>? end))
@@ -262,7 +266,9 @@ public sealed class LedgerClient
         }
     }
 
-    /// <summary>Signs what waits, with one signature where the network reads such.</summary>
+    /// <summary>
+    /// Signs the queued transactions, with a single signature if the edition supports that.
+    /// </summary>
     internal ImmutableArray<SignedTransaction> Sign(IReadOnlyList<UnsignedTransaction> waiting) =>
         State.Edition.SignsTogether
             ? SignedTransaction.SignTogether(waiting, _sign)
@@ -271,7 +277,7 @@ public sealed class LedgerClient
     private UnsignedTransaction Make(Body body)
     {
         LedgerState state = State;
-        // A chain that is still coming in may hold numbers that a lost disk has forgotten.
+        // Blocks still being downloaded may use sequence numbers that a lost disk has forgotten.
         long used = state.Lanes.GetValueOrDefault(
             new LaneId(Self, Lane), Tomada.Ledger.Lane.Unused).Highest;
         long number;
@@ -291,7 +297,7 @@ public sealed class LedgerClient
 }
 
 /// <summary>
-/// A follower of blocks fell further behind than memory reaches; read the store instead.
+/// A follower needs a block that is no longer in memory and must read the database instead.
 /// </summary>
 public sealed class FollowerTooSlowException : Exception
 {

@@ -7,16 +7,16 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// The amnesiac's half of the rule: a voting key whose votes the disk does not know signs never
-/// again, not after a restart either, and the ledger is asked for a fresh one.
+/// Retires a voting key whose votes are missing from the database. The key never signs again, even
+/// after a restart, and the node asks the ledger to accept a new one.
 /// </summary>
 internal sealed partial class LostKey
 {
     private const string MetaKey = "lost-voting-key";
 
     /// <summary>
-    /// Looks in a row that must find a key on the ledger that is not on this disk: a node that
-    /// still reads the chain sees old keys for a moment.
+    /// Consecutive checks that must find an unknown voting key on the ledger. A node that is still
+    /// catching up briefly sees old keys.
     /// </summary>
     private const int UnknownLooks = 5;
 
@@ -34,20 +34,22 @@ internal sealed partial class LostKey
         _lost = store.ReadMeta(MetaKey);
     }
 
-    /// <summary>Signs with a voting key of the company, but not with the lost one.</summary>
+    /// <summary>
+    /// Returns the signer for one of the company's voting keys, unless it is retired.
+    /// </summary>
     public SignMessage? SignerOf(PublicKey key) => IsLost(key) ? null : _keys.SignerOf(key);
 
     /// <summary>
-    /// The votes at the height after a state and above. A damaged one is a vote that this disk does
-    /// not know any more: its key is lost from here on, before anything else is signed.
+    /// Reads the votes above a state's height. A damaged vote counts as forgotten, so the key is
+    /// retired before anything else is signed.
     /// </summary>
-    /// <param name="state">Where the node starts.</param>
+    /// <param name="state">The state at which the node starts.</param>
     /// <param name="self">Whose votes they are.</param>
     public IReadOnlyList<VoteRecord> ReadVotes(LedgerState state, CompanyId self)
     {
         IReadOnlyList<VoteRecord> votes =
             _store.ReadSoundVotes(state.Height + 1, out IReadOnlyList<VoteRecord> damaged);
-        // A malformed file was set aside, with votes that nobody can count.
+        // A malformed database was set aside, so an unknown number of votes is lost.
         bool areLost = _store.ReadMeta(Salvage.VotesLostKey) is not null;
         if ((!areLost && damaged.Count == 0)
             || !state.Members.TryGetValue(self, out MemberRecord? member))
@@ -78,7 +80,9 @@ internal sealed partial class LostKey
         return votes;
     }
 
-    /// <summary>What is to be written in the same write as the output that says so.</summary>
+    /// <summary>
+    /// Returns the record that retires the key, to be written together with these outputs.
+    /// </summary>
     public MetaRecord? Keep(IEnumerable<ReplicatorOutput> outputs)
     {
         LostVote? lost = outputs.Select(each => each.Lost).LastOrDefault(each => each is not null);
@@ -93,7 +97,7 @@ internal sealed partial class LostKey
         return new MetaRecord(MetaKey, key);
     }
 
-    /// <summary>Why the node does not vote; empty when no lost key is in force.</summary>
+    /// <summary>Explains why the node does not vote; empty if its voting key is usable.</summary>
     public string WhyNotVoting(LedgerClient desk) => IsNamed(desk)
         ? "the database lacks votes that this node signed; it will vote again when the ledger has "
             + "accepted a new voting key"
@@ -101,11 +105,11 @@ internal sealed partial class LostKey
             ? "the voting key on the ledger is not in keys/; this node is requesting a new one"
             : "";
 
-    /// <summary>Asks for a fresh key until the ledger names another than the lost one.</summary>
+    /// <summary>Requests a new key until the ledger has replaced the retired one.</summary>
     /// <param name="desk">The ledger.</param>
     /// <param name="networkHeight">The newest block that an honest member has.</param>
-    /// <param name="wall">Clock.</param>
-    /// <param name="stop">Ends it.</param>
+    /// <param name="wall">The wall clock.</param>
+    /// <param name="stop">Stops it.</param>
     public async Task RunAsync(
         LedgerClient desk, Func<long> networkHeight, TimeProvider wall, CancellationToken stop)
     {
@@ -113,7 +117,7 @@ internal sealed partial class LostKey
         int unknown = 0;
         while (await timer.WaitForNextTickAsync(stop))
         {
-            // A copy of a whole directory can be older than the key that the ledger names.
+            // A restored directory can be older than the key on the ledger.
             unknown = IsUnknown(desk) && desk.State.Height >= networkHeight() ? unknown + 1 : 0;
             if (!IsNamed(desk) && unknown < UnknownLooks)
             {
@@ -128,7 +132,9 @@ internal sealed partial class LostKey
         }
     }
 
-    /// <summary>Whether the ledger still names a key that is lost: this node cannot vote.</summary>
+    /// <summary>
+    /// Returns whether the ledger still has the retired key, so that this node cannot vote.
+    /// </summary>
     public bool IsNamed(LedgerClient desk) =>
         desk.State.Members.TryGetValue(desk.Self, out MemberRecord? member)
         && IsLost(member.VotingKey);

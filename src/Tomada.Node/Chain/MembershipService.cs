@@ -9,9 +9,9 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// What the node does by itself about the members: says that it is ready for an approved change,
-/// lets in who was invited where the operator chose so, takes over its new keys, and tells the
-/// peers' side whom the ledger knows.
+/// Performs the node's automatic membership duties: reports readiness for approved changes, votes
+/// for invited companies if so configured, switches to rotated keys, and notifies the peer layer of
+/// membership changes.
 /// </summary>
 internal sealed partial class MembershipService(
     LedgerClient desk,
@@ -22,12 +22,12 @@ internal sealed partial class MembershipService(
     TimeProvider wall,
     ILogger<MembershipService> log)
 {
-    /// <summary>How often it looks, in wall time.</summary>
+    /// <summary>The polling interval, in wall time.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// How long who was not let in is not proposed again, in wall time: each try is a transaction
-    /// on the ledger, and with wrong keys it is refused each time.
+    /// How long to wait before proposing a rejected candidate again, in wall time. Each attempt is
+    /// a transaction, and one with wrong keys always fails.
     /// </summary>
     public static readonly TimeSpan RefusedFor = TimeSpan.FromMinutes(10);
 
@@ -35,7 +35,7 @@ internal sealed partial class MembershipService(
     private LedgerState? _seen;
 
     /// <summary>
-    /// Runs until stopped; ends by itself only when the node must open anew with its new keys.
+    /// Runs until stopped. Returns early only when the services must restart with new keys.
     /// </summary>
     public async Task RunAsync(CancellationToken stop)
     {
@@ -55,7 +55,7 @@ internal sealed partial class MembershipService(
                 }
             }
 
-            // One at a time: the next decision is made on a state that knows the last one.
+            // Submit one at a time, so that each decision sees the result of the previous one.
             if (sent is null or { IsCompleted: true } && NextDuty(state) is { } duty)
             {
                 sent = SubmitAsync(duty, stop);
@@ -81,7 +81,7 @@ internal sealed partial class MembershipService(
             return null;
         }
 
-        // Almost always there is nothing to think about. Who cannot vote is not ready.
+        // There are usually no proposals. A node that cannot vote is not ready.
         if (!state.Proposals.IsEmpty
             && !lostKey.IsNamed(desk)
             && MemberDuties.NextReady(

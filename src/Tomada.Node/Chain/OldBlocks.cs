@@ -9,16 +9,16 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Removes blocks that are older than the company wants to keep, beside the loop and in small
-/// steps. What a start, a proof or the history still needs stays: everything above the older
-/// snapshot, and the blocks that ended periods.
+/// Prunes blocks older than the retention period, in small steps outside the replication loop. It
+/// keeps what startup, proofs and the history need: every block above the older snapshot, and the
+/// blocks that ended settlement periods.
 /// </summary>
 /// <param name="desk">The ledger.</param>
 /// <param name="store">Holds the blocks.</param>
 /// <param name="log">The log's tree.</param>
-/// <param name="keepFor">By the time of the blocks, on the wall clock.</param>
+/// <param name="keepFor">The retention period, comparing block time with the wall clock.</param>
 /// <param name="wall">The wall clock.</param>
-/// <param name="logger">Hears from where on blocks are kept.</param>
+/// <param name="logger">Receives the height of the oldest kept block.</param>
 internal sealed partial class OldBlocks(
     LedgerClient desk,
     NodeStore store,
@@ -29,7 +29,7 @@ internal sealed partial class OldBlocks(
 {
     private long _snapshot;
 
-    /// <summary>Removes what is due until stopped.</summary>
+    /// <summary>Prunes until stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
         await Task.Yield();
@@ -42,7 +42,7 @@ internal sealed partial class OldBlocks(
         while (await timer.WaitForNextTickAsync(stop));
     }
 
-    /// <summary>Beside each new snapshot: from where on blocks are kept now.</summary>
+    /// <summary>Updates the height of the oldest kept block after a new snapshot.</summary>
     internal void Consider()
     {
         if (store.Snapshots.ReadHeads() is not { Count: >= NodeLimits.SnapshotsKept } heads
@@ -62,7 +62,7 @@ internal sealed partial class OldBlocks(
         }
     }
 
-    /// <summary>Removes everything that is not kept.</summary>
+    /// <summary>Deletes every block that is no longer kept.</summary>
     internal async Task RemoveAsync(CancellationToken stop)
     {
         SortedSet<long> spared = [.. store.States.PeriodEnds];
@@ -72,14 +72,15 @@ internal sealed partial class OldBlocks(
             && store.Chain.RemoveUnkept(above, spared, NodeLimits.OldBlocksMax) is { } height)
         {
             above = height;
-            // The same disk syncs votes.
+            // Pause, because votes are synced to the same disk.
             await Task.Delay(NodeLimits.OldBlocksRest * worked.Elapsed, wall, stop);
             worked.Restart();
         }
     }
 
     /// <summary>
-    /// The lowest block between two heights that is young enough; the upper one if none is.
+    /// Finds the lowest block in a range that is within the retention period, or else the upper
+    /// bound.
     /// </summary>
     private long FirstYoung(long low, long high)
     {
@@ -90,7 +91,7 @@ internal sealed partial class OldBlocks(
             long middle = low + ((high - low) / 2);
             if (ReadSeal(middle) is not { } seal)
             {
-                // A hole: it is filled first.
+                // A gap must be filled first.
                 return store.Chain.KeptHeight;
             }
 
@@ -106,7 +107,9 @@ internal sealed partial class OldBlocks(
         && Enumerable.Range(0, head.Parts)
             .All(number => store.Snapshots.ReadPart(head.Height, number) is not null);
 
-    /// <summary>Whether nothing would be lost that only executing old blocks can tell.</summary>
+    /// <summary>
+    /// Returns whether the history index no longer needs the old blocks to be replayed.
+    /// </summary>
     private bool HasHistory(long height)
     {
         store.History.Sync();
@@ -114,7 +117,7 @@ internal sealed partial class OldBlocks(
             .All(part => store.History.Hole(part, height) is null);
     }
 
-    /// <summary>What is to be remembered of the block before the first that is kept.</summary>
+    /// <summary>Returns the data to retain about the last pruned block.</summary>
     internal KeptFrom? Before(long height)
     {
         LogView view = log.View;

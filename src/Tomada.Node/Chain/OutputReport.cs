@@ -5,7 +5,7 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Chain;
 
-/// <summary>Counts and logs what the company's people should see of the replicator.</summary>
+/// <summary>Counts and logs the replicator's events that matter to the operator.</summary>
 internal sealed partial class OutputReport(NodeMetrics metrics, ILogger logger)
 {
     private bool _isHaltTold;

@@ -2,23 +2,20 @@ using Tomada.Ledger;
 
 namespace Tomada.Node.Chain;
 
-/// <summary>
-/// Sees to it that the ledger says where people open this company's page: now, and whenever it has
-/// moved.
-/// </summary>
+/// <summary>Keeps the address of this company's web apps current on the ledger.</summary>
 /// <param name="desk">The ledger.</param>
-/// <param name="page">Null: nowhere that others can reach.</param>
-/// <param name="networkHeight">The newest block that others have: before that one the state may
-/// lack what was said long ago.</param>
+/// <param name="page">The address, or null if other machines cannot reach any.</param>
+/// <param name="networkHeight">The newest block of the peers. Below it, the state may lack an
+/// earlier publication.</param>
 /// <param name="wall">The wall clock.</param>
-/// <param name="logger">Hears what was said.</param>
+/// <param name="logger">Receives each publication's result.</param>
 internal sealed partial class PagePublisher(
     LedgerClient desk, PageOrigin? page, Func<long> networkHeight, TimeProvider wall,
     ILogger logger)
 {
     /// <summary>
-    /// The rules refuse no page of a member, so what was not applied is in no block: it is said
-    /// again after so long.
+    /// The retry interval. The rules never reject a member's address, so a transaction that was not
+    /// applied is in no block.
     /// </summary>
     public static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
 
@@ -27,7 +24,7 @@ internal sealed partial class PagePublisher(
     {
         while (true)
         {
-            // Taken before the look, so that a block in between is not missed.
+            // Get the signal before reading, so that a block in between is not missed.
             Task moved = desk.Moved;
             LedgerState state = desk.State;
             if (state.Height < networkHeight() || !IsOwed(state))

@@ -14,22 +14,22 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// The one writer of consensus and ledger state. It feeds the replicator and carries out what comes
-/// back, always in this order: write and sync, send, serve, publish. Inputs that wait are stepped
+/// The only writer of consensus and ledger state. It feeds the replicator and carries out its
+/// output, always in this order: write and sync, send, serve, publish. Queued inputs are processed
 /// together and share one sync.
 /// </summary>
 public sealed partial class ReplicationLoop
 {
-    /// <summary>The node's own inputs that may wait; who submits more is held back.</summary>
+    /// <summary>The most queued local inputs. Further submitters wait.</summary>
     public const int InputsMax = 4_096;
 
     /// <summary>Inputs that share one sync; more wait for the next.</summary>
     public const int StepsPerSyncMax = 256;
 
-    /// <summary>How often time passes for the replicator.</summary>
+    /// <summary>The interval of the replicator's ticks.</summary>
     public static readonly TimeSpan TickPeriod = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How often consensus is told how slow the network is.</summary>
+    /// <summary>How often consensus receives the measured round-trip times.</summary>
     private static readonly TimeSpan RoundTripsPeriod = TimeSpan.FromSeconds(2);
 
     private readonly Replicator _replicator;
@@ -84,22 +84,24 @@ public sealed partial class ReplicationLoop
     /// <summary>The public log, which follows the loop.</summary>
     public PublicLog Log { get; }
 
-    /// <summary>What companies tell each other of their EVSEs; the node runs it beside.</summary>
+    /// <summary>The exchange of availability forecasts, which the node runs separately.</summary>
     internal OutlookExchange Outlooks { get; }
 
-    /// <summary>A voting key that must sign no more, if there is one.</summary>
+    /// <summary>Tracks the retired voting key, if there is one.</summary>
     internal LostKey LostKey { get; }
 
-    /// <summary>Votes that were heard, and lies that were found.</summary>
+    /// <summary>The received votes and the detected equivocations.</summary>
     internal EvidenceStore Evidence { get; }
 
     /// <summary>Completes when no snapshot is being written.</summary>
     internal Task SnapshotWriting => _snapshots.Writing;
 
-    /// <summary>Where the rest of the node meets the ledger.</summary>
+    /// <summary>The node's interface to the ledger.</summary>
     public LedgerClient Desk { get; }
 
-    /// <summary>Transactions that wait; from any thread, a moment old.</summary>
+    /// <summary>
+    /// The number of pending transactions. Thread-safe, and may be slightly stale.
+    /// </summary>
     public int PendingCount => _replicator.PendingCount;
 
     /// <summary>Recent failures of the ledger rules; from any thread.</summary>
@@ -108,17 +110,17 @@ public sealed partial class ReplicationLoop
         : _replicator.Problems;
 
     /// <summary>
-    /// The newest block that an honest member has; from any thread, a moment old.
+    /// The newest block that an honest member has. Thread-safe, and may be slightly stale.
     /// </summary>
     public long NetworkHeight => _replicator.NetworkHeight;
 
     /// <summary>
-    /// Completes when a peer has a snapshot far ahead of where this loop runs: who opens the node
-    /// anew takes it up.
+    /// Completes when a peer has a snapshot far ahead of this loop. Restarting the services loads
+    /// it.
     /// </summary>
     public Task FarAhead => _farAhead.Task;
 
-    /// <summary>Re-executes the stored chain and stands ready to run.</summary>
+    /// <summary>Replays the stored chain and returns a loop that is ready to run.</summary>
     /// <exception cref="StoreCorruptException">A stored block does not follow from its
     /// parent.</exception>
     public static ReplicationLoop Open(
@@ -169,8 +171,8 @@ public sealed partial class ReplicationLoop
     }
 
     /// <summary>
-    /// Takes up a snapshot of a peer when one is far ahead, unless the network is so young that
-    /// none can be; before <see cref="RunAsync"/>, and before anybody follows the desk.
+    /// Loads a peer's snapshot if it is far ahead, unless the network is too young to have one.
+    /// Call it before <see cref="RunAsync"/> and before any follower starts.
     /// </summary>
     public async Task SyncAsync(CancellationToken stop)
     {
@@ -181,7 +183,7 @@ public sealed partial class ReplicationLoop
         }
     }
 
-    /// <param name="gapMin">Blocks that the snapshot must be ahead.</param>
+    /// <param name="gapMin">How many blocks ahead the snapshot must be.</param>
     /// <param name="stop">Stops it.</param>
     internal async Task SyncAsync(long gapMin, CancellationToken stop)
     {
@@ -214,14 +216,14 @@ public sealed partial class ReplicationLoop
     {
         try
         {
-            // Each runs until stopped: the first that ends has failed, and the loop with it.
+            // Each task runs until stopped, so the first to end has failed and ends the loop.
             await Together.RunAsync(
                 stop, StepAsync, TickAsync, _server.RunAsync, _repair.RunAsync, Log.RunAsync,
                 new HistoryFill(Desk, _store, _wall, _logger).RunAsync);
         }
         finally
         {
-            // The store is closed next: nothing may write to it any more.
+            // The database is closed next, so nothing may write to it any more.
             await SnapshotWriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -267,7 +269,7 @@ public sealed partial class ReplicationLoop
         List<ReplicatorOutput> outputs = [];
         while (await inputs.WaitAsync(stop))
         {
-            // Time first: what is stepped after it is judged by a clock that is not stale.
+            // Tick first, so that the following inputs are checked against a current clock.
             outputs.Add(_replicator.Step(new ReplicatorInput.Tick(_wall.MonotonicMs(), WallNow())));
             for (int i = 0; i < StepsPerSyncMax
                 && inputs.TryTake(out ReplicatorInput? input); i++)
@@ -311,7 +313,7 @@ public sealed partial class ReplicationLoop
         }
     }
 
-    /// <summary>A full channel loses it, so it must be something that can be missed.</summary>
+    /// <summary>Queues an input that is safe to lose, because a full channel drops it.</summary>
     private void Tell(ReplicatorInput input) => _inputs.Writer.TryWrite(new OwnInput.Ready(input));
 
     private void CarryOut(List<ReplicatorOutput> outputs)
@@ -364,7 +366,7 @@ public sealed partial class ReplicationLoop
 
     private void Recall(LateVote late)
     {
-        // A full channel loses it: a late vote can only ever help to convict.
+        // A full channel drops it. A late vote is useful only as evidence.
         if (Evidence.ReadHeight(late.Vote.Height) is { } kept)
         {
             Tell(new ReplicatorInput.Recalled(late, kept));

@@ -8,8 +8,8 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Writes a snapshot from time to time, beside the loop and from an immutable state, and takes the
-/// newest sound one up at the start.
+/// Writes snapshots periodically, from an immutable state and outside the replication loop, and
+/// loads the newest valid one at startup.
 /// </summary>
 internal sealed partial class SnapshotKeeper(
     NodeStore store, ILogger logger, long entriesMin = NodeLimits.SnapshotEntriesMin)
@@ -19,12 +19,11 @@ internal sealed partial class SnapshotKeeper(
     private long _size;
     private long _rows;
 
-    /// <summary>Completes when the snapshot that is being written is there, or given up.</summary>
+    /// <summary>Completes when the current snapshot write has finished or been abandoned.</summary>
     public Task Writing => _writing;
 
     /// <summary>
-    /// The standing of the newest snapshot that is whole and proven by its block; null when there
-    /// is none.
+    /// Loads the newest snapshot that is intact and matches its block; null if there is none.
     /// </summary>
     public StartPoint? Newest(Genesis genesis)
     {
@@ -39,7 +38,7 @@ internal sealed partial class SnapshotKeeper(
             LogSkipped(logger, head.Height, why);
             if (store.Chain.KeptHeight == 1)
             {
-                // Without all blocks it may be the only one: a block that comes back mends it.
+                // On a pruned node it may be the only one, and repairing its block makes it usable.
                 _snapshots.Remove(head.Height);
             }
         }
@@ -48,18 +47,18 @@ internal sealed partial class SnapshotKeeper(
     }
 
     /// <summary>
-    /// Begins a snapshot when enough has happened since the last; returns at once.
+    /// Starts a snapshot if enough has changed since the last one. Returns immediately.
     /// </summary>
-    /// <param name="standing">Where the loop stands; null before block 1.</param>
+    /// <param name="standing">The loop's position; null before block 1.</param>
     /// <param name="state">The newest state.</param>
-    /// <param name="stop">Gives it up after the part at hand.</param>
+    /// <param name="stop">Abandons the snapshot after the current part.</param>
     public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
         if (state.Size - _size >= Math.Max(entriesMin, _rows) && _writing.IsCompleted
             && state.CanBeStored && standing() is { } now)
         {
             (_size, _rows) = (state.Size, StatePart.RowsOf(state));
-            // A thread of its own: work of a busy pool would go first, and again and again.
+            // Use a dedicated thread, because a busy thread pool would starve this work.
             _writing = Task.Factory.StartNew(
                 () => Write(now, stop),
                 CancellationToken.None,
@@ -68,7 +67,7 @@ internal sealed partial class SnapshotKeeper(
         }
     }
 
-    /// <summary>Writes a snapshot and returns when it is there.</summary>
+    /// <summary>Writes a snapshot synchronously.</summary>
     public void Write(StartPoint standing) => Write(standing, CancellationToken.None);
 
     private void Write(StartPoint standing, CancellationToken stop)
@@ -89,7 +88,7 @@ internal sealed partial class SnapshotKeeper(
             {
                 if (stop.IsCancellationRequested)
                 {
-                    // Parts without a head go when the file is opened next.
+                    // Parts without a header are deleted when the file is next opened.
                     return;
                 }
 
@@ -104,7 +103,7 @@ internal sealed partial class SnapshotKeeper(
                 pace.Step();
             }
 
-            // A start executes what follows the snapshot: what it does not execute must be there.
+            // Startup replays only the blocks after the snapshot, so earlier data must be written.
             store.States.Sync();
             store.History.Sync();
             long rows = StatePart.RowsOf(standing.State);
@@ -121,7 +120,7 @@ internal sealed partial class SnapshotKeeper(
         catch (Exception failed) when (failed
             is Microsoft.Data.Sqlite.SqliteException or InvalidOperationException)
         {
-            // The chain has it all. If the disk is full, the next vote will say so and stop.
+            // The chain still has everything. If the disk is full, the next vote stops the node.
             LogFailed(logger, height, failed.Message);
         }
     }

@@ -10,8 +10,8 @@ using Tomada.Replication;
 namespace Tomada.Node.Chain;
 
 /// <summary>
-/// Before a node takes part it asks its peers for a snapshot (<see cref="SnapshotFetch"/>), and
-/// stands at it when a sound one is far ahead; without any the chain is executed.
+/// Before the node joins consensus, asks the peers for a snapshot (<see cref="SnapshotFetch"/>) and
+/// loads it if it is valid and far ahead. Otherwise the chain is replayed.
 /// </summary>
 internal sealed partial class StateSync(
     Replicator replicator,
@@ -36,18 +36,16 @@ internal sealed partial class StateSync(
     private SnapshotHead? _said;
     private long _saidAt;
 
-    /// <summary>Who can be reached, as the newest event says.</summary>
+    /// <summary>The reachable peers, as of the newest event.</summary>
     public ImmutableSortedSet<CompanyId> Reachable { get; private set; } = [];
 
-    /// <summary>What peers said of other matters meanwhile; the newest of it.</summary>
+    /// <summary>The newest unrelated peer messages that arrived in the meantime.</summary>
     public Queue<PeerEvent.Arrived> Kept { get; } = [];
 
-    /// <summary>
-    /// Takes up a snapshot of a peer if one is far ahead; otherwise does nothing.
-    /// </summary>
+    /// <summary>Loads a peer's snapshot if one is far ahead; otherwise does nothing.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        // Nobody may ever come; who is there is asked at once.
+        // No peer may ever connect, so wait only briefly. Connected peers are asked immediately.
         long patienceMs = NowMs() + (long)NodeLimits.SyncPeersWait.TotalMilliseconds;
         long endMs = NowMs() + (long)NodeLimits.SyncTimeMax.TotalMilliseconds;
         while (!_fetch.IsOver && (Reachable.Count > 0 || NowMs() < patienceMs)
@@ -108,7 +106,7 @@ internal sealed partial class StateSync(
 
     private void Adopt(StartPoint standing)
     {
-        // The snapshot first: a block without its state would have to be executed to.
+        // Store the snapshot first, because a block without its state would need a replay.
         keeper.Write(standing);
         Invariant.Require(
             SealedBlock.TryRead(standing.Tip.Value, out SealedBlock? tip),
@@ -130,7 +128,7 @@ internal sealed partial class StateSync(
         Kept.Enqueue(arrived);
     }
 
-    /// <summary>What happens next; null when nothing does in time.</summary>
+    /// <summary>Waits for the next event; null on timeout.</summary>
     private async Task<PeerEvent?> NextAsync(TimeSpan patience, CancellationToken stop)
     {
         using CancellationTokenSource limit = new(patience, wall);

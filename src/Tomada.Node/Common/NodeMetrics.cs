@@ -5,7 +5,9 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Common;
 
-/// <summary>What the node counts. Names are stable: operators' dashboards read them.</summary>
+/// <summary>
+/// The node's counters. Their names are stable, because operators' dashboards use them.
+/// </summary>
 public sealed class NodeMetrics : IDisposable
 {
     /// <summary>The meter that every part of the node counts on.</summary>
@@ -35,14 +37,14 @@ public sealed class NodeMetrics : IDisposable
             "tomada.rule_faults", "{fault}", "Ledger rules that failed, by what the node did.");
     }
 
-    /// <summary>Bad input was refused at a border of the node.</summary>
+    /// <summary>Counts an input that one of the node's APIs rejected.</summary>
     /// <param name="border">peer, control, http or mqtt.</param>
     /// <param name="reason">A stable name.</param>
     public void Refused(string border, string reason) => _refusedInputs.Add(
         1, new KeyValuePair<string, object?>("border", border), new KeyValuePair<string, object?>(
             "reason", reason));
 
-    /// <summary>A member is proven to have contradicted itself.</summary>
+    /// <summary>Counts a proven equivocation.</summary>
     internal void Found(Evidence evidence) => _contradictions.Add(
         1,
         new KeyValuePair<string, object?>("member", evidence.Guilty.Value),

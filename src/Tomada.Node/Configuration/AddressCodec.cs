@@ -24,7 +24,7 @@ public static class AddressCodec
 
     private static IPEndPoint ParseEndPoint(string text)
     {
-        // IPEndPoint reads "127.0.0.1" as port 0; a forgotten port should be said, not guessed.
+        // IPEndPoint reads "127.0.0.1" as port 0. A forgotten port must be an error instead.
         bool hasPort = text.LastIndexOf(':') > text.LastIndexOf(']')
             && (text[0] == '['
             || text.IndexOf(':', StringComparison.Ordinal) == text.LastIndexOf(':'));

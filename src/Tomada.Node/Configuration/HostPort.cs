@@ -48,7 +48,7 @@ public sealed record HostPort(string Host, int Port)
     /// <param name="timeout">How long the resolver may take.</param>
     /// <param name="stop">Stops waiting.</param>
     /// <exception cref="SocketException">There is no such name.</exception>
-    /// <exception cref="TimeoutException">The resolver did not answer in time.</exception>
+    /// <exception cref="TimeoutException">The resolver did not respond in time.</exception>
     public async Task<IPEndPoint[]> ResolveAsync(TimeSpan timeout, CancellationToken stop)
     {
         IPAddress[] addresses = IPAddress.TryParse(Host, out IPAddress? literal)

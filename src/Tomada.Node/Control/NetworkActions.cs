@@ -14,8 +14,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Control;
 
 /// <summary>
-/// Where the company's operator looks after the network: invites, joins, votes, goes, changes keys.
-/// What it cannot do it answers with a reason.
+/// The operator's network actions: invite, join, vote, leave and rotate keys. An action that is not
+/// possible returns the reason.
 /// </summary>
 internal sealed class NetworkActions(
     NodeConfig config, NodeKeys keys, NodeStore store, PeerNetwork peers, TimeProvider wall)
@@ -23,19 +23,21 @@ internal sealed class NetworkActions(
     private volatile FoundingService? _founding;
     private volatile LedgerClient? _desk;
 
-    // Whom invitations named and this node dials by now.
+    // The addresses from invitations that this node already dials.
     private readonly ConcurrentDictionary<HostPort, bool> _seeds = [];
 
-    /// <summary>The ledger's desk; null before the network is entered.</summary>
+    /// <summary>The ledger client; null before the node is in a network.</summary>
     public LedgerClient? Desk => _desk;
 
-    /// <summary>Where the node stands: FOUNDING, MUST_JOIN, JOINING or RUNNING.</summary>
+    /// <summary>The node's phase: FOUNDING, MUST_JOIN, JOINING or RUNNING.</summary>
     public string Phase => _desk is not null ? "RUNNING"
         : JoinInvitation.ReadFrom(store) is not null ? "JOINING"
         : _founding?.Status is Replication.FoundingStatus.MustJoin ? "MUST_JOIN"
         : "FOUNDING";
 
-    /// <summary>Founding has begun, or joining by an invitation that was accepted.</summary>
+    /// <summary>
+    /// Attaches the founding service, and resumes joining if an invitation was accepted.
+    /// </summary>
     public void Opens(FoundingService founding)
     {
         _founding = founding;
@@ -45,10 +47,10 @@ internal sealed class NetworkActions(
         }
     }
 
-    /// <summary>The network is entered.</summary>
+    /// <summary>Records that the node is in a network.</summary>
     public void Runs(LedgerClient desk) => _desk = desk;
 
-    /// <summary>An invitation into the network as it stands now.</summary>
+    /// <summary>Creates an invitation that names the network's newest block.</summary>
     public JoinInvitation Invite(LedgerClient desk)
     {
         LedgerState state = desk.State;
@@ -74,7 +76,7 @@ internal sealed class NetworkActions(
         }
     }
 
-    /// <summary>Accepts an invitation; null when it goes on, otherwise why not.</summary>
+    /// <summary>Accepts an invitation. Returns null on success, or else the reason.</summary>
     public string? Join(JoinInvitation invitation)
     {
         if (_desk is not null || _founding is not { } founding)
@@ -100,7 +102,9 @@ internal sealed class NetworkActions(
         return null;
     }
 
-    /// <summary>Gives up the draft that binds this company; null when there is one.</summary>
+    /// <summary>
+    /// Abandons the genesis draft that this company signed. Returns null on success.
+    /// </summary>
     public string? Abandon()
     {
         if (_desk is not null || _founding is not { } founding)
@@ -113,20 +117,22 @@ internal sealed class NetworkActions(
         return null;
     }
 
-    /// <summary>The keys of a company at the door; null when it is not there.</summary>
+    /// <summary>Finds a connected candidate's keys; null if it is not connected.</summary>
     public SignedMember? FindCandidate(LedgerState state, CompanyId company) =>
         peers.Connected.FirstOrDefault(each =>
             each.Member.Company == company && !state.Members.ContainsKey(company));
 
-    /// <summary>Asks the ledger for a key that this node has just made and synced.</summary>
+    /// <summary>
+    /// Generates and syncs a new key, and returns the transaction that rotates to it.
+    /// </summary>
     public RotateKey Rotation(LedgerClient desk, KeyKind kind) =>
         new(keys.Prepare(kind, desk.State.Network, config.Company, wall));
 
-    /// <summary>The edition of the rules, and who could follow the next.</summary>
+    /// <summary>Returns the current edition, and which members support the next.</summary>
     public UpgradeAnswer Upgrade(LedgerClient desk) =>
         UpgradeStatus.Of(desk.State, desk.EditionFrom, config.Company, peers.ProgramOf);
 
-    /// <summary>Everything about companies and changes.</summary>
+    /// <summary>Returns the members, candidates and open proposals.</summary>
     public NetworkAnswer Snapshot()
     {
         LedgerState? state = _desk?.State;
@@ -168,7 +174,7 @@ internal sealed class NetworkActions(
         };
     }
 
-    /// <summary>An open change, and for whom it waits.</summary>
+    /// <summary>Describes an open proposal and the nodes that it waits for.</summary>
     public static ProposalAnswer Describe(
         LedgerState state, Digest id, MemberProposal proposal, Timestamp now)
     {

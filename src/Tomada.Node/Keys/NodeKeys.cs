@@ -9,12 +9,11 @@ using PublicKey = Tomada.Primitives.PublicKey;
 namespace Tomada.Node.Keys;
 
 /// <summary>
-/// A company's three keys, in <c>keys/</c> of its data directory, each file for its owner alone:
-/// <c>identity.seed</c> and <c>voting.seed</c> (Ed25519, 32 bytes), <c>tls.p8</c> (P-256, PKCS#8)
-/// and <c>tls.crt</c>, the certificate it signed itself. A key that shall follow lies beside, as
-/// <c>voting.next.seed</c>: it is made and synced before the ledger is asked for it, and taken over
-/// when the ledger names it, so that no crash in between leaves a company without the key that
-/// counts.
+/// A company's three keys, in owner-only files under <c>keys/</c>: <c>identity.seed</c> and
+/// <c>voting.seed</c> (Ed25519, 32 bytes), <c>tls.p8</c> (P-256, PKCS#8) and its self-signed
+/// certificate <c>tls.crt</c>. A pending key is stored next to the current one, as in
+/// <c>voting.next.seed</c>. It is synced before it is submitted and adopted once the ledger accepts
+/// it, so a crash in between never loses the valid key.
 /// </summary>
 public sealed class NodeKeys : IDisposable
 {
@@ -71,7 +70,7 @@ public sealed class NodeKeys : IDisposable
         File.Exists(Path.Combine(dataDirectory, Folder, IdentityFile));
 
     /// <summary>Makes new keys and writes them.</summary>
-    /// <exception cref="DataDirectoryException">There are keys already: they are never
+    /// <exception cref="DataDirectoryException">Keys already exist, and are never
     /// overwritten.</exception>
     public static NodeKeys Create(string dataDirectory, CompanyId company, TimeProvider wall)
     {
@@ -90,15 +89,15 @@ public sealed class NodeKeys : IDisposable
         AtomicFile.Replace(Path.Combine(folder, TlsCertificateFile), certificate.RawData);
         AtomicFile.Replace(
             Path.Combine(folder, VotingFile), RandomNumberGenerator.GetBytes(SeedSize));
-        // Last, because its presence means that the set is whole.
+        // Write this last, because its presence means that the set is complete.
         AtomicFile.Replace(
             Path.Combine(folder, IdentityFile), RandomNumberGenerator.GetBytes(SeedSize));
         return Load(dataDirectory);
     }
 
     /// <summary>Reads the keys.</summary>
-    /// <exception cref="DataDirectoryException">A file is missing, malformed, or open to other
-    /// users.</exception>
+    /// <exception cref="DataDirectoryException">A file is missing, malformed, or accessible to
+    /// other users.</exception>
     public static NodeKeys Load(string dataDirectory)
     {
         string folder = Path.Combine(dataDirectory, Folder);
@@ -137,8 +136,8 @@ public sealed class NodeKeys : IDisposable
         Exist(dataDirectory) ? Load(dataDirectory) : Create(dataDirectory, company, wall);
 
     /// <summary>
-    /// What was sealed for the identity key; null when it was for another, or was changed. It only
-    /// reads, so the node may run meanwhile.
+    /// Decrypts a box sealed for the identity key; null if it is for another key or was modified.
+    /// It only reads, so the node may be running.
     /// </summary>
     /// <exception cref="DataDirectoryException">The key cannot be read.</exception>
     public static byte[]? Unseal(string dataDirectory, byte[] box)
@@ -163,8 +162,8 @@ public sealed class NodeKeys : IDisposable
     }
 
     /// <summary>
-    /// Signs votes with the key that is asked for, the present one or the next; null when neither
-    /// is it. From any thread.
+    /// Returns the signer for the current or the pending voting key; null for any other.
+    /// Thread-safe.
     /// </summary>
     public SignMessage? SignerOf(PublicKey votingKey)
     {
@@ -177,13 +176,13 @@ public sealed class NodeKeys : IDisposable
     }
 
     /// <summary>
-    /// Makes the key that shall follow, unless one was made before and never named by the ledger.
+    /// Generates the next key, or reuses a pending one that the ledger never accepted.
     /// </summary>
     /// <param name="kind">Which key.</param>
     /// <param name="network">The network id.</param>
     /// <param name="company">Whose key.</param>
     /// <param name="wall">Dates the TLS certificate.</param>
-    /// <returns>What the ledger is asked for.</returns>
+    /// <returns>The change to submit to the ledger.</returns>
     public KeyChange Prepare(KeyKind kind, Digest network, CompanyId company, TimeProvider wall)
     {
         switch (kind)
@@ -205,19 +204,17 @@ public sealed class NodeKeys : IDisposable
         }
     }
 
-    /// <summary>Takes over what the ledger names by now.</summary>
+    /// <summary>Switches to the pending keys that the ledger has accepted.</summary>
     /// <param name="known">This company's record on the ledger.</param>
-    /// <returns>
-    /// Whether the identity or TLS key is another: connections and desks hold the old one, and the
-    /// node must open anew.
-    /// </returns>
+    /// <returns>Whether the identity or TLS key changed. Connections and handlers hold the old one,
+    /// so the services must restart.</returns>
     public bool Adopt(MemberRecord known)
     {
         if (_nextVoting is { } voting && voting.Public == known.VotingKey)
         {
             Move(VotingNextFile, VotingFile);
 
-            // Somebody may be signing with it at this moment.
+            // Another thread may be signing with it right now.
             _retired?.Dispose();
             _retired = _voting;
             _voting = voting;
@@ -264,7 +261,7 @@ public sealed class NodeKeys : IDisposable
         return File.ReadAllBytes(path);
     }
 
-    // Peers pin the key, never the name or the dates; both are there because TLS wants a
+    // Peers pin the key, not the name or the dates. Those exist only because TLS needs a
     // certificate.
     private static X509Certificate2 SelfSigned(ECDsa key, CompanyId company, DateTimeOffset now)
     {
@@ -276,7 +273,7 @@ public sealed class NodeKeys : IDisposable
     {
         string certificate = Path.Combine(folder, TlsNextCertificateFile);
 
-        // The key goes first: a certificate that is left alone belongs to the key that went.
+        // Move the key first, so that a leftover certificate belongs to the moved key.
         if (File.Exists(certificate) && !File.Exists(Path.Combine(folder, TlsNextKeyFile)))
         {
             File.Move(certificate, Path.Combine(folder, TlsCertificateFile), overwrite: true);
@@ -307,7 +304,7 @@ public sealed class NodeKeys : IDisposable
         using ECDsa tls = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using X509Certificate2 certificate = SelfSigned(tls, company, wall.GetUtcNow());
 
-        // The key first: a certificate alone would be taken for the end of an adoption.
+        // Write the key first, because a certificate alone would look like an unfinished adoption.
         AtomicFile.Replace(Path.Combine(_folder, TlsNextKeyFile), tls.ExportPkcs8PrivateKey());
         AtomicFile.Replace(Path.Combine(_folder, TlsNextCertificateFile), certificate.RawData);
         return KeyHash(certificate);

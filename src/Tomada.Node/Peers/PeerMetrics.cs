@@ -3,7 +3,7 @@ using Tomada.Node.Peers.Authentication;
 
 namespace Tomada.Node.Peers;
 
-/// <summary>What is counted about peers.</summary>
+/// <summary>The counters about peers.</summary>
 internal static class PeerMetrics
 {
     private static readonly Meter s_meter = new("Tomada.Node");

@@ -3,7 +3,7 @@ using Tomada.Node.Common;
 namespace Tomada.Node.Storage;
 
 /// <summary>
-/// Keeps a data directory for one process. The system lets go of it when the process ends.
+/// Locks a data directory for one process. The system releases the lock when the process ends.
 /// </summary>
 public sealed class DataLock : IDisposable
 {
@@ -12,9 +12,9 @@ public sealed class DataLock : IDisposable
 
     private DataLock(FileStream file) => _file = file;
 
-    /// <summary>Takes the directory; it is created if missing.</summary>
-    /// <exception cref="DataDirectoryException">Another process has it, or it cannot be
-    /// written.</exception>
+    /// <summary>Locks the directory, creating it if needed.</summary>
+    /// <exception cref="DataDirectoryException">Another process holds the lock, or the directory is
+    /// not writable.</exception>
     public static DataLock Take(string dataDirectory)
     {
         string path = Path.Combine(dataDirectory, FileName);

@@ -5,16 +5,16 @@ using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 
-/// <summary>What was taken over from a store whose file is malformed.</summary>
-/// <param name="Why">What the engine found.</param>
+/// <summary>The result of recovering a malformed database.</summary>
+/// <param name="Why">SQLite's error.</param>
 /// <param name="Folder">Where the malformed file is now.</param>
-/// <param name="Rows">Rows that were taken over.</param>
+/// <param name="Rows">The number of recovered rows.</param>
 public sealed record Salvaged(string Why, string Folder, long Rows);
 
 /// <summary>
-/// A file whose pages contradict each other is not mended in place: every row that can still be
-/// read goes into a new file, the old one is set aside, and the voting key counts as lost, because
-/// nobody can tell which votes are gone. Blocks come again from the peers.
+/// Recovers a malformed database. It is never repaired in place: every readable row is copied to a
+/// new file, and the old file is set aside. The voting key is retired, because the lost votes are
+/// unknown. Missing blocks are fetched from peers.
 /// </summary>
 internal static class Salvage
 {
@@ -24,11 +24,12 @@ internal static class Salvage
     /// <summary>Where malformed files go, in folders that are numbered from 1.</summary>
     public const string FolderName = "damaged";
 
-    /// <summary>There when a running node found the file malformed: check it at the next
-    /// start.</summary>
+    /// <summary>
+    /// A marker file left by a node that found the database malformed. The next start checks it.
+    /// </summary>
     public const string MarkName = StoreFile.Name + ".suspect";
 
-    /// <summary>Named value that says that votes of this node are lost.</summary>
+    /// <summary>The metadata key that records the loss of this node's votes.</summary>
     public const string VotesLostKey = "votes-lost";
 
     private const string Schema =
@@ -39,10 +40,12 @@ internal static class Salvage
 
     private static readonly string[] s_files = ["", "-wal", "-shm"];
 
-    // Votes never count again, and the index follows from the blocks.
+    // Votes are never trusted again, and the index is rebuilt from the blocks.
     private static readonly string[] s_left = ["parts", "votes", "transactions"];
 
-    /// <summary>Ends what a crash interrupted; before the store is opened.</summary>
+    /// <summary>
+    /// Completes a recovery that a crash interrupted. Call it before opening the database.
+    /// </summary>
     public static void Finish(string dataDirectory)
     {
         string path = Path.Combine(dataDirectory, StoreFile.Name);
@@ -54,7 +57,7 @@ internal static class Salvage
 
         if (File.Exists(path))
         {
-            // The old one moves last: before that the new one is not known to be whole.
+            // The old file moves last. Until then, the new one may be incomplete.
             Remove(made);
         }
         else
@@ -63,8 +66,8 @@ internal static class Salvage
         }
     }
 
-    /// <summary>Why the file is malformed; null when the engine finds nothing.</summary>
-    /// <param name="writer">Open on the file.</param>
+    /// <summary>Checks the file. Returns SQLite's error, or null if it is intact.</summary>
+    /// <param name="writer">An open connection to the file.</param>
     /// <param name="path">The file.</param>
     /// <param name="isUnclean">Whether its last process was killed, or found it malformed.</param>
     public static string? WhyMalformed(SqliteConnection writer, string path, bool isUnclean)
@@ -85,12 +88,12 @@ internal static class Salvage
     public static bool IsMalformed(SqliteException refused) =>
         refused.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT or SQLitePCL.raw.SQLITE_NOTADB;
 
-    /// <summary>Makes a new file of what can be read, and sets the malformed one aside.</summary>
+    /// <summary>Copies the readable rows to a new file and sets the malformed one aside.</summary>
     /// <param name="dataDirectory">Held by this process; nothing in it is open.</param>
     /// <param name="extensions">Tables of other parts of the node.</param>
-    /// <param name="why">What was found.</param>
-    /// <exception cref="DataDirectoryException">Not even the network's genesis can be read, or it
-    /// happened too often.</exception>
+    /// <param name="why">SQLite's error.</param>
+    /// <exception cref="DataDirectoryException">The genesis is unreadable, or too many files were
+    /// already set aside.</exception>
     public static Salvaged Run(
         string dataDirectory, ImmutableArray<StoreExtension> extensions, string why)
     {
@@ -101,7 +104,7 @@ internal static class Salvage
         long rows;
         using (SqliteConnection to = StoreFile.Connect(made, SqliteOpenMode.ReadWriteCreate))
         {
-            // One file, without a log beside it, so that one rename puts it in its place.
+            // Leave no write-ahead log, so that a single rename installs the file.
             StoreSchema.Run(to, "PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
             StoreSchema.Migrate(to, extensions);
             to.Execute("BEGIN IMMEDIATE");
@@ -175,12 +178,12 @@ internal static class Salvage
         }
         catch (SqliteException)
         {
-            // Not even its table of tables: nothing was taken over, which the genesis shows.
+            // Even the schema is unreadable. The missing genesis reports this later.
             return 0;
         }
     }
 
-    /// <summary>From both ends, up to where the engine refuses to read on.</summary>
+    /// <summary>Copies a table from both ends, until SQLite fails to read further.</summary>
     private static long CopyTable(SqliteConnection from, SqliteConnection to, string table)
     {
         List<(string Name, long Key)> columns = to.Select(
@@ -242,12 +245,12 @@ internal static class Salvage
         catch (SqliteException wrong)
             when (wrong.SqliteErrorCode is SQLitePCL.raw.SQLITE_CONSTRAINT)
         {
-            // What stood in the page is no such row.
+            // The page held something that is not a valid row.
             return 0;
         }
     }
 
-    /// <summary>Without both a company alone would found another network.</summary>
+    /// <summary>Without both records, a sole member would create a new network.</summary>
     private static bool HasGenesis(SqliteConnection to) => to.Select(
         "SELECT key, bytes, sha256 FROM meta WHERE key IN (?1, ?2)",
         row => RowHash.Matches("meta", row.GetString(0), row.Blob(1), row.Blob(2)),

@@ -1,7 +1,7 @@
 namespace Tomada.Node.Storage;
 
 /// <summary>
-/// A write did not reach the disk. Nobody knows what the disk holds now, so nothing is retried: the
+/// A write did not reach the disk. The disk's contents are now unknown, so nothing is retried: the
 /// node stops, and the next start reads what is really there.
 /// </summary>
 public sealed class StoreFailedException : Exception
@@ -21,7 +21,7 @@ public sealed class StoreFailedException : Exception
     }
 }
 
-/// <summary>A record does not match its checksum: the disk or a stranger changed it.</summary>
+/// <summary>A record does not match its checksum, because of a disk fault or tampering.</summary>
 public sealed class StoreCorruptException : Exception
 {
     public StoreCorruptException()

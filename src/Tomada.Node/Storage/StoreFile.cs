@@ -8,15 +8,15 @@ namespace Tomada.Node.Storage;
 
 /// <summary>
 /// One SQLite file with a write-ahead log, synced at every write. One connection writes, under a
-/// lock; readers have their own connections and see whole writes only. A file that turns out
-/// malformed is set aside at the next start, and what can be read of it taken over.
+/// lock. Readers have their own connections and see only complete writes. A malformed file is set
+/// aside at the next start, and its readable rows are recovered.
 /// </summary>
 public sealed class StoreFile : IDisposable
 {
     /// <summary>The file's name in the data directory.</summary>
     public const string Name = "node.db";
 
-    // Result codes of SQLite that say what was asked is wrong (sqlite.org/rescode.html).
+    // SQLite result codes that indicate an invalid statement (sqlite.org/rescode.html).
     private const int SqliteError = 1;
     private const int SqliteConstraint = 19;
     private const int SqliteMismatch = 20;
@@ -40,21 +40,22 @@ public sealed class StoreFile : IDisposable
         Salvaged = salvaged;
     }
 
-    /// <summary>What was taken over from a malformed file at this start; null: it was
-    /// sound.</summary>
+    /// <summary>
+    /// What was recovered from a malformed file at this start; null if the file was intact.
+    /// </summary>
     public Salvaged? Salvaged { get; }
 
     /// <summary>
-    /// Fails when a write failed or a read found the file malformed: the node must end, whoever
-    /// asked for it. A malformed file is set aside at the next start.
+    /// Fails when any write fails or any read finds the file malformed. The node must then stop. A
+    /// malformed file is set aside at the next start.
     /// </summary>
     public Task Failed => _failed.Task;
 
     /// <summary>Opens the file, creating what is missing.</summary>
     /// <param name="dataDirectory">Held by this process.</param>
     /// <param name="extensions">Tables beside the chain's.</param>
-    /// <exception cref="DataDirectoryException">It is newer than this program, or so damaged that
-    /// nothing could be taken over (see <see cref="Salvage"/>).</exception>
+    /// <exception cref="DataDirectoryException">A newer version wrote the file, or nothing can be
+    /// recovered from it (see <see cref="Salvage"/>).</exception>
     public static StoreFile Open(
         string dataDirectory, ImmutableArray<StoreExtension> extensions)
     {
@@ -76,10 +77,10 @@ public sealed class StoreFile : IDisposable
     /// <summary>
     /// Runs statements as one write, on disk when this returns.
     /// </summary>
-    /// <param name="work">Uses the connection only while it runs; what it throws undoes the
-    /// write.</param>
+    /// <param name="work">The statements. It must not keep the connection. An exception rolls the
+    /// write back.</param>
     /// <param name="written">Runs when it is on disk, before the next write begins.</param>
-    /// <exception cref="StoreFailedException">The write did not get there; the node must
+    /// <exception cref="StoreFailedException">The write did not reach the disk, and the node must
     /// stop.</exception>
     public T Write<T>(Func<SqliteConnection, T> work, Action? written = null)
     {
@@ -88,7 +89,7 @@ public sealed class StoreFile : IDisposable
             ObjectDisposedException.ThrowIf(_disposed, this);
             if (_failure is not null)
             {
-                // Whose write ends the node is chance: each of them gives the reason.
+                // Any writer may be the one that stops the node, so each gets the original error.
                 throw new StoreFailedException(_failure.Message, _failure);
             }
 
@@ -100,7 +101,7 @@ public sealed class StoreFile : IDisposable
             }
             catch (SqliteException defect) when (IsDefect(defect))
             {
-                // The disk did what it was told; the write was undone. What told it is wrong.
+                // This is a bug in the caller, not a disk fault. The write was rolled back.
                 throw new InvariantBrokenException(
                     $"what is written keeps the store's constraints ({defect.Message})", defect);
             }
@@ -191,13 +192,13 @@ public sealed class StoreFile : IDisposable
     }
 
     /// <summary>
-    /// Whether the engine refused the statement itself: a constraint, a type, or SQL that it does
-    /// not understand. Everything else is the disk, or the file on it.
+    /// Returns whether SQLite rejected the statement itself: a constraint, a type or invalid SQL.
+    /// Any other error comes from the disk or the file.
     /// </summary>
     private static bool IsDefect(SqliteException refused) => refused.SqliteErrorCode
         is SqliteError or SqliteConstraint or SqliteMismatch or SqliteMisuse or SqliteRange;
 
-    /// <summary>All of the work or nothing of it.</summary>
+    /// <summary>Runs the work in one transaction.</summary>
     private T WriteWhole<T>(Func<SqliteConnection, T> work)
     {
         _writer.Execute("BEGIN IMMEDIATE");
@@ -222,12 +223,11 @@ public sealed class StoreFile : IDisposable
         }
         catch (SqliteException)
         {
-            // The engine has undone it by itself already, as it does when the disk fails.
+            // SQLite has already rolled back, as it does when the disk fails.
         }
     }
 
-    /// <summary>Opens the file; what is malformed is set aside, and the rest of it taken
-    /// over.</summary>
+    /// <summary>Opens the file, recovering it first if it is malformed.</summary>
     private static SqliteConnection OpenSound(
         string dataDirectory,
         ImmutableArray<StoreExtension> extensions,
@@ -253,7 +253,7 @@ public sealed class StoreFile : IDisposable
         return writer!;
     }
 
-    /// <summary>Why the file is malformed; null when it is open.</summary>
+    /// <summary>Tries to open the file. Returns why it is malformed, or null on success.</summary>
     private static string? TryOpen(
         string path,
         ImmutableArray<StoreExtension> extensions,
@@ -291,7 +291,7 @@ public sealed class StoreFile : IDisposable
         return why;
     }
 
-    /// <summary>Remembers that the file is malformed, and asks for the end of the node.</summary>
+    /// <summary>Marks the file as malformed, and stops the node.</summary>
     private string NoteMalformed(SqliteException found)
     {
         string why = $"{_path} is malformed ({found.Message}). Start the node again. It will move "

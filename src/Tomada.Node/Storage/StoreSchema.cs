@@ -5,7 +5,7 @@ using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 
-/// <summary>The tables of the store and how older ones are brought forward.</summary>
+/// <summary>The database's tables and their migrations.</summary>
 internal static class StoreSchema
 {
     public const string Core = "core";
@@ -40,7 +40,7 @@ internal static class StoreSchema
     ]);
 
     /// <summary>Brings every part's tables to this program's version.</summary>
-    /// <exception cref="DataDirectoryException">A newer program wrote the store.</exception>
+    /// <exception cref="DataDirectoryException">A newer version wrote the database.</exception>
     public static void Migrate(SqliteConnection writer, ImmutableArray<StoreExtension> extensions)
     {
         Run(

@@ -4,8 +4,8 @@ using Tomada.Node.Common;
 namespace Tomada.Node.Storage;
 
 /// <summary>
-/// A store whose copy did not come to its end: SQLite's header (sqlite.org/fileformat.html) says
-/// how many pages it has. It is left as it is, for the whole one still lies where it came from.
+/// Detects a partly copied database by the page count in SQLite's header
+/// (sqlite.org/fileformat.html). The file is left unchanged, because the original still exists.
 /// </summary>
 internal static class UnfinishedCopy
 {
@@ -21,7 +21,7 @@ internal static class UnfinishedCopy
     /// <exception cref="DataDirectoryException">The file ends before its last page.</exception>
     public static void Refuse(string path)
     {
-        // With a log beside it the missing pages may be there, as after a crash.
+        // The missing pages may be in the write-ahead log, as after a crash.
         FileInfo file = new(path);
         if (!file.Exists || file.Length < HeaderBytes
             || new FileInfo(path + "-wal") is { Exists: true, Length: > 0 })

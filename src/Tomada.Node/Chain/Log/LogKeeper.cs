@@ -10,8 +10,8 @@ using Tomada.Transparency;
 namespace Tomada.Node.Chain.Log;
 
 /// <summary>
-/// Keeps the log's tree as the chain grows: reads the stored blocks once, then follows the desk.
-/// One task writes, any thread reads <see cref="View"/>. Nothing here is on the way of a decision.
+/// Maintains the log's hash tree: reads the stored blocks once, then follows the ledger. One task
+/// writes, and any thread may read <see cref="View"/>. It never delays a decision.
 /// </summary>
 internal sealed partial class LogKeeper
 {
@@ -34,8 +34,8 @@ internal sealed partial class LogKeeper
     public LogView View => Volatile.Read(ref _view);
 
     /// <summary>Runs until stopped.</summary>
-    /// <param name="stand">Is told of each state whose log is in the tree, from the first newest
-    /// one on.</param>
+    /// <param name="stand">Receives each state whose entries are in the tree, starting with the
+    /// newest at startup.</param>
     /// <param name="stop">Stops it.</param>
     public async Task RunAsync(
         Func<LedgerState, CancellationToken, ValueTask> stand, CancellationToken stop)
@@ -51,7 +51,8 @@ internal sealed partial class LogKeeper
 
             try
             {
-                // From where the desk stood: the store's blocks may have led the tree beyond that.
+                // Follow from the ledger's height, because the stored blocks may have taken the
+                // tree further.
                 await foreach (AppliedBlock block in _desk.FollowAsync(state.Height, stop))
                 {
                     if (block.Seal.Height > View.Height)
@@ -64,13 +65,13 @@ internal sealed partial class LogKeeper
             }
             catch (FollowerTooSlowException)
             {
-                // The store has what memory no longer has.
+                // Blocks that have left memory are in the database.
             }
         }
     }
 
     /// <summary>
-    /// The canonical bytes of the entries of a stretch of the log; null where a block is missing.
+    /// Reads the canonical bytes of a range of log entries; null if a block is missing.
     /// </summary>
     /// <param name="from">Log index.</param>
     /// <param name="count">1 to 256, within the log.</param>
@@ -99,7 +100,7 @@ internal sealed partial class LogKeeper
         return entries;
     }
 
-    /// <summary>The tree before the first block that the store keeps.</summary>
+    /// <summary>Returns the tree before the oldest stored block.</summary>
     private LogView Beginning()
     {
         _edge.Clear();
@@ -113,7 +114,7 @@ internal sealed partial class LogKeeper
         return new LogView(0, 0, _desk.State.Network, [.. _edge], Full);
     }
 
-    /// <summary>What the file has; null when that is nothing sound.</summary>
+    /// <summary>Loads the tree from its file; null if the file is missing or invalid.</summary>
     private LogView? Resume() => _log.ReadEdge() is { } edge
         && edge.Height >= _store.Chain.KeptHeight - 1 && edge.Height <= _store.Chain.TipHeight
             ? At(edge)
@@ -150,7 +151,8 @@ internal sealed partial class LogKeeper
                 if (!SealedBlock.TryRead(stored.Bytes, out SealedBlock? block)
                     || block.Seal.Previous != View.Tip || block.Seal.FirstIndex != View.Size)
                 {
-                    // The file is of another chain, or a block is: what is on disk decides.
+                    // The file or a block belongs to another chain. The stored blocks take
+                    // precedence.
                     LogMisfit(_logger, stored.Height);
                     _log.Clear();
                     Volatile.Write(ref _view, Beginning());
@@ -162,7 +164,7 @@ internal sealed partial class LogKeeper
 
             if (View.Height == from)
             {
-                // A hole: peers send what is missing.
+                // A gap. Peers will send the missing blocks.
                 await Task.Delay(NodeLimits.RepairPeriod, stop);
             }
         }
@@ -179,7 +181,7 @@ internal sealed partial class LogKeeper
         }
         catch (StoreCorruptException)
         {
-            // The read told the store, and the block is set aside and fetched.
+            // The read marked the block as damaged, so it will be fetched again.
             return [];
         }
     }
@@ -259,7 +261,7 @@ internal sealed partial class LogKeeper
         _tiles[(level, number)] = tile;
     }
 
-    /// <summary>A full tile from memory, from the file, or made again.</summary>
+    /// <summary>Returns a full tile from memory or the file, or rebuilds it.</summary>
     private HashTile Full(int level, long number)
     {
         if (_tiles.TryGetValue((level, number), out HashTile? tile))

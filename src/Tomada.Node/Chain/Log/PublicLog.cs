@@ -12,9 +12,9 @@ using Tomada.Transparency;
 namespace Tomada.Node.Chain.Log;
 
 /// <summary>
-/// The public log: its tree, and the heads that the members cosign. Beside the loop, so that no
-/// decision waits for it. Always in this order: the record is written and synced, then the head is
-/// signed, then the word is sent.
+/// The public log: its hash tree and the checkpoints that members cosign. It runs outside the
+/// replication loop, so that no decision waits for it. The record is always written and synced
+/// first, then the checkpoint is signed, then the signature is sent.
 /// </summary>
 public sealed partial class PublicLog
 {
@@ -67,13 +67,15 @@ public sealed partial class PublicLog
         _newest = _heads.Newest;
     }
 
-    /// <summary>The newest head that a quorum cosigned; null before the first.</summary>
+    /// <summary>The newest checkpoint that a quorum cosigned; null before the first.</summary>
     public CosignedHead? Newest => Volatile.Read(ref _newest);
 
-    /// <summary>Completes when <see cref="Newest"/> changes; take it before looking.</summary>
+    /// <summary>
+    /// Completes when <see cref="Newest"/> changes. Get it before reading that value.
+    /// </summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
-    /// <summary>Why this company cosigns nothing any more; null when it does.</summary>
+    /// <summary>Why this company has stopped cosigning; null if it has not.</summary>
     public string? Blocked => _heads.Blocked;
 
     /// <summary>The tree.</summary>
@@ -85,14 +87,16 @@ public sealed partial class PublicLog
     /// <summary>The tree's blocks.</summary>
     internal LogKeeper Keeper => _keeper;
 
-    /// <summary>What is written down.</summary>
+    /// <summary>The stored checkpoints.</summary>
     internal HeadStore Store { get; }
 
-    /// <summary>Waits for a head with a quorum that holds an entry.</summary>
-    /// <param name="index">Log index.</param>
-    /// <param name="wait">How long, in wall time; zero only looks.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <returns>Null when there is none in time.</returns>
+    /// <summary>
+    /// Waits for a checkpoint that includes an entry and has a quorum of cosignatures.
+    /// </summary>
+    /// <param name="index">The entry's log index.</param>
+    /// <param name="wait">The timeout in wall time; zero does not wait.</param>
+    /// <param name="stop">Cancels the wait.</param>
+    /// <returns>The checkpoint, or null on timeout.</returns>
     internal async Task<CosignedHead?> CosignedAsync(
         long index, TimeSpan wait, CancellationToken stop)
     {
@@ -118,7 +122,9 @@ public sealed partial class PublicLog
         }
     }
 
-    /// <summary>Takes what a peer asks or says of heads; what is too much is dropped.</summary>
+    /// <summary>
+    /// Accepts a peer's checkpoint message. Messages over the rate limit are dropped.
+    /// </summary>
     internal void Hear(ImmutableArray<HeadInput> inputs)
     {
         foreach (HeadInput input in inputs)
@@ -128,8 +134,8 @@ public sealed partial class PublicLog
     }
 
     /// <summary>
-    /// Cosigns a head for a stranger, if it is an end of a block of this log and not smaller than
-    /// what was signed before; null when it may not be signed now.
+    /// Cosigns a checkpoint for an outside client, if it ends at a block of this log and is not
+    /// smaller than the last one signed; otherwise returns null.
     /// </summary>
     internal async Task<HeadCosignature?> WitnessAsync(Checkpoint head, CancellationToken stop)
     {
@@ -137,7 +143,9 @@ public sealed partial class PublicLog
         return _asked.Writer.TryWrite(asked) ? await asked.Answer.Task.WaitAsync(stop) : null;
     }
 
-    /// <summary>The largest head that was ever signed, from disk; null before the first.</summary>
+    /// <summary>
+    /// The largest checkpoint ever signed, read from disk; null before the first.
+    /// </summary>
     internal Checkpoint? Record => Store.ReadRecord(_desk.State.Network);
 
     /// <summary>Runs until stopped.</summary>
@@ -173,12 +181,12 @@ public sealed partial class PublicLog
         (Task Rings, long AtMs) alarm = (Task.CompletedTask, 0);
         while (true)
         {
-            // A wait that has not ended yet is kept, as in the loop.
+            // Reuse an unfinished wait, as the replication loop does.
             stands = stands.IsCompleted ? _stands.Reader.WaitToReadAsync(stop).AsTask() : stands;
             heard = heard.IsCompleted ? _heard.Reader.WaitToReadAsync(stop).AsTask() : heard;
             asked = asked.IsCompleted ? _asked.Reader.WaitToReadAsync(stop).AsTask() : asked;
 
-            // So is an alarm that rings too early: each block moves the time.
+            // Also reuse a timer that fires too early, because each block moves the due time.
             long nowMs = NowMs();
             long waitMs = UntilWakeMs(nowMs);
             if (alarm.Rings.IsCompleted || nowMs + waitMs < alarm.AtMs)
@@ -234,10 +242,12 @@ public sealed partial class PublicLog
         Publish();
     }
 
-    /// <summary>The company's word for a head; null when it may not give it.</summary>
+    /// <summary>
+    /// Returns the company's cosignature of a checkpoint; null if it must not sign.
+    /// </summary>
     private HeadCosignature? Sign(CosignedHead due)
     {
-        // With the key that is in force after the block. One that was rotated is loaded soon.
+        // Use the key in force after the block. A rotated key will be loaded soon.
         bool isKey = due.Governance.Members.Any(each =>
             each.Company == _self && each.IdentityKey == _keys.IdentityKey);
         if (!isKey || !Store.TryRecord(due.Head, _unkept))
@@ -294,7 +304,7 @@ public sealed partial class PublicLog
         }
     }
 
-    /// <summary>Shows what does not fit, and keeps what convicts.</summary>
+    /// <summary>Logs mismatches and stores the evidence of conflicting cosignatures.</summary>
     private void Tell()
     {
         foreach (HeadCosignature foreign in _heads.TakeShown())
@@ -348,7 +358,7 @@ public sealed partial class PublicLog
             new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    /// <summary>What one peer may still say in this second.</summary>
+    /// <summary>One peer's remaining message budget for this second.</summary>
     private sealed class PeerSecond
     {
         private long _endsMs;

@@ -10,31 +10,32 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Chain.Outlooks;
 
-/// <summary>The company's stations as its desks see them now.</summary>
+/// <summary>Reads the current status of the company's charging stations.</summary>
 internal delegate Task<IReadOnlyList<StationShown>> ReadStations(CancellationToken stop);
 
 /// <summary>
-/// Tells the other companies how this one's EVSEs are and which of their next slots are taken, and
-/// keeps what they tell: advice for who plans. The ledger alone decides. Beside the loop.
+/// Exchanges availability forecasts with other companies: the status of each EVSE and which of its
+/// next slots are taken. Forecasts only advise the planner; the ledger decides. It runs outside the
+/// replication loop.
 /// </summary>
 internal sealed partial class OutlookExchange
 {
-    /// <summary>How long who charges without a reservation is reckoned to stay.</summary>
+    /// <summary>The assumed duration of an ad hoc charging session.</summary>
     public static readonly TimeSpan WalkInMax = TimeSpan.FromMinutes(30);
 
-    /// <summary>How often own EVSEs are looked at; what changed is told at once.</summary>
+    /// <summary>How often this company's EVSEs are checked. Changes are sent immediately.</summary>
     public static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often everything is told although nothing changed.</summary>
+    /// <summary>How often the whole forecast is resent, even without changes.</summary>
     public static readonly TimeSpan TellPeriod = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a word is good for: two rounds may be lost.</summary>
+    /// <summary>How long a forecast is valid. Two rounds may be lost.</summary>
     public static readonly TimeSpan Validity = 3 * TellPeriod;
 
-    /// <summary>How long a plan waits for the owners' newest word, in wall time.</summary>
+    /// <summary>How long a plan waits for the CPOs' newest forecasts, in wall time.</summary>
     public static readonly TimeSpan AnswerMax = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>Messages of peers that wait; a further one is dropped.</summary>
+    /// <summary>The most queued peer messages. Further ones are dropped.</summary>
     private const int InputsMax = 256;
 
     private readonly LedgerClient _desk;
@@ -62,16 +63,18 @@ internal sealed partial class OutlookExchange
         (_wall, _logger) = (wall, logger);
     }
 
-    /// <summary>What is believed now; any thread.</summary>
+    /// <summary>The current forecasts. Thread-safe.</summary>
     public OutlookView View => new(Volatile.Read(ref _book), NowMs());
 
-    /// <summary>Owners whose nodes do not answer now; any thread.</summary>
+    /// <summary>The CPOs whose nodes are unreachable. Thread-safe.</summary>
     public ImmutableSortedSet<CompanyId> Silent => _peers.Silent;
 
-    /// <summary>Completes when a word was taken; take it before looking.</summary>
+    /// <summary>Completes when a forecast is accepted. Get it before reading the view.</summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
-    /// <summary>Takes what peers ask or say; what is too much is dropped.</summary>
+    /// <summary>
+    /// Accepts a peer's request or forecast. Messages over the limits are dropped.
+    /// </summary>
     public void Hear(ImmutableArray<OutlookInput> inputs)
     {
         foreach (OutlookInput input in inputs)
@@ -81,12 +84,12 @@ internal sealed partial class OutlookExchange
     }
 
     /// <summary>
-    /// Asks the owners of EVSEs how these are now, and waits for their words, not longer than
-    /// <see cref="AnswerMax"/>. Any thread.
+    /// Requests fresh forecasts from the CPOs of some EVSEs, and waits up to
+    /// <see cref="AnswerMax"/>. Thread-safe.
     /// </summary>
-    /// <param name="evses">Of any companies; own ones need no question.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <returns>The owners that did not answer in time.</returns>
+    /// <param name="evses">EVSEs of any company. This company's need no request.</param>
+    /// <param name="stop">Cancels the wait.</param>
+    /// <returns>The CPOs that did not respond in time.</returns>
     public async Task<ImmutableSortedSet<CompanyId>> AskAsync(
         IEnumerable<EvseId> evses, CancellationToken stop)
     {
@@ -117,8 +120,8 @@ internal sealed partial class OutlookExchange
     }
 
     /// <summary>Runs until stopped.</summary>
-    /// <param name="stations">Own ones.</param>
-    /// <param name="stop">Ends it.</param>
+    /// <param name="stations">Reads this company's stations.</param>
+    /// <param name="stop">Stops it.</param>
     public async Task RunAsync(ReadStations stations, CancellationToken stop)
     {
         Task heard = Task.CompletedTask;
@@ -145,7 +148,7 @@ internal sealed partial class OutlookExchange
     private bool IsHeard(CompanyId owner, long before) =>
         Volatile.Read(ref _newest).TryGetValue(owner, out long word) && word > before;
 
-    /// <summary>Looks at the own EVSEs, and tells all when that is due.</summary>
+    /// <summary>Checks this company's EVSEs, and sends the whole forecast when it is due.</summary>
     private async Task LookAsync(ReadStations stations, CancellationToken stop)
     {
         (ImmutableArray<EvseOutlook> own, SlotGrid slots) =

@@ -12,9 +12,9 @@ using Tomada.Node.Configuration;
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>What a worker does with a message.</summary>
-/// <param name="Read">Null and counted when it is not taken.</param>
-/// <param name="Log">Where it is kept.</param>
-/// <param name="Arrived">Where it goes then.</param>
+/// <param name="Read">Parses a message. A rejected one is counted and returns null.</param>
+/// <param name="Log">Stores the message.</param>
+/// <param name="Arrived">Receives the stored message.</param>
 internal sealed record Intake(
     Intake.Reader Read, DeviceLog Log, ChannelWriter<Received> Arrived)
 {
@@ -34,8 +34,8 @@ internal sealed record Intake(
 }
 
 /// <summary>
-/// One of the node's connections to a foreign broker. Its session outlives it: what comes while it
-/// is away waits there, and what was not acknowledged comes again.
+/// One of the node's connections to an external broker. Its MQTT session is persistent: the broker
+/// queues messages while it is disconnected, and redelivers unacknowledged ones.
 /// </summary>
 internal sealed class BrokerWorker : IAsyncDisposable
 {
@@ -75,10 +75,10 @@ internal sealed class BrokerWorker : IAsyncDisposable
         };
     }
 
-    /// <summary>After each connection.</summary>
+    /// <summary>Called after each connect.</summary>
     public Action? OnConnected { get; set; }
 
-    /// <summary>Ends when it is connected.</summary>
+    /// <summary>Completes when the worker is connected.</summary>
     public Task Connected => _connected.Task;
 
     public void Start()
@@ -87,7 +87,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         _sending = SendAsync(_stop.Token);
     }
 
-    /// <summary>Queues a message; false when too many wait.</summary>
+    /// <summary>Queues a message; returns false if the queue is full.</summary>
     public bool TryPublish(Outgoing message) =>
         _leaving.Writer.TryWrite(new MqttApplicationMessage
         {
@@ -103,7 +103,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         _leaving.Writer.TryComplete();
         if (_connected.Task.IsCompleted)
         {
-            // The goodbyes go out first, unless the broker is gone as well.
+            // Send the final messages first, unless the broker is gone too.
             await Task.WhenAny(_sending, Task.Delay(BrokerLimits.ShutdownTimeout, _wall))
                 .ConfigureAwait(false);
         }
@@ -134,7 +134,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
                 .WithCertificateValidationHandler(shown => IsTrusted(shown, options.AuthorityPem)));
     }
 
-    /// <summary>What goes wrong with connections, and passes.</summary>
+    /// <summary>Returns whether an exception is a transient connection failure.</summary>
     internal static bool IsTransport(Exception failed) => failed
         is MqttCommunicationException or MqttClientNotConnectedException
             or MqttProtocolViolationException
@@ -162,7 +162,9 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private static TaskCompletionSource NewSignal() =>
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Returns at once: the acknowledgement waits for the disk, this must not.</summary>
+    /// <summary>
+    /// Returns immediately. The acknowledgement waits for the disk, but this handler must not.
+    /// </summary>
     private async Task OnReceivedAsync(MqttApplicationMessageReceivedEventArgs args)
     {
         args.AutoAcknowledge = false;
@@ -197,7 +199,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
                 _connected = NewSignal();
             }
 
-            // An attempt that failed half way is still a connection, and allows no other one.
+            // A half-failed attempt still counts as a connection and would block the next one.
             await LetGoAsync().ConfigureAwait(false);
             await Task.Delay(pause, _wall, ct).ConfigureAwait(false);
             pause = pause * 2 < BrokerLimits.WorkerRetryMax
@@ -214,13 +216,13 @@ internal sealed class BrokerWorker : IAsyncDisposable
         }
         catch (Exception gone) when (IsTransport(gone))
         {
-            // It is not connected, which is what was wanted.
+            // It is already disconnected.
         }
     }
 
     private async Task ConnectAsync(CancellationToken stop)
     {
-        // The library keeps to its own limit only for callers that cannot be stopped.
+        // The library enforces its own timeout only for calls without a cancellation token.
         using CancellationTokenSource late = new(BrokerLimits.CommunicationTimeout, _wall);
         using CancellationTokenSource either =
             CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
@@ -256,8 +258,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
     }
 
     /// <summary>
-    /// Takes as many as there are together, so that one sync is enough for them, and acknowledges
-    /// them in their order.
+    /// Stores the queued messages as one batch with one sync, then acknowledges them in order.
     /// </summary>
     private async Task TakeAsync(CancellationToken ct)
     {
@@ -280,7 +281,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
                     await _intake.Arrived.WriteAsync(received, ct).ConfigureAwait(false);
                 }
 
-                // What an earlier connection gave comes again on this one.
+                // Messages from an earlier connection are redelivered on this one.
                 if (given.Connection == Volatile.Read(ref _connection))
                 {
                     await AcknowledgeAsync(given.Args, ct).ConfigureAwait(false);
@@ -298,7 +299,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
         }
         catch (Exception failed) when (IsTransport(failed))
         {
-            // Lost on the way: the message comes again, and the desks know it.
+            // The acknowledgement was lost. The message is redelivered, and the handlers
+            // deduplicate it.
             ct.ThrowIfCancellationRequested();
         }
     }
@@ -335,7 +337,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private sealed record Given(MqttApplicationMessageReceivedEventArgs Args, int Connection);
 }
 
-/// <summary>What the operator of a foreign broker should see.</summary>
+/// <summary>The log messages about an external broker.</summary>
 internal static partial class BrokerLog
 {
     [LoggerMessage(

@@ -8,8 +8,8 @@ using Tomada.Node.Common;
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
-/// What Mosquitto must know of the devices: their passwords, as it hashes them, and the revoked
-/// certificates. Whole files are replaced, and the broker is told to read them again.
+/// Maintains Mosquitto's files about devices: the password hashes and the revoked certificates. It
+/// replaces whole files and then signals the broker to reload them.
 /// </summary>
 public sealed class MosquittoFiles
 {
@@ -27,7 +27,7 @@ public sealed class MosquittoFiles
     private const int SaltSize = 12;
     private const int HashSize = 64;
 
-    // The passwords are random and of 256 bits: nobody guesses them, however fast a try is.
+    // The passwords are 256 random bits, so a fast hash does not help an attacker.
     private const int Iterations = 101;
     private const int HangUp = 1;
 
@@ -38,7 +38,7 @@ public sealed class MosquittoFiles
     private readonly SortedDictionary<string, string> _passwords;
     private readonly SortedDictionary<string, Issued> _certificates;
 
-    /// <param name="folder">Made when it is missing.</param>
+    /// <param name="folder">The folder, which is created if missing.</param>
     /// <param name="authority">Signs the list of revoked certificates.</param>
     /// <param name="wall">The wall clock.</param>
     public MosquittoFiles(string folder, DeviceAuthority authority, TimeProvider wall)
@@ -60,7 +60,9 @@ public sealed class MosquittoFiles
     public static string PasswordLine(string user, string password) =>
         $"{user}:{Hash(password)}";
 
-    /// <summary>Makes the broker's certificate anew when it ends soon, and has it read.</summary>
+    /// <summary>
+    /// Renews the broker's certificate if it expires soon, and reloads the broker.
+    /// </summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public void RenewCertificate()
     {
@@ -71,8 +73,8 @@ public sealed class MosquittoFiles
     }
 
     /// <summary>
-    /// Forgets who has no credential any more, as a process before this one left it, and writes
-    /// what is missing.
+    /// Removes devices that no longer have a credential from an earlier process's files, and writes
+    /// any missing file.
     /// </summary>
     internal void Begin(IReadOnlyList<KnownCredential> known)
     {
@@ -97,7 +99,7 @@ public sealed class MosquittoFiles
         }
     }
 
-    /// <summary>Writes what a change means, and has it read.</summary>
+    /// <summary>Writes a credential change and reloads the broker.</summary>
     internal void Apply(CredentialChange change)
     {
         string user = change.Device.User;
@@ -136,8 +138,8 @@ public sealed class MosquittoFiles
     }
 
     /// <summary>
-    /// Not at once: the device that asked for its credential is still connected with what it had
-    /// before, and would lose the answer.
+    /// Reloads after a delay. The device that requested a credential is still connected with its
+    /// old one, and an immediate reload would lose the response.
     /// </summary>
     private async Task ReloadLaterAsync()
     {
@@ -199,8 +201,8 @@ public sealed class MosquittoFiles
     }
 
     /// <summary>
-    /// A Mosquitto on this machine reads its files again, and disconnects whoever has no password
-    /// there any more. One on another machine is its operator's to tell.
+    /// Signals a local Mosquitto to reload, which disconnects devices without a password. A broker
+    /// on another machine must be reloaded by its operator.
     /// </summary>
     private void Reload()
     {
@@ -214,7 +216,9 @@ public sealed class MosquittoFiles
         }
     }
 
-    /// <summary>A number in an old file may be another process by now.</summary>
+    /// <summary>
+    /// Returns a process's name, because the ID in a stale file may have been reused.
+    /// </summary>
     private static string NameOf(int process)
     {
         string path = string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/comm");

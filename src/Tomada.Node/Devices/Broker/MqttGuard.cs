@@ -4,14 +4,14 @@ using Microsoft.AspNetCore.Connections;
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
-/// Stands between the socket and the MQTT library. The library reads on for ever when a peer closes
-/// in the middle of a packet, and believes any length that a peer announces (up to 256 MiB).
+/// Sits between the socket and the MQTT library. The library loops forever when a client closes in
+/// the middle of a packet, and accepts any announced length up to 256 MiB.
 /// </summary>
 internal static class MqttGuard
 {
     /// <summary>
-    /// The library does not tell its handlers which connection they are asked about, but it asks
-    /// them in the flow of that connection.
+    /// The library does not pass the connection to its handlers, but calls them in that
+    /// connection's async flow.
     /// </summary>
     private static readonly AsyncLocal<PacedReader?> s_connection = new();
 
@@ -20,7 +20,7 @@ internal static class MqttGuard
         builder.Use(next => context => GuardAsync(next, context, wall));
 
     /// <summary>
-    /// Of a handler that lets a device in: from now on its messages are read at this rate.
+    /// Sets the rate at which the current connection is read. Call it from the login handler.
     /// </summary>
     public static void Pace(TokenBucket rate) => s_connection.Value!.Pace(rate);
 
@@ -91,7 +91,7 @@ internal static class MqttGuard
         public override void Complete(Exception? exception = null) => inner.Complete(exception);
 
         /// <summary>
-        /// After the end a reader that consumed nothing would be given the same bytes for ever.
+        /// After the stream ends, a reader that consumed nothing would get the same bytes forever.
         /// </summary>
         private void RequireProgress()
         {

@@ -6,14 +6,13 @@ using MQTTnet.Protocol;
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
-/// Hands the MQTT library one packet after another, and a device's messages no faster than it may
-/// send. What comes too early waits here up to a bound, then in the device's own network: the
-/// connection is not read. Pings and acknowledgements overtake what waits, so that no client takes
-/// a company that slows it for a dead one, and replies go on.
+/// Passes packets to the MQTT library one at a time, no faster than the device's rate limit. Early
+/// packets are buffered up to a limit, and then the socket is no longer read. Pings and
+/// acknowledgements overtake buffered packets, so that a throttled client does not time out and
+/// replies keep flowing.
 /// </summary>
-/// <remarks>
-/// The library has no rates. To wait in one of its handlers would hold back pings as well.
-/// </remarks>
+/// <remarks>The library has no rate limits, and waiting in one of its handlers would delay pings
+/// too.</remarks>
 internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
     : PipeReader, IAsyncDisposable
 {
@@ -73,7 +72,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
         }
     }
 
-    /// <summary>Whether a packet may go on is known only by waiting.</summary>
+    /// <summary>Always returns false, because releasing a packet may require waiting.</summary>
     public override bool TryRead(out ReadResult result)
     {
         result = default;
@@ -84,7 +83,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
 
     public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
     {
-        // A packet of ours is whole, and the library takes whole ones at once.
+        // Our packets are complete, and the library consumes complete packets at once.
         if (!_isLent)
         {
             inner.AdvanceTo(consumed, examined);
@@ -95,7 +94,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
 
     public override void CancelPendingRead() => inner.CancelPendingRead();
 
-    /// <summary>While something is read into it, a pipe must not give its memory back.</summary>
+    /// <summary>A pipe must not release its memory while a read into it is pending.</summary>
     public override void Complete(Exception? exception = null)
     {
         if (_reading is null)
@@ -104,7 +103,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
         }
     }
 
-    /// <summary>Ends what is still being read; the connection is over.</summary>
+    /// <summary>Cancels the pending read when the connection has ended.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_reading is { } reading)
@@ -127,7 +126,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
         return result;
     }
 
-    /// <summary>Ends when the packet at the start may go on, by the rate of its device.</summary>
+    /// <summary>Completes when the device's rate limit allows the first packet.</summary>
     private Task DueOf(ReadOnlySequence<byte> buffer)
     {
         long length = PacketHeader.LengthOf(buffer);
@@ -137,7 +136,7 @@ internal sealed class PacedReader(PipeReader inner, TimeProvider wall)
         return wait == TimeSpan.Zero ? Task.CompletedTask : Task.Delay(wait, wall);
     }
 
-    /// <summary>Until the next packet is due, reads on for pings, but not without bound.</summary>
+    /// <summary>Keeps reading for pings, up to a limit, until the next packet is due.</summary>
     private async Task WaitAsync(Task due, CancellationToken ct)
     {
         if (_hasEnded || _earlyBytes >= BrokerLimits.ReadAheadMax)

@@ -5,10 +5,10 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Peers.Authentication;
 
-/// <summary>Why a connection was refused.</summary>
+/// <summary>Why a connection was rejected.</summary>
 public enum PeerRefusal
 {
-    /// <summary>Not a message of the handshake, or not in time.</summary>
+    /// <summary>The handshake was malformed or timed out.</summary>
     Malformed = 1,
 
     /// <summary>Another version of the protocol.</summary>
@@ -26,25 +26,25 @@ public enum PeerRefusal
     /// <summary>The TLS certificate is not the one the member record names.</summary>
     Certificate = 6,
 
-    /// <summary>It says it is this company itself.</summary>
+    /// <summary>The peer claims to be this company.</summary>
     Self = 7,
 
     /// <summary>The ledger knows this company with other keys.</summary>
     Keys = 8,
 
-    /// <summary>It says it belongs to the network, and the ledger does not know it.</summary>
+    /// <summary>The peer claims to be in the network, but the ledger does not know it.</summary>
     Stranger = 9,
 
     /// <summary>It could not prove its identity key, or the invitation.</summary>
     Proof = 10,
 
-    /// <summary>Another candidate already goes by this company's id.</summary>
+    /// <summary>Another candidate already uses this company ID.</summary>
     Taken = 11,
 
-    /// <summary>The pair has a stream already, and keeps that one.</summary>
+    /// <summary>The two nodes are already connected, and keep that stream.</summary>
     Duplicate = 12,
 
-    /// <summary>As many candidates are connected as this company takes.</summary>
+    /// <summary>The limit of connected candidates is reached.</summary>
     Full = 13,
 }
 
@@ -66,8 +66,8 @@ public abstract record HandshakeMessage
     public static Codec<HandshakeMessage> Codec => s_codec;
 }
 
-/// <summary>Who speaks and for which network.</summary>
-/// <param name="Version">Of the protocol; 1.</param>
+/// <summary>Identifies the sender and its network.</summary>
+/// <param name="Version">The protocol version; 1.</param>
 /// <param name="Tag">The network's tag.</param>
 /// <param name="Network">The network id, once it exists for the sender.</param>
 /// <param name="Member">The sender's keys.</param>
@@ -114,13 +114,13 @@ public sealed record Refused(PeerRefusal Reason) : HandshakeMessage
 /// <param name="self">This side's hello.</param>
 /// <param name="isDialer">Whether this side opened the connection.</param>
 /// <param name="invitation">This side's invitation.</param>
-/// <param name="knownAs">How the ledger knows who shows a record.</param>
+/// <param name="knownAs">Returns how the ledger knows the company in a record.</param>
 public sealed class Handshake(
     Hello self, bool isDialer, Invitation invitation, Func<MemberRecord, Acquaintance> knownAs)
 {
     private const string Tag = "tomada/v1/peer-handshake";
 
-    /// <summary>Whether the other side may go on; null = yes.</summary>
+    /// <summary>Checks the peer's hello. Returns null if it is acceptable.</summary>
     /// <param name="other">Its hello.</param>
     /// <param name="presentedKey">Hash of the key of the certificate it showed.</param>
     public PeerRefusal? Judge(Hello other, Digest presentedKey)
@@ -144,8 +144,8 @@ public sealed class Handshake(
     }
 
     /// <summary>
-    /// Why the other side's proof is not enough; null when it holds its identity key, and was
-    /// invited or is known to the ledger.
+    /// Checks the peer's proof. Returns null if it holds its identity key and is invited or on the
+    /// ledger.
     /// </summary>
     public PeerRefusal? JudgeProof(Hello other, Proof proof)
     {
@@ -162,7 +162,8 @@ public sealed class Handshake(
             : PeerRefusal.Proof;
     }
 
-    // Both hellos hold the TLS keys' hashes, so a proof passed on over another connection is void.
+    // Both hellos contain the TLS key hashes, so a proof relayed over another connection is
+    // invalid.
     private byte[] Transcript(Hello other, bool mine)
     {
         byte[] ours = Hello.Codec.Encode(self);

@@ -8,8 +8,8 @@ using Tomada.Replication;
 namespace Tomada.Node.Peers.Bootstrap;
 
 /// <summary>
-/// Runs founding over the peers until the genesis is stored, and afterwards tells it to founders
-/// that missed it and to candidates that come too late.
+/// Creates the network together with the peers, until the genesis is stored. Afterwards it sends
+/// the genesis to founders that missed it and to late candidates.
 /// </summary>
 public sealed partial class FoundingService : IAsyncDisposable
 {
@@ -61,20 +61,21 @@ public sealed partial class FoundingService : IAsyncDisposable
     }
 
     /// <summary>
-    /// The genesis, once it is stored; never, while others founded without this company.
+    /// Completes when the genesis is stored. It stays pending while the network exists without this
+    /// company.
     /// </summary>
     public Task<Genesis> Founded => _founded.Task;
 
     /// <summary>
-    /// Ends when the service is disposed, or fails when a write did: then the node must stop.
+    /// Completes on disposal. Fails if a write failed, and then the node must stop.
     /// </summary>
     public Task Completion => _running;
 
-    /// <summary>Where founding stands; from any thread.</summary>
+    /// <summary>The progress of network creation. Thread-safe.</summary>
     public FoundingStatus Status => _status;
 
     /// <summary>
-    /// Whether this company signed a draft that is neither complete nor given up; from any thread.
+    /// Whether this company signed a draft that is neither complete nor abandoned. Thread-safe.
     /// </summary>
     public bool IsBound => Volatile.Read(ref _operatorAbandons) == 0
         && _status is FoundingStatus.Signing or FoundingStatus.GivingUp;
@@ -93,12 +94,12 @@ public sealed partial class FoundingService : IAsyncDisposable
         ILogger<FoundingService> log) => new(plan, peers, keys, store, wall, log);
 
     /// <summary>
-    /// Gives up the draft that binds this company; only when its founders are gone for ever.
+    /// Abandons the draft that this company signed. Safe only if its founders are gone for good.
     /// </summary>
     public void AbandonByOperator() => Volatile.Write(ref _operatorAbandons, 1);
 
     /// <summary>
-    /// Takes over the genesis of this network when a peer shows it; told by a person.
+    /// Accepts this network's genesis when a peer sends it. The operator chose the network.
     /// </summary>
     public void Join(Digest network) => _joining = new NetworkId(network);
 
@@ -111,7 +112,7 @@ public sealed partial class FoundingService : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // As asked.
+            // The service was stopped.
         }
     }
 
@@ -135,7 +136,7 @@ public sealed partial class FoundingService : IAsyncDisposable
                     Step(new FoundingInput.OperatorJoins(network.Digest));
                 }
 
-                // After the operator's word: who shall join a network must not sign a draft first.
+                // Apply the operator's order first, so that a joining node never signs a draft.
                 while (_peers.Founding.TryRead(out FoundingFrame? frame))
                 {
                     Receive(frame);
@@ -148,7 +149,7 @@ public sealed partial class FoundingService : IAsyncDisposable
         }
         catch (Exception fatal) when (fatal is not OperationCanceledException)
         {
-            // A failed write is fatal; who waits for the genesis learns it.
+            // A failed write is fatal, so fail the tasks that wait for the genesis.
             _founded.TrySetException(fatal);
             throw;
         }
@@ -219,7 +220,7 @@ public sealed partial class FoundingService : IAsyncDisposable
         _status = _machine.Status;
     }
 
-    /// <summary>Logs for whom it waits, whenever that is another and there is room.</summary>
+    /// <summary>Logs the status when it changes, subject to a rate limit.</summary>
     private void TellNews()
     {
         string now = _status.Explain();

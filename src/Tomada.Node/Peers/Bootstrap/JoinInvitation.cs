@@ -11,20 +11,20 @@ using Tomada.Replication;
 namespace Tomada.Node.Peers.Bootstrap;
 
 /// <summary>
-/// What a person of a member gives to a person of a newcomer: which network it is, a block that its
-/// chain passes through, and where to begin. It holds no secret: the code is told apart.
+/// An invitation from a member to a new company. It names the network, a block of its chain and the
+/// first peers to dial. It holds no secret; the invitation code is sent separately.
 /// </summary>
 /// <param name="Name">The network's name.</param>
 /// <param name="Network">The network id.</param>
-/// <param name="Anchor">The newest block of the member that invited.</param>
+/// <param name="Anchor">The inviting member's newest block.</param>
 /// <param name="Peers">Where members' nodes listen; at most 16.</param>
 public sealed record JoinInvitation(
     string Name, Digest Network, TrustAnchor Anchor, ImmutableArray<HostPort> Peers)
 {
-    /// <summary>Most endpoints of an invitation.</summary>
+    /// <summary>The maximum number of addresses.</summary>
     public const int PeersMax = 16;
 
-    /// <summary>Longest text of an invitation that is looked at.</summary>
+    /// <summary>The maximum length of an invitation's text.</summary>
     public const int TextMax = 4_096;
 
     private const string Prefix = "tomada-join-";
@@ -68,11 +68,11 @@ public sealed record JoinInvitation(
         return Codec.TryDecode(Base64Url.DecodeFromChars(body), out invitation, out why);
     }
 
-    /// <summary>The invitation that this node follows; null for founders.</summary>
+    /// <summary>Reads the accepted invitation; null on a founder's node.</summary>
     public static JoinInvitation? ReadFrom(NodeStore store) =>
         store.ReadMeta(StoreKey) is { } bytes ? Codec.Decode(bytes) : null;
 
-    /// <summary>Keeps it over a restart.</summary>
+    /// <summary>Stores the invitation, so that it survives a restart.</summary>
     public void WriteTo(NodeStore store) => store.Write(
         new StoreBatch { Meta = [new MetaRecord(StoreKey, Codec.Encode(this))] });
 }

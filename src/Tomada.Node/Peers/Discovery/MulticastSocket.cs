@@ -13,8 +13,8 @@ internal sealed class MulticastSocket : IDisposable
     private volatile Pair _pair;
     private bool _isDisposed;
 
-    /// <exception cref="DataDirectoryException">This machine has no such interface, or another
-    /// program keeps the port to itself.</exception>
+    /// <exception cref="DataDirectoryException">The interface does not exist, or another program
+    /// holds the port exclusively.</exception>
     public MulticastSocket(MulticastConfig config)
     {
         _config = config;
@@ -30,12 +30,12 @@ internal sealed class MulticastSocket : IDisposable
         }
     }
 
-    /// <exception cref="SocketException">Nothing left. See <see cref="Reopen"/>.</exception>
+    /// <exception cref="SocketException">Nothing was sent. See <see cref="Reopen"/>.</exception>
     public ValueTask<int> SendAsync(ReadOnlyMemory<byte> datagram, CancellationToken stop) =>
         _pair.Sender.SendToAsync(
             datagram, SocketFlags.None, new IPEndPoint(_config.Group, _config.Port), stop);
 
-    /// <summary>The next datagram; who waits here does not notice that it was reopened.</summary>
+    /// <summary>Receives the next datagram, continuing across a reopen.</summary>
     public async ValueTask<(int Length, IPAddress Source)> ReceiveAsync(
         Memory<byte> buffer, CancellationToken stop)
     {
@@ -52,17 +52,17 @@ internal sealed class MulticastSocket : IDisposable
             catch (Exception closed) when (
                 closed is SocketException or ObjectDisposedException && pair != _pair)
             {
-                // Opened anew meanwhile.
+                // The socket was reopened in the meantime.
             }
         }
     }
 
     /// <summary>
-    /// Looks the interface up again: its address was replaced, or it went and came back, and
-    /// sockets of the old one never send again.
+    /// Reopens the sockets. After the interface changes its address or goes down, the old sockets
+    /// never send again.
     /// </summary>
-    /// <exception cref="DataDirectoryException">It is not there now.</exception>
-    /// <exception cref="SocketException">It is not ready.</exception>
+    /// <exception cref="DataDirectoryException">The interface does not exist now.</exception>
+    /// <exception cref="SocketException">The interface is not ready.</exception>
     public void Reopen()
     {
         lock (_gate)

@@ -16,20 +16,20 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Peers.Discovery;
 
 /// <summary>
-/// Says and hears where companies are: by multicast, and from link to link. What is heard is
-/// remembered over a restart.
+/// Sends and receives announcements of node addresses, by multicast and over existing connections.
+/// Known addresses are stored across restarts.
 /// </summary>
-/// <param name="advertise">Where others shall connect; null: where this node listens.</param>
+/// <param name="advertise">The address to announce; null for the listening address.</param>
 /// <param name="self">This company's signed record.</param>
 /// <param name="keys">Its keys.</param>
-/// <param name="invitation">To the network.</param>
-/// <param name="store">Keeps where companies were last heard.</param>
+/// <param name="invitation">The network's invitation secret.</param>
+/// <param name="store">Stores the last known addresses.</param>
 /// <param name="links">Who is connected, and how the ledger knows the others.</param>
-/// <param name="multicast">The air; null where there is none.</param>
-/// <param name="watch">Told of other networks, and of clocks.</param>
-/// <param name="wall">Clock.</param>
-/// <param name="log">Told of trouble with the air and with names.</param>
-/// <param name="stopping">The node stops.</param>
+/// <param name="multicast">The multicast socket; null if multicast is off.</param>
+/// <param name="watch">Receives other networks' announcements, and clock offsets.</param>
+/// <param name="wall">The wall clock.</param>
+/// <param name="log">Receives multicast and DNS errors.</param>
+/// <param name="stopping">Signals that the node is stopping.</param>
 internal sealed partial class PeerDiscovery(
     HostPort? advertise,
     SignedMember self,
@@ -51,23 +51,25 @@ internal sealed partial class PeerDiscovery(
     private readonly KnownPeers _known = new(links.IsOnLedger, wall);
     private readonly Lock _remembering = new();
 
-    // Only what comes from the air, which has one reader, asks it.
+    // Only the single multicast reader uses it.
     private readonly RateLimit _others =
         new(PeerLimits.OthersPerSecondMax, PeerLimits.OthersPerSecondMax, wall);
 
-    // Where others shall connect; the listener's own endpoint unless configured otherwise.
+    // The announced address: the listener's own, unless one is configured.
     private volatile IPEndPoint? _advertised;
 
     /// <summary>Where the peer endpoint listens.</summary>
     public IPEndPoint EndPoint { get; set; } = new(IPAddress.None, 0);
 
-    /// <summary>Told of each company that is new; set before anything is heard.</summary>
+    /// <summary>
+    /// Called for each new company. Set it before the first announcement arrives.
+    /// </summary>
     public Action<KnownPeer> Found { get; set; } = _ => { };
 
-    /// <summary>Whether a member was last heard at a site.</summary>
+    /// <summary>Returns whether a member was last seen at this address.</summary>
     public bool IsMembers(IPAddress site) => _known.IsMembers(site);
 
-    /// <summary>Says where this node is, again and again, until it stops.</summary>
+    /// <summary>Announces this node's address periodically until the node stops.</summary>
     public async Task AnnounceAsync()
     {
         RateLimit resolving = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
@@ -84,14 +86,14 @@ internal sealed partial class PeerDiscovery(
 
                 if (telling.TryTake())
                 {
-                    // Where nothing is heard on the air it tells the others this node's clock.
+                    // Without multicast, this is how the others learn this node's clock.
                     PassOn(OwnAnnouncement(), except: null);
                 }
 
                 string now = await AnnounceOnceAsync().ConfigureAwait(false);
                 if (now != trouble)
                 {
-                    // Once when it begins and once when it ends, however long it lasts.
+                    // Log once when the problem begins and once when it ends.
                     trouble = now;
                     LogMulticast(log, now.Length > 0 ? now : "working again");
                 }
@@ -109,7 +111,9 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>A name's address may change; who is connected is told at once.</summary>
+    /// <summary>
+    /// Resolves the advertised name, and notifies connected peers immediately if it changed.
+    /// </summary>
     private async Task ResolveOwnAsync(HostPort name)
     {
         try
@@ -132,7 +136,7 @@ internal sealed partial class PeerDiscovery(
         new Announcement(invitation.Tag, self, _advertised ?? EndPoint, Now())
             .Seal(keys.SignIdentity, invitation);
 
-    /// <summary>Why nobody could hear it; empty when somebody could.</summary>
+    /// <summary>Sends one announcement. Returns the error, or an empty string on success.</summary>
     private async Task<string> AnnounceOnceAsync()
     {
         if (multicast is null)
@@ -147,12 +151,14 @@ internal sealed partial class PeerDiscovery(
         }
         catch (SocketException problem)
         {
-            // An unplugged cable must not stop the node; connections over other ways live on.
+            // An unplugged cable must not stop the node, because other routes may still work.
             return Reopen(multicast) ?? problem.Message;
         }
     }
 
-    /// <summary>The next announcement leaves from where the interface is now; or why not.</summary>
+    /// <summary>
+    /// Reopens the socket on the interface's current address. Returns the error, if any.
+    /// </summary>
     private static string? Reopen(MulticastSocket multicast)
     {
         try
@@ -167,7 +173,7 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Hears what others announce on the air, until the node stops.</summary>
+    /// <summary>Receives multicast announcements until the node stops.</summary>
     public async Task ListenAsync(MulticastSocket air)
     {
         // One byte more than allowed, so that a longer datagram shows as too long instead of cut.
@@ -209,7 +215,7 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Takes an announcement, from the air or over a link.</summary>
+    /// <summary>Processes an announcement received by multicast or over a connection.</summary>
     public void Hear(ReadOnlyMemory<byte> datagram, IPAddress source, PeerLink? link)
     {
         if (!Announcement.TryOpen(
@@ -250,13 +256,13 @@ internal sealed partial class PeerDiscovery(
         if (heard.EndPoint.Port == 0
             || (isAny && link is not null && link.Company != member.Company))
         {
-            // "Where this came from" means nothing once somebody else passes it on.
+            // "Use the sender's address" is meaningless in a relayed announcement.
             PeerMetrics.DatagramRefused("address");
             return;
         }
 
         IPEndPoint at = isAny ? new IPEndPoint(source, heard.EndPoint.Port) : heard.EndPoint;
-        // A clock that ran ahead once must not make its later announcements look old for ever.
+        // A clock that once ran ahead must not make its later announcements look stale forever.
         Timestamp when = heard.SentAt < Now() ? heard.SentAt : Now();
         Learn(member.Company, at, when, source, datagram, link?.Company);
     }
@@ -288,7 +294,7 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Where multicast does not reach, companies tell each other what is new.</summary>
+    /// <summary>Relays an announcement, for peers that multicast does not reach.</summary>
     private void PassOn(ReadOnlyMemory<byte> datagram, CompanyId? except)
     {
         byte[] frame = PeerFrame.Of(FrameKind.Announcement, datagram);
@@ -301,7 +307,7 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Tells a new link where this node is, and where the others are.</summary>
+    /// <summary>Sends this node's address and all known addresses over a new connection.</summary>
     public void SayWhere(PeerLink link)
     {
         link.Queue.Enqueue(PeerFrame.Of(FrameKind.Announcement, OwnAnnouncement()));
@@ -314,7 +320,7 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Looks for companies where they were before this node stopped.</summary>
+    /// <summary>Dials the addresses that were stored before the last stop.</summary>
     public void RecallEndPoints()
     {
         if (Remembered() is not { } bytes)
@@ -343,7 +349,9 @@ internal sealed partial class PeerDiscovery(
         }
     }
 
-    /// <summary>Damaged, it is written anew: these addresses only save a search.</summary>
+    /// <summary>
+    /// Reads the stored addresses. A damaged record is rewritten, because it is only a cache.
+    /// </summary>
     private byte[]? Remembered()
     {
         try

@@ -11,15 +11,15 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Links;
 
-/// <summary>One stream from its first frame to its last, whoever opened it.</summary>
-/// <param name="links">Where it has its place while it lives.</param>
-/// <param name="handshake">What it begins with.</param>
-/// <param name="discovery">Takes and gives announcements.</param>
+/// <summary>Runs one peer stream from its handshake to its end, whichever side opened it.</summary>
+/// <param name="links">The registry of live connections.</param>
+/// <param name="handshake">Runs the handshake.</param>
+/// <param name="discovery">Sends and receives announcements.</param>
 /// <param name="incoming">Takes frames for the node's loop.</param>
 /// <param name="founding">Takes founding messages.</param>
-/// <param name="wall">Clock.</param>
-/// <param name="log">Told who comes and goes.</param>
-/// <param name="stopping">The node stops.</param>
+/// <param name="wall">The wall clock.</param>
+/// <param name="log">Receives connects and disconnects.</param>
+/// <param name="stopping">Signals that the node is stopping.</param>
 internal sealed partial class LinkRunner(
     PeerLinks links,
     HandshakeExchange handshake,
@@ -30,7 +30,9 @@ internal sealed partial class LinkRunner(
     ILogger log,
     CancellationToken stopping)
 {
-    /// <summary>What ends a stream and no more: the dialler tries again.</summary>
+    /// <summary>
+    /// Returns whether an exception only ends the stream, so that the dialer retries.
+    /// </summary>
     public static bool IsBrokenStream(Exception broken) => broken
         is RpcException or IOException or OperationCanceledException or InvalidOperationException
         or SocketException or HttpRequestException or TimeoutException or AuthenticationException;
@@ -65,8 +67,8 @@ internal sealed partial class LinkRunner(
 
         try
         {
-            // Outside the lock: what is cancelled runs here, and may wait for somebody who wants
-            // it.
+            // Outside the lock, because cancellation callbacks run here and may wait for its
+            // holder.
             replaced?.End();
             stream.Proven();
             LogConnected(log, link.Company);
@@ -98,7 +100,7 @@ internal sealed partial class LinkRunner(
         switch ((FrameKind)frame.Span[0])
         {
             case FrameKind.Founding when !link.FoundingRate.TryTake():
-                // Its candidate sends it again.
+                // The candidate resends it.
                 PeerMetrics.FrameRefused("founding-rate");
                 return true;
             case FrameKind.Founding:
@@ -117,7 +119,7 @@ internal sealed partial class LinkRunner(
                 await lane.AddAsync(frame[1..], stop).ConfigureAwait(false);
                 return true;
             case FrameKind.Replication:
-                // A peer that entered the network a moment before this node did; it sends again.
+                // The peer entered the network just before this node did. It will resend.
                 PeerMetrics.FrameRefused("not-a-member");
                 return true;
             default:
@@ -127,9 +129,9 @@ internal sealed partial class LinkRunner(
     }
 
     /// <summary>
-    /// From whom the ledger does not know only the chain is taken, and little at a time: from a
-    /// member that shows another key, for the block with that key may not have come here; from
-    /// anybody else while this node is cut off.
+    /// Decides whether to accept a frame. A peer that the ledger does not know may send only chain
+    /// data, at a low rate. That is allowed for a member with another key, because the block with
+    /// that key may be missing here, and for any peer while this node is cut off.
     /// </summary>
     private bool IsTakenFrom(PeerLink link, ReadOnlyMemory<byte> bytes) =>
         links.Network is not null
@@ -139,7 +141,8 @@ internal sealed partial class LinkRunner(
                 && link.ChainRate.TryTake() && BringsTheChain(bytes)));
 
     /// <summary>
-    /// Blocks and snapshots, which prove themselves, and heights, which say whom to ask for them.
+    /// Matches blocks and snapshots, which are self-verifying, and heights, which show who has
+    /// them.
     /// </summary>
     private static bool BringsTheChain(ReadOnlyMemory<byte> bytes) =>
         PeerMessage.Codec.TryDecode(bytes, out PeerMessage? message, out _) && message switch

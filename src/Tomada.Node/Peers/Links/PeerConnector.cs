@@ -8,14 +8,14 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Peers.Links;
 
-/// <summary>Keeps connected with everybody who is known, and with configured addresses.</summary>
-/// <param name="self">Whose node this is.</param>
+/// <summary>Keeps connections open to every known peer and every seed address.</summary>
+/// <param name="self">This node's company.</param>
 /// <param name="keys">Its keys.</param>
 /// <param name="links">Who is connected.</param>
-/// <param name="run">Carries a stream until it ends.</param>
-/// <param name="wall">Clock.</param>
-/// <param name="log">Told of names without an address.</param>
-/// <param name="stopping">The node stops.</param>
+/// <param name="run">Runs a stream until it ends.</param>
+/// <param name="wall">The wall clock.</param>
+/// <param name="log">Receives DNS errors.</param>
+/// <param name="stopping">Signals that the node is stopping.</param>
 internal sealed partial class PeerConnector(
     CompanyId self,
     NodeKeys keys,
@@ -25,7 +25,7 @@ internal sealed partial class PeerConnector(
     ILogger log,
     CancellationToken stopping)
 {
-    /// <summary>Dials a company again and again, until it is forgotten.</summary>
+    /// <summary>Redials a company until it is forgotten.</summary>
     public async Task KeepConnectedAsync(KnownPeer peer)
     {
         bool waitsForThem = !links.DialsFirst(peer.Company);
@@ -36,8 +36,8 @@ internal sealed partial class PeerConnector(
             {
                 if (waitsForThem)
                 {
-                    // Of a pair the lower id dials. The other waits, and dials when nobody came:
-                    // the lower one may not know where it is, or not reach it.
+                    // The lower company ID dials. The other waits, then dials itself, because the
+                    // lower one may not know its address or be able to reach it.
                     await peer.WaitOrMoveAsync(Jittered(PeerLimits.BackoffMax), stopping)
                         .ConfigureAwait(false);
                 }
@@ -63,7 +63,7 @@ internal sealed partial class PeerConnector(
         }
     }
 
-    /// <summary>Dials a configured address, whoever is there.</summary>
+    /// <summary>Keeps dialing a seed address, whichever company is there.</summary>
     public async Task KeepSeedAsync(HostPort seed)
     {
         CompanyId? who = null;
@@ -79,7 +79,8 @@ internal sealed partial class PeerConnector(
                 }
 
                 TimeSpan wait = who == self
-                    // All may share one list of seeds; the name may mean somebody else one day.
+                    // A shared seed list includes this node, but the name may point elsewhere
+                    // later.
                     ? PeerLimits.ResolvePeriod
                     : backoff.Next(wall.GetElapsedTime(started));
                 await Task.Delay(wait, wall, stopping).ConfigureAwait(false);
@@ -91,7 +92,9 @@ internal sealed partial class PeerConnector(
         }
     }
 
-    /// <summary>Tries each address until somebody says who it is: the answer.</summary>
+    /// <summary>
+    /// Tries each address of a seed, and returns the first company that identifies itself.
+    /// </summary>
     private async Task<CompanyId?> DialSeedAsync(HostPort seed)
     {
         try
@@ -116,7 +119,9 @@ internal sealed partial class PeerConnector(
         return null;
     }
 
-    /// <summary>Connects once, until it ends: the company that answered, if any.</summary>
+    /// <summary>
+    /// Runs one connection to its end. Returns the company that responded, if any.
+    /// </summary>
     private async Task<CompanyId?> TryDialAsync(IPEndPoint endPoint, CancellationToken stop)
     {
         CompanyId? who = null;
@@ -146,7 +151,9 @@ internal sealed partial class PeerConnector(
         return who;
     }
 
-    /// <summary>A part of it, from half to all, so that nodes do not act at once.</summary>
+    /// <summary>
+    /// Returns a random 50 to 100% of a duration, so that nodes do not act in step.
+    /// </summary>
     public static TimeSpan Jittered(TimeSpan span) =>
         span * (0.5 + (Random.Shared.NextDouble() / 2));
 
@@ -164,7 +171,8 @@ internal sealed partial class PeerConnector(
         public void Restart() => _next = PeerLimits.BackoffMin;
 
         /// <summary>The next wait, drawn from half of it to all.</summary>
-        /// <param name="lasted">How long the attempt held; one that held was no failure.</param>
+        /// <param name="lasted">How long the last connection lasted. A long one resets the
+        /// backoff.</param>
         public TimeSpan Next(TimeSpan lasted)
         {
             TimeSpan now = lasted > PeerLimits.BackoffMax ? PeerLimits.BackoffMin : _next;

@@ -6,12 +6,12 @@ using Microsoft.AspNetCore.Connections;
 namespace Tomada.Node.Peers.Transport;
 
 /// <summary>
-/// What strangers may hold of the peer endpoint: a few connections for each address, and each only
-/// for the time that a handshake takes.
+/// Limits unauthenticated clients of the peer port to a few connections per address, each lasting
+/// no longer than the handshake timeout.
 /// </summary>
-/// <param name="wall">Clock.</param>
-/// <param name="refused">Told of each refusal.</param>
-/// <param name="isMembers">Whether a member was last heard at a site.</param>
+/// <param name="wall">The wall clock.</param>
+/// <param name="refused">Called for each rejected connection.</param>
+/// <param name="isMembers">Returns whether a member was last seen at an address.</param>
 internal sealed class Admissions(
     TimeProvider wall, Action<IPAddress, string> refused, Func<IPAddress, bool> isMembers)
 {
@@ -20,7 +20,7 @@ internal sealed class Admissions(
     private readonly ConcurrentDictionary<IPAddress, int> _unproven = [];
     private int _all;
 
-    /// <summary>Around a whole connection; TLS comes inside.</summary>
+    /// <summary>Wraps the whole connection, outside TLS.</summary>
     public ConnectionDelegate Guard(ConnectionDelegate next) => async connection =>
     {
         IPAddress from = SiteOf((connection.RemoteEndPoint as IPEndPoint)?.Address);
@@ -48,7 +48,7 @@ internal sealed class Admissions(
         }
     };
 
-    /// <summary>Within TLS: it succeeded.</summary>
+    /// <summary>Runs inside TLS, and records that it succeeded.</summary>
     public static ConnectionDelegate Secured(ConnectionDelegate next) => connection =>
     {
         connection.Features.Get<Admission>()?.Secure();
@@ -79,13 +79,13 @@ internal sealed class Admissions(
         int left = _unproven.AddOrUpdate(from, 0, (_, count) => count - 1);
         if (left == 0)
         {
-            // Only the pair that says 0: somebody may have come in between.
+            // Remove the entry only if it is still 0, because another connection may have arrived.
             _unproven.TryRemove(new KeyValuePair<IPAddress, int>(from, 0));
         }
     }
 }
 
-/// <summary>What one accepted connection has shown so far.</summary>
+/// <summary>The authentication progress of one accepted connection.</summary>
 internal sealed class Admission : IDisposable
 {
     private readonly ConnectionContext _connection;
@@ -134,7 +134,9 @@ internal sealed class Admission : IDisposable
     public void Cut() =>
         _connection.Abort(new ConnectionAbortedException("The peer stopped responding."));
 
-    /// <summary>Its stream ended: as long as it takes to close, or to shake hands again.</summary>
+    /// <summary>
+    /// Restarts the deadline, within which the connection must close or handshake again.
+    /// </summary>
     public void StreamEnded()
     {
         _isProven = false;

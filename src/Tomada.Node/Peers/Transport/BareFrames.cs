@@ -8,19 +8,19 @@ using Tomada.Node.Peers.Wire;
 namespace Tomada.Node.Peers.Transport;
 
 /// <summary>
-/// The messages of gRPC's stream with nothing but their length between them and TLS: HTTP/2 hands
-/// each from thread to thread on both sides. One reader and one writer at a time.
+/// Sends the peer protocol's messages length-prefixed, directly over TLS. This avoids HTTP/2, which
+/// hands each message between threads on both sides. One reader and one writer at a time.
 /// </summary>
 internal sealed class BareFrames(Stream secured)
     : IAsyncStreamReader<Frame>, IAsyncStreamWriter<Frame>
 {
-    /// <summary>A Hello and a Proof, which strangers may send.</summary>
+    /// <summary>A Hello and a Proof, which unauthenticated clients may send.</summary>
     private const int HandshakeMessages = 2;
 
     private readonly byte[] _prefix = new byte[sizeof(uint)];
     private long _read;
 
-    /// <summary>Its name in TLS (ALPN); who does not know it chooses HTTP/2.</summary>
+    /// <summary>The ALPN protocol name. Peers that do not know it choose HTTP/2.</summary>
     public static SslApplicationProtocol Protocol { get; } = new("tomada-peers/1");
 
     public Frame Current { get; private set; } = new();

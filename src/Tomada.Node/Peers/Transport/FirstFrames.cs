@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Tomada.Node.Peers.Transport;
 
 /// <summary>
-/// Keeps a stranger from filling memory: of a request's messages the first two belong to the
-/// handshake and must be small, and the library would wait for as much as they announce.
+/// Keeps an unauthenticated client from exhausting memory. The first two messages are the handshake
+/// and must be small, but the gRPC library would buffer any announced length.
 /// </summary>
 internal sealed class FirstFrames(PipeReader inner) : PipeReader, IRequestBodyPipeFeature
 {

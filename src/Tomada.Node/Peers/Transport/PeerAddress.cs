@@ -8,8 +8,8 @@ namespace Tomada.Node.Peers.Transport;
 internal static partial class PeerAddress
 {
     /// <summary>
-    /// As configured. Where that address went to another machine, or nowhere, the interface of the
-    /// announcements has another one by now: the same port there.
+    /// Returns the configured address. If this machine no longer has it, returns the multicast
+    /// interface's current address with the same port.
     /// </summary>
     public static IPEndPoint Of(NodeConfig config, ILogger log)
     {

@@ -1,8 +1,6 @@
 namespace Tomada.Node.Storage.States;
 
-/// <summary>
-/// The history of states does not hold what was written; it can be made again from the blocks.
-/// </summary>
+/// <summary>The state history is damaged. It can be rebuilt from the blocks.</summary>
 public sealed class StateDamagedException : Exception
 {
     public StateDamagedException()
