@@ -2,7 +2,6 @@ using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
-using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 using Tomada.Replication;
 

@@ -70,9 +70,7 @@ public sealed partial class PublicLog
     /// <summary>The newest checkpoint that a quorum cosigned; null before the first.</summary>
     public CosignedHead? Newest => Volatile.Read(ref _newest);
 
-    /// <summary>
-    /// Completes when <see cref="Newest"/> changes. Get it before reading that value.
-    /// </summary>
+    /// <summary>Completes when <see cref="Newest"/> changes. Get it before reading.</summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
     /// <summary>Why this company has stopped cosigning; null if it has not.</summary>
@@ -90,9 +88,7 @@ public sealed partial class PublicLog
     /// <summary>The stored checkpoints.</summary>
     internal HeadStore Store { get; }
 
-    /// <summary>
-    /// Waits for a checkpoint that includes an entry and has a quorum of cosignatures.
-    /// </summary>
+    /// <summary>Waits for a checkpoint that includes an entry and that a quorum cosigned.</summary>
     /// <param name="index">The entry's log index.</param>
     /// <param name="wait">The timeout in wall time; zero does not wait.</param>
     /// <param name="stop">Cancels the wait.</param>
@@ -122,9 +118,7 @@ public sealed partial class PublicLog
         }
     }
 
-    /// <summary>
-    /// Accepts a peer's checkpoint message. Messages over the rate limit are dropped.
-    /// </summary>
+    /// <summary>Accepts a peer's checkpoint message, unless it is over the limit.</summary>
     internal void Hear(ImmutableArray<HeadInput> inputs)
     {
         foreach (HeadInput input in inputs)
@@ -143,9 +137,7 @@ public sealed partial class PublicLog
         return _asked.Writer.TryWrite(asked) ? await asked.Answer.Task.WaitAsync(stop) : null;
     }
 
-    /// <summary>
-    /// The largest checkpoint ever signed, read from disk; null before the first.
-    /// </summary>
+    /// <summary>The largest checkpoint ever signed, from disk; null before the first.</summary>
     internal Checkpoint? Record => Store.ReadRecord(_desk.State.Network);
 
     /// <summary>Runs until stopped.</summary>
@@ -242,9 +234,7 @@ public sealed partial class PublicLog
         Publish();
     }
 
-    /// <summary>
-    /// Returns the company's cosignature of a checkpoint; null if it must not sign.
-    /// </summary>
+    /// <summary>Cosigns a checkpoint; null if this company must not sign it.</summary>
     private HeadCosignature? Sign(CosignedHead due)
     {
         // Use the key in force after the block. A rotated key will be loaded soon.
@@ -392,16 +382,14 @@ public sealed partial class PublicLog
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Guilty} cosigned two conflicting checkpoints, of {First} and {Second} "
-            + "entries.")]
+        Message = "{Guilty} cosigned two conflicting checkpoints (sizes {First} and {Second}).")]
     private static partial void LogFound(
         ILogger logger, CompanyId guilty, long first, long second);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The record of the last cosigned checkpoint does not match its checksum and was "
-            + "removed. This node will not cosign until a quorum has reported which of its "
-            + "checkpoints they hold.")]
+            + "removed. Cosigning resumes when a quorum has reported what this node signed.")]
     private static partial void LogForgotten(ILogger logger);
 
     [LoggerMessage(
