@@ -48,6 +48,6 @@ internal sealed partial class PagePublisher(
         && state.Of(Tables.Pages).GetValueOrDefault(desk.Self) != page;
 
     [LoggerMessage(
-        Level = LogLevel.Information, Message = "Published the web address {Page}: {Outcome}")]
+        Level = LogLevel.Information, Message = "Submitted the web address {Page}: {Outcome}")]
     private static partial void LogPublished(ILogger logger, PageOrigin? page, string outcome);
 }

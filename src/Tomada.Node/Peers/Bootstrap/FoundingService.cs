@@ -249,7 +249,7 @@ public sealed partial class FoundingService : IAsyncDisposable
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Created network {Name} with ID {Network}")]
+        Message = "Entered network {Name} with ID {Network}")]
     private partial void LogFounded(string name, Digest network);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Creating the network: {Status}")]
