@@ -1,47 +1,82 @@
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace Tomada.Common;
 
 /// <summary>
-/// Writes small files so that a reader, or a power cut, sees the old content or the new.
+/// Replaces a file so that a reader sees the old content or the new, never a part. Every method
+/// writes <c>NAME.new</c> and renames it. They differ in what survives a power cut, and in the
+/// file's permissions.
 /// </summary>
 public static class AtomicFile
 {
-    /// <summary>
-    /// Readable and writable by the owner alone; the same on every file that holds a secret.
-    /// </summary>
+    /// <summary>The mode of every file that holds a secret (0600).</summary>
     public const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private const int ReadOnly = 0;
 
-    // A file system that has no need to sync a folder says so (EINVAL).
+    // EINVAL: the file system does not need its folders synced.
     private const int NotNeeded = 22;
 
-    /// <summary>Writes beside the file, syncs, renames over it, syncs the name.</summary>
+    /// <summary>
+    /// Writes a file that is on disk when this returns. By default only its owner can read it. Use
+    /// it for a node's keys, secrets and configuration.
+    /// </summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public static void Replace(string path, ReadOnlySpan<byte> content, bool isPrivate = true)
     {
-        string beside = path + ".new";
-        File.Delete(beside);
-        using (FileStream file = new(beside, Options(FileMode.CreateNew, isPrivate)))
-        {
-            file.Write(content);
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(beside, path, overwrite: true);
-        SyncNames(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        using Draft draft = new(path, isPrivate);
+        draft.Stream.Write(content);
+        draft.Publish(sync: true);
+        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
     /// <summary>
-    /// Syncs which files a folder has: a power cut may leave a synced file without its name, and a
-    /// key that the ledger is asked for next would be lost.
+    /// Writes UTF-8 text and syncs it before the rename, so that a power cut leaves the old text
+    /// or the new. Use it for a device's state.
     /// </summary>
-    private static void SyncNames(string folder)
+    /// <exception cref="IOException">The disk is full or failing.</exception>
+    public static void WriteSynced(string path, string text)
+    {
+        using Draft draft = new(path, isPrivate: false);
+        draft.Stream.Write(Encoding.UTF8.GetBytes(text));
+        draft.Publish(sync: true);
+    }
+
+    /// <summary>Writes without a sync. Use it for files that can be recreated.</summary>
+    /// <exception cref="IOException">The disk is full or failing.</exception>
+    public static void Write(string path, ReadOnlySpan<byte> content)
+    {
+        using Draft draft = new(path, isPrivate: false);
+        draft.Stream.Write(content);
+        draft.Publish(sync: false);
+    }
+
+    /// <summary>Streams a command's output file, without a sync.</summary>
+    /// <exception cref="UserException">The file cannot be written.</exception>
+    public static async Task WriteAsync(FileInfo file, Func<Stream, Task> write)
+    {
+        try
+        {
+            using Draft draft = new(file.FullName, isPrivate: false);
+            await write(draft.Stream);
+            draft.Publish(sync: false);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw Files.CannotWrite(file, failure);
+        }
+    }
+
+    /// <summary>
+    /// Syncs a folder's list of files. Without it, a power cut can lose the name of a synced file,
+    /// such as a new key that the ledger already expects.
+    /// </summary>
+    private static void SyncFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
         {
-            // There a folder cannot be synced, and the journal keeps the order.
+            // Windows cannot sync a folder. The NTFS journal keeps the order of operations.
             return;
         }
 
@@ -60,18 +95,6 @@ public static class AtomicFile
         }
     }
 
-    private static FileStreamOptions Options(FileMode mode, bool isPrivate)
-    {
-        FileStreamOptions options =
-            new() { Mode = mode, Access = FileAccess.Write, Share = FileShare.None };
-        if (isPrivate && !OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerOnly;
-        }
-
-        return options;
-    }
-
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Open(
@@ -84,4 +107,64 @@ public static class AtomicFile
     [DllImport("libc", EntryPoint = "close", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Close(int file);
+
+    /// <summary>The temporary file. Disposing it before it is published deletes it.</summary>
+    private sealed class Draft : IDisposable
+    {
+        private readonly string _path;
+        private bool _isPublished;
+
+        public Draft(string path, bool isPrivate)
+        {
+            _path = path;
+            FileStreamOptions options = new() { Mode = FileMode.Create, Access = FileAccess.Write };
+            if (isPrivate && !OperatingSystem.IsWindows())
+            {
+                // A leftover file would keep its own, possibly wider, permissions.
+                File.Delete(Temporary);
+                options.Mode = FileMode.CreateNew;
+                options.UnixCreateMode = OwnerOnly;
+            }
+
+            Stream = new FileStream(Temporary, options);
+        }
+
+        public FileStream Stream { get; }
+
+        private string Temporary => _path + ".new";
+
+        public void Publish(bool sync)
+        {
+            if (sync)
+            {
+                Stream.Flush(flushToDisk: true);
+            }
+
+            Stream.Dispose();
+            File.Move(Temporary, _path, overwrite: true);
+            _isPublished = true;
+        }
+
+        public void Dispose()
+        {
+            if (!_isPublished)
+            {
+                // Closing flushes, so it fails again on a full disk.
+                IgnoreFailure(Stream.Dispose);
+                IgnoreFailure(() => File.Delete(Temporary));
+            }
+        }
+
+        private static void IgnoreFailure(Action cleanUp)
+        {
+            try
+            {
+                cleanUp();
+            }
+            catch (Exception failure) when (Files.IsFailure(failure))
+            {
+                // The caller gets the original failure.
+            }
+        }
+    }
 }

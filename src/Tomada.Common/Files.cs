@@ -1,10 +1,10 @@
 namespace Tomada.Common;
 
-/// <summary>Reads what a person names; a refusal says which file and what is wrong.</summary>
+/// <summary>Reads files that a user names, and words the errors of such files.</summary>
 public static class Files
 {
-    public const string FarFromRoads = "location: more than 60 km from every place of the roads";
-
+    /// <summary>Reads a whole file of at most <paramref name="bytesMax"/> bytes.</summary>
+    /// <exception cref="UserException">The file is too large or cannot be read.</exception>
     public static byte[] ReadAll(FileInfo file, long bytesMax)
     {
         try
@@ -14,12 +14,20 @@ public static class Files
                 : throw UserException.Configuration(
                     $"{file}: {file.Length} bytes; allowed are up to {bytesMax}");
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (IsFailure(failure))
         {
-            throw UserException.Configuration($"{file}: {failed.Message}");
+            throw UserException.Configuration($"{file}: {failure.Message}");
         }
     }
 
-    public static void Count(SortedDictionary<string, int> counts, string reason) =>
-        counts[reason] = counts.GetValueOrDefault(reason) + 1;
+    /// <summary>Returns whether an exception comes from the file system.</summary>
+    public static bool IsFailure(Exception failure) =>
+        failure is IOException or UnauthorizedAccessException;
+
+    /// <summary>Builds the error for an output file that cannot be written.</summary>
+    public static UserException CannotWrite(
+        FileInfo file, Exception failure, int exitCode = ExitCodes.Configuration) => new(
+        exitCode,
+        $"Cannot write {file}: {failure.Message} Check that its folder exists, is writable and "
+        + "has free space.");
 }

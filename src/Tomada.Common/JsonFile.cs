@@ -3,9 +3,10 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Tomada.Common;
 
-/// <summary>What a command also writes for programs.</summary>
+/// <summary>Writes the file that a command's <c>--json</c> option names.</summary>
 public static class JsonFile
 {
+    /// <summary>Writes in place, because the file may be a pipe or /dev/stdout.</summary>
     /// <exception cref="UserException">The file cannot be written.</exception>
     public static async Task WriteAsync<T>(
         FileInfo file, T answer, JsonTypeInfo<T> type, CancellationToken stop)
@@ -15,9 +16,9 @@ public static class JsonFile
             await File.WriteAllTextAsync(
                 file.FullName, JsonSerializer.Serialize(answer, type) + "\n", stop);
         }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (Files.IsFailure(failure))
         {
-            throw UserException.Configuration(refused.Message);
+            throw Files.CannotWrite(file, failure);
         }
     }
 }

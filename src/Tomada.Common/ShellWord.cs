@@ -5,7 +5,7 @@ public static class ShellWord
 {
     private const string Plain = "-_./:,=@%+";
 
-    /// <summary>The word as it is, quoted only when a shell would read it otherwise.</summary>
+    /// <summary>Quotes a word if a shell would otherwise split or expand it.</summary>
     public static string Of(string word) =>
         word.Length > 0 && word.All(each => char.IsLetterOrDigit(each) || Plain.Contains(each))
             ? word

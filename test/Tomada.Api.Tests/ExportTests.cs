@@ -146,20 +146,6 @@ public sealed class ExportTests(OneCompany company)
         Assert.Empty(await company.Client.TextAsync("/v1/export/transactions.jsonl?from=0&to=0"));
     }
 
-    [Theory]
-    [InlineData("plain", "plain")]
-    [InlineData("a,b", "\"a,b\"")]
-    [InlineData("say \"so\"", "\"say \"\"so\"\"\"")]
-    [InlineData("=1+1", "'=1+1")]
-    [InlineData("+1", "'+1")]
-    [InlineData("-1", "'-1")]
-    [InlineData("@x", "'@x")]
-    [InlineData("\tx", "'\tx")]
-    [InlineData("=a,b", "\"'=a,b\"")]
-    [InlineData("", "")]
-    public void A_field_is_quoted_and_never_a_formula(string text, string field) =>
-        Assert.Equal(field, TextExport.CsvField(text));
-
     /// <summary>RFC 4180, section 2.</summary>
     private static List<List<string>> Parse(string csv)
     {

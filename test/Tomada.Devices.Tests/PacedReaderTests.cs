@@ -19,7 +19,7 @@ public class PacedReaderTests
         FakeTimeProvider wall = new();
         Flood flood = new();
         await using PacedReader reader = new(flood, wall);
-        reader.Pace(new TokenBucket(wall));
+        reader.Pace(BrokerLimits.DeviceRate(wall));
         for (int i = 0; i < DeviceLimits.RateBurst; i++)
         {
             Take(reader, await reader.ReadAsync(Stop));
@@ -46,7 +46,7 @@ public class PacedReaderTests
         FakeTimeProvider wall = new();
         Pipe pipe = new();
         await using PacedReader reader = new(pipe.Reader, wall);
-        reader.Pace(new TokenBucket(wall));
+        reader.Pace(BrokerLimits.DeviceRate(wall));
         const int Sent = DeviceLimits.RateBurst + 3;
         for (int i = 0; i < Sent; i++)
         {

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Tomada.Ledger;
@@ -16,8 +15,6 @@ internal static class ExportRows
     /// <summary>The first line of a CSV export, without its end.</summary>
     public const string CsvHeader =
         "index,height,time,id,company,kind,lane,number,validUntil,outcome,reason,body,effects";
-
-    private const string FormulaBeginnings = "=+-@\t\r\n＝＋－＠";
 
     /// <summary>The row as JSON, without the line's end.</summary>
     public static byte[] Json(LogBlock block, int at) => Written(json =>
@@ -52,23 +49,10 @@ internal static class ExportRows
     public static byte[] Csv(LogBlock block, int at)
     {
         TableRow row = Table(block, at);
-        string[] fields =
-        [
-            Text(row.Index),
-            Text(row.Height),
-            row.Time.ToString(),
-            row.Id,
-            row.Company,
-            row.Kind,
-            Text(row.Lane),
-            Text(row.Number),
-            row.ValidUntil.ToString(),
-            row.Outcome,
-            row.Reason ?? string.Empty,
-            row.Body,
-            row.Effects,
-        ];
-        return Encoding.UTF8.GetBytes(string.Join(',', fields.Select(Field)));
+        string line = Common.Csv.GuardedRow(
+            row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
+            row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);
+        return Encoding.UTF8.GetBytes(line[..^Common.Csv.LineEnd.Length]);
     }
 
     /// <summary>The row of a table with types.</summary>
@@ -89,15 +73,6 @@ internal static class ExportRows
             entry.Outcome.Detail,
             Encoding.UTF8.GetString(Written(json => WriteBody(json, content.Body))),
             Encoding.UTF8.GetString(Written(json => WriteEffects(json, entry))));
-    }
-
-    // Quoted where RFC 4180 asks for it; what a spreadsheet would run begins with an apostrophe.
-    private static string Field(string text)
-    {
-        string safe = text.Length > 0 && FormulaBeginnings.Contains(text[0]) ? "'" + text : text;
-        return safe.AsSpan().ContainsAny(",\"\r\n")
-            ? $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
-            : safe;
     }
 
     private static (Transaction Content, TransactionEntry Entry) Of(LogBlock block, int at) =>
@@ -122,8 +97,6 @@ internal static class ExportRows
 
     private static string NameOf(Outcome outcome) =>
         EnumNames.UpperSnake(outcome.Code.ToString());
-
-    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
 
     internal static byte[] Written(Action<Utf8JsonWriter> write)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Transparency;
 
 namespace Tomada.Audit;
@@ -97,9 +98,7 @@ public sealed class MirrorFolder(string path)
     public static void Write(string file, ReadOnlySpan<byte> bytes)
     {
         Directory.CreateDirectory(System.IO.Path.GetDirectoryName(file)!);
-        string fresh = file + ".new";
-        File.WriteAllBytes(fresh, bytes);
-        File.Move(fresh, file, overwrite: true);
+        AtomicFile.Write(file, bytes);
     }
 }
 

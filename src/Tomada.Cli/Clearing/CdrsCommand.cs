@@ -8,6 +8,7 @@ using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Clearing;
 
@@ -134,12 +135,10 @@ internal static class CdrsCommand
             "session,home,owner,evse,from,until,energyWh,total,currency,state,period\r\n");
         foreach (Cdr each in cdrs)
         {
-            string amount = each.Total.ToString().Split(' ')[0];
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"{each.Session},{each.Home},{each.Owner},{each.Evse},{each.Period.From},"
-                + $"{each.Period.Until},{each.EnergyWh},{amount},{each.Total.Currency},"
-                + $"{each.State.ToString().ToUpperInvariant()},{each.SettledIn}\r\n");
+            text.Append(Common.Csv.Row(
+                each.Session, each.Home, each.Owner, each.Evse, each.Period.From, each.Period.Until,
+                each.EnergyWh, StatementCsv.Plain(each.Total), each.Total.Currency,
+                each.State.ToString().ToUpperInvariant(), each.SettledIn));
         }
 
         return text.ToString();

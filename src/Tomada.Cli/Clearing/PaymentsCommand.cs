@@ -153,7 +153,7 @@ internal static class PaymentsCommand
         }
 
         byte[] content = writer.Write(transfers, TimeProvider.System.GetUtcNow());
-        await WholeFile.WriteAsync(file, to => to.WriteAsync(content).AsTask());
+        await AtomicFile.WriteAsync(file, to => to.WriteAsync(content).AsTask());
         foreach (CreditTransfer each in transfers)
         {
             Console.WriteLine(Words(each));

@@ -86,7 +86,7 @@ internal static class StatementCommand
             return ExitCodes.Passed;
         }
 
-        await WholeFile.WriteAsync(
+        await AtomicFile.WriteAsync(
             to, file => StatementWriter.WriteAsync(statement, format, file, stop));
         int lines = statement.Totals.Values.Sum(each => each.Lines);
         Console.WriteLine($"lines written to {to}: {lines}");

@@ -115,7 +115,7 @@ internal static class EvidenceCommands
     }
 
     private static Task WriteAsync(FileInfo file, byte[] bytes) =>
-        WholeFile.WriteAsync(file, to => to.WriteAsync(bytes).AsTask());
+        AtomicFile.WriteAsync(file, to => to.WriteAsync(bytes).AsTask());
 
     private static (Argument<FileInfo>, Option<FileInfo>, Option<DirectoryInfo>) Common() => (
         new Argument<FileInfo>("file") { Description = "What is read; up to 64 MiB." },

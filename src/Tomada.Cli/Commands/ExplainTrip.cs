@@ -7,6 +7,7 @@ using Tomada.Audit;
 using Tomada.Cli.Audit;
 using Tomada.Cli.Trips;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;

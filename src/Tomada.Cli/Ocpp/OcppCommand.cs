@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;

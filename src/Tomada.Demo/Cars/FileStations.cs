@@ -74,7 +74,7 @@ public sealed class FileStations
     {
         if (snap.Nearest(site.At, TripPlanLimits.SiteDistanceMaxM) is not { } place)
         {
-            _list.Count(Files.FarFromRoads);
+            _list.Count(OfflineWorld.FarFromRoads);
             return null;
         }
 

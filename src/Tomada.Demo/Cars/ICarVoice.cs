@@ -1,5 +1,4 @@
 using Spectre.Console.Rendering;
-using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Demo.Cars;

@@ -20,6 +20,8 @@ public sealed record OfflineWorld(
     Currency Currency,
     IReadOnlyDictionary<string, int> LeftOut)
 {
+    internal const string FarFromRoads = "location: more than 60 km from every place of the roads";
+
     private const long GraphBytesMax = 1L << 30;
 
     /// <summary>What is known of an EVSE; the demo's all work.</summary>
@@ -67,7 +69,7 @@ public sealed record OfflineWorld(
             }
             else
             {
-                Files.Count(leftOut, Files.FarFromRoads);
+                leftOut[FarFromRoads] = leftOut.GetValueOrDefault(FarFromRoads) + 1;
             }
         }
 

@@ -3,6 +3,7 @@ using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Devices;
@@ -117,7 +118,7 @@ public static class CableFolder
     internal static void Publish(string folder, EvseId evse, int port)
     {
         Directory.CreateDirectory(folder);
-        DurableFile.Write(
+        AtomicFile.WriteSynced(
             PathOf(folder, evse), JsonSerializer.Serialize(
                 new SocketPlace(port), CableJson.Default.SocketPlace));
     }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -317,5 +318,5 @@ internal sealed class CarMemory
     }
 
     private void Write(string name, JsonObject json) =>
-        DurableFile.Write(Path.Combine(_folder, name), json.ToJsonString());
+        AtomicFile.WriteSynced(Path.Combine(_folder, name), json.ToJsonString());
 }

@@ -1,3 +1,5 @@
+using System.Text;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -23,13 +25,12 @@ public sealed class ReceiptFolder(string folder)
         ]
         : [];
 
-    /// <summary>Written aside and moved, so that a file that is there is whole; its name.</summary>
+    /// <summary>Saves a receipt atomically and returns the file's path.</summary>
     public string Keep(ReceiptBody receipt)
     {
         string file = FileOf(receipt.Trip);
         Directory.CreateDirectory(folder);
-        File.WriteAllText(file + ".new", receipt.Receipt);
-        File.Move(file + ".new", file, overwrite: true);
+        AtomicFile.Write(file, Encoding.UTF8.GetBytes(receipt.Receipt));
         return file;
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Common;
 
 namespace Tomada.Devices;
 
@@ -22,24 +23,7 @@ public static class BootCounter
             ? read
             : 0;
         long next = Math.Max(last, heard) + 1;
-        DurableFile.Write(path, next.ToString(CultureInfo.InvariantCulture));
+        AtomicFile.WriteSynced(path, next.ToString(CultureInfo.InvariantCulture));
         return next;
-    }
-}
-
-/// <summary>Small files that are whole or absent.</summary>
-public static class DurableFile
-{
-    /// <summary>Writes beside the file, syncs, and renames over it.</summary>
-    public static void Write(string path, string text)
-    {
-        string beside = path + ".new";
-        using (FileStream file = new(beside, FileMode.Create, FileAccess.Write))
-        {
-            file.Write(System.Text.Encoding.UTF8.GetBytes(text));
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(beside, path, overwrite: true);
     }
 }

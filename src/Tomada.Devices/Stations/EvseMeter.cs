@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Devices;
@@ -15,5 +16,5 @@ internal sealed class EvseMeter(string folder, EvseId evse)
         : 0;
 
     public void Write(long wh) =>
-        DurableFile.Write(_path, wh.ToString(CultureInfo.InvariantCulture));
+        AtomicFile.WriteSynced(_path, wh.ToString(CultureInfo.InvariantCulture));
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -36,7 +37,7 @@ internal sealed class KeptNode(string folder)
         }
 
         string said = JsonSerializer.Serialize(node, NodeBody.Json);
-        DurableFile.Write(
+        AtomicFile.WriteSynced(
             _path, string.Create(CultureInfo.InvariantCulture, $"{saidAt.UnixMs}\n{said}\n"));
         _kept = new(node, saidAt);
     }

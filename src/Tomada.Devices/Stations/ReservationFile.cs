@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -27,7 +28,7 @@ internal sealed class ReservationFile(string folder, EvseId evse)
     {
         if (_saved is not { } saved || !saved.SequenceEqual(confirmed))
         {
-            DurableFile.Write(
+            AtomicFile.WriteSynced(
                 _path, string.Concat(confirmed.Select(each => Line(each) + "\n")));
             _saved = confirmed;
         }

@@ -24,15 +24,10 @@ namespace Tomada.Node.PublicApi;
 public sealed class PublicApiHost : IAsyncDisposable
 {
     private readonly WebApplication _application;
-    private readonly ApiGuard _guard;
 
-    private PublicApiHost(
-        WebApplication application,
-        ApiGuard guard,
-        IPEndPoint endpoint)
+    private PublicApiHost(WebApplication application, IPEndPoint endpoint)
     {
         _application = application;
-        _guard = guard;
         Endpoint = endpoint;
     }
 
@@ -79,7 +74,8 @@ public sealed class PublicApiHost : IAsyncDisposable
         CancellationToken stop = default)
     {
         WebApplication application = Build(listen, metrics);
-        ApiGuard guard = new(metrics, rate ?? AddressRate.Default, logger ?? NullLogger.Instance);
+        ApiGuard guard =
+            new(metrics, rate ?? AddressRate.Default, wall, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
@@ -115,7 +111,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application);
         await application.ListenAsync("http.listen", stop);
-        return new PublicApiHost(application, guard, HttpServer.EndPointOf(application, listen));
+        return new PublicApiHost(application, HttpServer.EndPointOf(application, listen));
     }
 
     /// <summary>Stops listening and ends every stream.</summary>
@@ -123,7 +119,6 @@ public sealed class PublicApiHost : IAsyncDisposable
     {
         await _application.StopAsync();
         await _application.DisposeAsync();
-        _guard.Dispose();
     }
 
     private static Task GiveBackPlaceOfCar(HttpContext context, RequestDelegate next)

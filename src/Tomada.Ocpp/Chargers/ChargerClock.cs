@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -50,7 +51,7 @@ internal sealed class ChargerClock
             if ((_behind - _kept).Duration() > s_worthKeeping)
             {
                 _kept = _behind;
-                DurableFile.Write(_path, JsonSerializer.Serialize(
+                AtomicFile.WriteSynced(_path, JsonSerializer.Serialize(
                     new KeptClock((long)_kept.TotalMilliseconds), ChargerJson.Default.KeptClock));
             }
         }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -42,7 +43,7 @@ public static class PersonOrders
         string folder, PersonOrder order, CancellationToken stop)
     {
         Directory.CreateDirectory(folder);
-        DurableFile.Write(
+        AtomicFile.WriteSynced(
             OrderOf(folder), JsonSerializer.Serialize(order, ChargerJson.Default.PersonOrder));
         long since = TimeProvider.System.GetTimestamp();
         using PeriodicTimer look = new(s_look);
@@ -78,7 +79,7 @@ public static class PersonOrders
     }
 
     /// <summary>Tells what became of it.</summary>
-    internal static void Answer(string folder, PersonAnswer answer) => DurableFile.Write(
+    internal static void Answer(string folder, PersonAnswer answer) => AtomicFile.WriteSynced(
         AnswerOf(folder), JsonSerializer.Serialize(answer, ChargerJson.Default.PersonAnswer));
 
     private static string OrderOf(string folder) => Path.Combine(folder, "order.json");

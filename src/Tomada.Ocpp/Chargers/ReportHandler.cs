@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -162,7 +163,7 @@ internal sealed class ReportHandler(
         lock (_gate)
         {
             _seen = change(_seen);
-            DurableFile.Write(
+            AtomicFile.WriteSynced(
                 Path.Combine(parts.Folder, ChargerSeen.FileName),
                 JsonSerializer.Serialize(_seen, ChargerJson.Default.ChargerSeen));
         }

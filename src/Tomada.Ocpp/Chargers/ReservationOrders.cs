@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -121,6 +122,6 @@ internal sealed class ReservationOrders(ChargerParts parts)
         }
     }
 
-    private void Save() => DurableFile.Write(
+    private void Save() => AtomicFile.WriteSynced(
         _path, JsonSerializer.Serialize([.. _held], ChargerJson.Default.HeldReservationArray));
 }

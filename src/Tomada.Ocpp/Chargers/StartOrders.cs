@@ -202,6 +202,6 @@ internal sealed class StartOrders(ChargerParts parts)
         each.Until > parts.Wall.GetUtcNow()
         && string.Equals(each.Tag, tag, StringComparison.OrdinalIgnoreCase);
 
-    private void Save() => DurableFile.Write(
+    private void Save() => AtomicFile.WriteSynced(
         _path, JsonSerializer.Serialize([.. _expected], ChargerJson.Default.ExpectedStartArray));
 }

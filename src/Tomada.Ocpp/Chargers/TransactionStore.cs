@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -34,7 +35,7 @@ internal sealed class TransactionStore
     /// <summary>It is on disk when this returns.</summary>
     public void Save(OcppTransaction changed)
     {
-        DurableFile.Write(PathOf(changed.Number), JsonSerializer.Serialize(
+        AtomicFile.WriteSynced(PathOf(changed.Number), JsonSerializer.Serialize(
             changed, ChargerJson.Default.OcppTransaction));
         _all[changed.Number] = changed;
         while (_all.Count > OcppLimits.TransactionsKept

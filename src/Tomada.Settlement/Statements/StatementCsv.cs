@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Text;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -26,24 +26,21 @@ public sealed class StatementCsv : IStatementFile
     }
 
     public async ValueTask WriteAsync(StatementLine line, CancellationToken stop) =>
-        await _file.WriteAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"{NameOf(line.Kind)},{line.Id},{line.Leg.Trip},{line.Leg.Number},{line.Debtor},"
-            + $"{line.Creditor},{line.Evse},{line.Time},{line.EnergyWh},{Plain(line.Net)},"
-            + $"{Plain(line.Tax)},{Plain(line.Total)},{line.Total.Currency},"
-            + $"{Plain(line.PositionOf(_statement.Company))},{line.Entry},{_statement.HeadSize},"
-            + $"{_statement.HeadRoot}\r\n").AsMemory(), stop);
+        await _file.WriteAsync(Csv.Row(
+            NameOf(line.Kind), line.Id, line.Leg.Trip, line.Leg.Number, line.Debtor, line.Creditor,
+            line.Evse, line.Time, line.EnergyWh, Plain(line.Net), Plain(line.Tax),
+            Plain(line.Total), line.Total.Currency, Plain(line.PositionOf(_statement.Company)),
+            line.Entry, _statement.HeadSize, _statement.HeadRoot).AsMemory(), stop);
 
     public async ValueTask EndAsync(
         IEnumerable<StatementTotal> totals, CancellationToken stop)
     {
         foreach (StatementTotal each in totals)
         {
-            await _file.WriteAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"TOTAL,,,,,,,,{each.EnergyWh},{Plain(each.Net)},{Plain(each.Tax)},"
-                + $"{Plain(each.Total)},{each.Total.Currency},{Plain(each.Position)},,"
-                + $"{_statement.HeadSize},{_statement.HeadRoot}\r\n").AsMemory(), stop);
+            await _file.WriteAsync(Csv.Row(
+                "TOTAL", "", "", "", "", "", "", "", each.EnergyWh, Plain(each.Net),
+                Plain(each.Tax), Plain(each.Total), each.Total.Currency, Plain(each.Position), "",
+                _statement.HeadSize, _statement.HeadRoot).AsMemory(), stop);
         }
     }
 

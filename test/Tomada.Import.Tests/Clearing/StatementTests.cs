@@ -128,7 +128,7 @@ public class StatementTests
         try
         {
             await File.WriteAllTextAsync(file.FullName, "before", Stop);
-            await Assert.ThrowsAsync<UserException>(() => WholeFile.WriteAsync(file, async to =>
+            await Assert.ThrowsAsync<UserException>(() => AtomicFile.WriteAsync(file, async to =>
             {
                 await to.WriteAsync("half"u8.ToArray(), Stop);
                 throw UserException.Failed("no more");

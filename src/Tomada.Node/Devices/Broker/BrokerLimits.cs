@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.DeviceApi;
 
 namespace Tomada.Node.Devices.Broker;
@@ -122,4 +123,9 @@ public static class BrokerLimits
 
     /// <summary>How long closing waits for connections to end.</summary>
     public static TimeSpan ShutdownTimeout { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>Creates one device's rate limit. The burst grows with the rate.</summary>
+    internal static TokenBucket DeviceRate(
+        TimeProvider wall, int perSecond = DeviceLimits.RatePerSecond) => new(
+        perSecond, (double)perSecond * DeviceLimits.RateBurst / DeviceLimits.RatePerSecond, wall);
 }

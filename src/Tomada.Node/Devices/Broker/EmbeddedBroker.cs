@@ -5,6 +5,7 @@ using MQTTnet.AspNetCore;
 using MQTTnet.Packets;
 using MQTTnet.Protocol;
 using MQTTnet.Server;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
 
@@ -162,7 +163,7 @@ public sealed class EmbeddedBroker : DeviceBroker
         }
 
         MqttGuard.Pace(_rates.GetOrAdd(
-            login!.Device.User, _ => new TokenBucket(_wall, _ratePerSecond)));
+            login!.Device.User, _ => BrokerLimits.DeviceRate(_wall, _ratePerSecond)));
         args.SessionItems[SessionItem] =
             new DeviceSession(login, args.ClientId, ReceiverLimits.Of(args));
         return Task.CompletedTask;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Tomada.Common;
 
 namespace Tomada.Node.Devices.Broker;
 
@@ -21,7 +22,8 @@ internal sealed class PacedArrivals(ChannelWriter<Received> arrivals, TimeProvid
     /// </summary>
     public override bool TryWrite(Received item)
     {
-        Line line = _lines.GetOrAdd(item.From.User, _ => new Line(new TokenBucket(wall)));
+        Line line =
+            _lines.GetOrAdd(item.From.User, _ => new Line(BrokerLimits.DeviceRate(wall)));
         lock (line.Waiting)
         {
             if (line.Waiting.Count == 0 && line.Rate.TryTake())

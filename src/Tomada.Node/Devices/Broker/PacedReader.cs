@@ -2,6 +2,7 @@ using System.Buffers;
 using System.IO.Pipelines;
 using MQTTnet.Exceptions;
 using MQTTnet.Protocol;
+using Tomada.Common;
 
 namespace Tomada.Node.Devices.Broker;
 

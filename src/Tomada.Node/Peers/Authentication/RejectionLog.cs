@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Peers.Authentication;
@@ -9,7 +10,7 @@ namespace Tomada.Node.Peers.Authentication;
 internal sealed partial class RejectionLog(ILogger log, TimeProvider wall)
 {
     private readonly Lock _gate = new();
-    private readonly RateLimit _limit = new(
+    private readonly TokenBucket _limit = new(
         1 / PeerLimits.RefusalLogPeriod.TotalSeconds, PeerLimits.RefusalLogsMax, wall);
 
     private long _suppressed;

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
@@ -20,7 +21,7 @@ public sealed partial class FoundingService : IAsyncDisposable
     private readonly TimeProvider _wall;
     private readonly ILogger _log;
     private readonly RejectionLog _refusals;
-    private readonly RateLimit _telling;
+    private readonly TokenBucket _telling;
     private readonly FoundingMachine _machine;
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource<Genesis> _founded =
@@ -45,7 +46,7 @@ public sealed partial class FoundingService : IAsyncDisposable
         _wall = wall;
         _log = log;
         _refusals = new RejectionLog(log, wall);
-        _telling = new RateLimit(
+        _telling = new TokenBucket(
             1 / PeerLimits.RefusalLogPeriod.TotalSeconds, PeerLimits.RefusalLogsMax, wall);
         FoundingRecord record = store.ReadMeta(MetaRecord.FoundingKey) is { } bytes
             ? FoundingRecord.Codec.Decode(bytes) : FoundingRecord.Empty;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using Tomada.Common;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 
@@ -107,7 +108,7 @@ internal sealed class KnownPeer(
     ReadOnlyMemory<byte> datagram, TimeProvider wall)
 {
     private readonly Lock _gate = new();
-    private readonly RateLimit _moves =
+    private readonly TokenBucket _moves =
         new(1 / PeerLimits.MovePeriod.TotalSeconds, PeerLimits.MovesMax, wall);
 
     private volatile bool _isForgotten;

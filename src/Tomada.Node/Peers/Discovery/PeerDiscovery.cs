@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
@@ -52,7 +53,7 @@ internal sealed partial class PeerDiscovery(
     private readonly Lock _remembering = new();
 
     // Only the single multicast reader uses it.
-    private readonly RateLimit _others =
+    private readonly TokenBucket _others =
         new(PeerLimits.OthersPerSecondMax, PeerLimits.OthersPerSecondMax, wall);
 
     // The announced address: the listener's own, unless one is configured.
@@ -72,8 +73,8 @@ internal sealed partial class PeerDiscovery(
     /// <summary>Announces this node's address periodically until the node stops.</summary>
     public async Task AnnounceAsync()
     {
-        RateLimit resolving = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
-        RateLimit telling = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
+        TokenBucket resolving = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
+        TokenBucket telling = new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
         string trouble = "";
         try
         {
@@ -178,7 +179,7 @@ internal sealed partial class PeerDiscovery(
     {
         // One byte more than allowed, so that a longer datagram shows as too long instead of cut.
         byte[] buffer = new byte[PeerLimits.DatagramBytesMax + 1];
-        RateLimit limit = new(
+        TokenBucket limit = new(
             PeerLimits.DatagramsPerSecondMax, PeerLimits.DatagramsPerSecondMax, wall);
         string trouble = "";
         while (!stopping.IsCancellationRequested)

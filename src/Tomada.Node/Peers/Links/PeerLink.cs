@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
@@ -29,15 +30,15 @@ internal sealed class PeerLink(
     private long _heardAt;
 
     /// <summary>What it may send of founding.</summary>
-    public RateLimit FoundingRate { get; } =
+    public TokenBucket FoundingRate { get; } =
         new(PeerLimits.FoundingPerSecondMax, PeerLimits.FoundingBurstMax, wall);
 
     /// <summary>What it may pass on of announcements.</summary>
-    public RateLimit AnnouncementRate { get; } =
+    public TokenBucket AnnouncementRate { get; } =
         new(PeerLimits.PassedOnPerSecondMax, PeerLimits.PassedOnBurstMax, wall);
 
     /// <summary>What it may bring of the chain while the ledger does not know it.</summary>
-    public RateLimit ChainRate { get; } =
+    public TokenBucket ChainRate { get; } =
         new(PeerLimits.ChainPerSecondMax, PeerLimits.ChainPerSecondMax, wall);
 
     /// <summary>Ends the stream; its tasks clean up. It may have ended by itself.</summary>
@@ -102,9 +103,9 @@ internal sealed class PeerLink(
     private async Task ReceiveAsync(
         Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask<bool>> receive)
     {
-        RateLimit frames =
+        TokenBucket frames =
             new(PeerLimits.FramesPerSecondMax, PeerLimits.FramesPerSecondMax, wall);
-        RateLimit bytes = new(PeerLimits.BytesPerSecondMax, PeerLimits.BytesPerSecondMax, wall);
+        TokenBucket bytes = new(PeerLimits.BytesPerSecondMax, PeerLimits.BytesPerSecondMax, wall);
         while (await ListenAsync().ConfigureAwait(false) is { } frame)
         {
             TimeSpan wait = Longer(frames.Take(1), bytes.Take(frame.Length));

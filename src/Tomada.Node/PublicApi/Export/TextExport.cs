@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Globalization;
 using System.IO.Pipelines;
 using System.Text;
 using Tomada.Node.PublicApi.Blocks;
@@ -40,21 +39,6 @@ internal sealed class TextExport : IExportFile
     public ValueTask EndAsync(PipeWriter reader, CancellationToken stop) =>
         SendAsync(reader, stop);
 
-    /// <summary>
-    /// One field: quoted where RFC 4180 asks for it, and never read as a formula by a spreadsheet
-    /// (OWASP, CSV injection): text that begins like one gets an apostrophe.
-    /// </summary>
-    internal static string CsvField(string text)
-    {
-        string safe =
-            text.Length > 0 && "=+-@\t\r\n＝＋－＠".Contains(text[0], StringComparison.Ordinal)
-            ? "'" + text
-            : text;
-        return safe.AsSpan().ContainsAny(",\"\r\n")
-            ? $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
-            : safe;
-    }
-
     private static void WriteJsonLine(IBufferWriter<byte> to, BlockView block, EntryView entry)
     {
         ApiJson.Write(to, BlockAnswers.Transaction(block, entry, isExport: true));
@@ -64,28 +48,9 @@ internal sealed class TextExport : IExportFile
     private static void WriteCsv(IBufferWriter<byte> to, BlockView block, EntryView entry)
     {
         ExportRow row = ExportRow.Of(block, entry);
-        ReadOnlySpan<string> fields =
-        [
-            row.Index.ToString(CultureInfo.InvariantCulture),
-            row.Height.ToString(CultureInfo.InvariantCulture),
-            row.Time.ToString(),
-            row.Id,
-            row.Company,
-            row.Kind,
-            row.Lane.ToString(CultureInfo.InvariantCulture),
-            row.Number.ToString(CultureInfo.InvariantCulture),
-            row.ValidUntil.ToString(),
-            row.Outcome,
-            row.Reason ?? string.Empty,
-            row.Body,
-            row.Effects,
-        ];
-        for (int i = 0; i < fields.Length; i++)
-        {
-            to.Write(i == 0 ? ""u8 : ","u8);
-            to.Write(Encoding.UTF8.GetBytes(CsvField(fields[i])));
-        }
-
-        to.Write("\r\n"u8);
+        string line = Tomada.Common.Csv.GuardedRow(
+            row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
+            row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);
+        Encoding.UTF8.GetBytes(line, to);
     }
 }

@@ -1,6 +1,6 @@
 using System.Net;
-using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http.Features;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.PublicApi.Proofs;
 
@@ -11,18 +11,10 @@ namespace Tomada.Node.PublicApi.Http;
 /// answer, and that every refusal is a problem document.
 /// </summary>
 internal sealed partial class ApiGuard(
-    NodeMetrics metrics, AddressRate rate, ILogger logger) : IDisposable
+    NodeMetrics metrics, AddressRate rate, TimeProvider wall, ILogger logger)
 {
-    private readonly PartitionedRateLimiter<IPAddress> _limiter =
-        PartitionedRateLimiter.Create<IPAddress, IPAddress>(address =>
-            RateLimitPartition.GetTokenBucketLimiter(
-                AddressShares.HolderOf(address), _ => new TokenBucketRateLimiterOptions
-                {
-                    TokenLimit = rate.Burst,
-                    TokensPerPeriod = rate.PerPeriod,
-                    ReplenishmentPeriod = rate.Period,
-                    QueueLimit = 0,
-                }));
+    private readonly TokenBuckets<IPAddress> _requests =
+        new(rate.PerPeriod / rate.Period.TotalSeconds, rate.Burst, wall);
 
     public async Task PassAsync(HttpContext context, RequestDelegate next)
     {
@@ -67,13 +59,9 @@ internal sealed partial class ApiGuard(
         }
     }
 
-    public void Dispose() => _limiter.Dispose();
-
     private ApiProblem? Refuse(HttpContext context)
     {
-        using RateLimitLease lease =
-            _limiter.AttemptAcquire(context.Connection.RemoteIpAddress ?? IPAddress.None);
-        if (!lease.IsAcquired)
+        if (!_requests.TryTake(AddressShares.HolderOf(context.Connection.RemoteIpAddress)))
         {
             return ApiProblem.OfStatus(StatusCodes.Status429TooManyRequests);
         }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Tomada.Api.Public;
+using Tomada.Common;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -40,10 +41,9 @@ internal sealed class StatisticsEndpoints(
         StringBuilder text = new("day,company,measure,unit,value\r\n");
         foreach (DaySum sum in sums)
         {
-            text.Append(CultureInfo.InvariantCulture, $"{DateOf(sum.Day):yyyy-MM-dd},")
-                .Append(CultureInfo.InvariantCulture, $"{sum.Company},")
-                .Append(CultureInfo.InvariantCulture, $"{EnumNames.UpperSnake($"{sum.Measure}")},")
-                .Append(CultureInfo.InvariantCulture, $"{sum.Unit},{sum.Value}\r\n");
+            string day = DateOf(sum.Day).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+            string measure = EnumNames.UpperSnake($"{sum.Measure}");
+            text.Append(Csv.Row(day, sum.Company, measure, sum.Unit, sum.Value));
         }
 
         context.Response.ContentType = "text/csv; charset=utf-8; header=present";

@@ -6,30 +6,9 @@ using Tomada.Node.Peers.Authentication;
 
 namespace Tomada.Node.Tests.Peers;
 
-public sealed class RateLimitTests
+public sealed class RejectionLogTests
 {
     private readonly FakeTimeProvider _wall = new();
-
-    [Fact]
-    public void A_bucket_gives_its_burst_at_once_and_then_what_flows_in()
-    {
-        RateLimit limit = new(perSecond: 10, burst: 3, _wall);
-        Assert.Equal([true, true, true, false], Take(limit, 4));
-        _wall.Advance(TimeSpan.FromMilliseconds(100));
-        Assert.Equal([true, false], Take(limit, 2));
-        _wall.Advance(TimeSpan.FromHours(1));
-        Assert.Equal([true, true, true, false], Take(limit, 4));
-    }
-
-    [Fact]
-    public void Who_takes_too_much_waits_as_long_as_it_takes_to_flow_in()
-    {
-        RateLimit limit = new(perSecond: 1_000, burst: 1_000, _wall);
-        Assert.Equal(TimeSpan.Zero, limit.Take(1_000));
-        Assert.Equal(TimeSpan.FromSeconds(2), limit.Take(2_000));
-        _wall.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(TimeSpan.Zero, limit.Take(0));
-    }
 
     [Fact]
     public void Refusals_are_logged_until_they_are_many_and_the_rest_is_told_as_a_number()
@@ -47,9 +26,6 @@ public sealed class RateLimitTests
         Assert.Contains("(7 earlier messages suppressed)", lines.All[^1], StringComparison.Ordinal);
         Assert.Contains("invitation codes", lines.All[^1], StringComparison.Ordinal);
     }
-
-    private static bool[] Take(RateLimit limit, int times) =>
-        [.. Enumerable.Range(0, times).Select(_ => limit.TryTake())];
 
     private sealed class Lines : ILogger
     {

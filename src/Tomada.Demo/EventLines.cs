@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Tomada.Common;
+namespace Tomada.Demo;
 
 /// <summary>
-/// Writes what happens as one JSON object a line, for programs: {"event": name, …}. Any thread.
+/// Prints each event as one line of JSON, {"event": name, …}, for programs. Thread-safe.
 /// </summary>
 public sealed class EventLines<T> : IProgress<T>
     where T : notnull
@@ -12,7 +12,7 @@ public sealed class EventLines<T> : IProgress<T>
     public void Report(T value) => EventLines.Write(value.GetType().Name, value, value.GetType());
 }
 
-/// <summary>The lines themselves.</summary>
+/// <summary>Prints event lines on standard output.</summary>
 public static class EventLines
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)

@@ -2,9 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Tomada.Primitives;
 
-namespace Tomada.Common;
+namespace Tomada.Demo;
 
-/// <summary>Writes ids and times in event lines as the texts that people know them by.</summary>
+/// <summary>Writes ids and times in JSON output as strings.</summary>
 public sealed class TextConverterFactory : JsonConverterFactory
 {
     private static readonly HashSet<Type> s_types =

@@ -1,0 +1,63 @@
+using Tomada.Common;
+
+namespace Tomada.Node.Tests.Common;
+
+public sealed class AtomicFileTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+
+    private string Target => Path.Combine(_folder.FullName, "file");
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task Every_writer_replaces_the_content_and_leaves_no_other_file()
+    {
+        AtomicFile.Replace(Target, "the first"u8);
+        AssertOnly("the first");
+        AtomicFile.WriteSynced(Target, "Baobá");
+        AssertOnly("Baobá");
+        AtomicFile.Write(Target, "3rd"u8);
+        AssertOnly("3rd");
+        await AtomicFile.WriteAsync(new(Target), to => to.WriteAsync("4"u8.ToArray()).AsTask());
+        AssertOnly("4");
+    }
+
+    [Fact]
+    public void Only_secrets_are_private_even_after_an_interrupted_write()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        File.WriteAllText(Target + ".new", "left by a crash");
+        UnixFileMode ordinary = File.GetUnixFileMode(Target + ".new");
+        AtomicFile.Replace(Target, "secret"u8);
+        Assert.Equal(AtomicFile.OwnerOnly, File.GetUnixFileMode(Target));
+        AtomicFile.Write(Target, "report"u8);
+        Assert.Equal(ordinary, File.GetUnixFileMode(Target));
+    }
+
+    [Fact]
+    public async Task A_failed_write_keeps_the_old_content_and_names_the_file()
+    {
+        AtomicFile.Write(Target, "before"u8);
+        UserException error = await Assert.ThrowsAsync<UserException>(
+            () => AtomicFile.WriteAsync(new(Target), async to =>
+            {
+                await to.WriteAsync("half"u8.ToArray());
+                throw new IOException("The disk is full.");
+            }));
+        Assert.StartsWith(
+            $"Cannot write {Target}: The disk is full.", error.Message, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Configuration, error.ExitCode);
+        AssertOnly("before");
+    }
+
+    private void AssertOnly(string content)
+    {
+        Assert.Equal([Target], Directory.GetFiles(_folder.FullName));
+        Assert.Equal(content, File.ReadAllText(Target));
+    }
+}
