@@ -29,13 +29,13 @@ public sealed class DishonestChargeTests : IAsyncDisposable
             money => money.Json["disputes"]!.AsArray().Count > 0,
             stop);
         await MoneyShowsAsync(
-            "br-aaa admits 2.85 BRL of 41.80 BRL because the EVSE cannot deliver that energy",
+            "(br-aaa) admits 2.85 BRL of 41.80 BRL\n    Reason: the EVSE cannot deliver that",
             stop);
         await PublishAsync(_network.B, new CreditCdr(session), CreditCdr.Codec, stop);
         await PublishAsync(_network.B, new ClosePeriod(1), ClosePeriod.Codec, stop);
 
         await VoteAsync(_network.B, stop);
-        await MoneyShowsAsync("votes to write it off: br-bbb", stop);
+        await MoneyShowsAsync("Votes to write it off: Company br-bbb (br-bbb).", stop);
         await VoteAsync(_network.C, stop);
         await _network.SettledAsync(stop);
 
@@ -44,7 +44,7 @@ public sealed class DishonestChargeTests : IAsyncDisposable
             ("FINAL", "WRITTEN_OFF"),
             ((string?)period["state"], (string?)period["payments"]![0]!["state"]));
         Ended payments = await _network.A.RunAsync(stop, "company", "payments");
-        Assert.Contains("open payments: 0", payments.Output, StringComparison.Ordinal);
+        Assert.Contains("0 open payments", payments.Output, StringComparison.Ordinal);
     }
 
     private async Task<LegId> ReserveAsync(CancellationToken stop)

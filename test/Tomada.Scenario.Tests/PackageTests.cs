@@ -52,7 +52,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
             "--company", "br-aaa", "--name", "A", "--network", "n", "--interface", "lo"]);
         Ended opened = await Packages.RunAsync(stop, [.. tomada, "company", "open-evidence", "box",
             "--session", $"{new string('0', 64)}/1/1", "--out", "opened", "--data", "a"]);
-        Assert.Contains("is not sealed for this company", opened.Errors, StringComparison.Ordinal);
+        Assert.Contains("not sealed for your current", opened.Errors, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = TestMs)]

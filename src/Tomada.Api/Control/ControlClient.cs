@@ -79,6 +79,10 @@ public sealed class ControlClient : IDisposable
     public Task<JsonElement> MoneyAsync(CancellationToken stop) =>
         GetAsync("/control/v1/money", ControlJson.Default.JsonElement, stop);
 
+    /// <summary>Returns the network rules and the open votes to change them.</summary>
+    public Task<JsonElement> RulesAsync(CancellationToken stop) =>
+        GetAsync("/control/v1/rules", ControlJson.Default.JsonElement, stop);
+
     /// <summary>A page of CDRs, the newest first.</summary>
     public Task<JsonElement> CdrsAsync(long? before, CancellationToken stop) => GetAsync(
         string.Create(

@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Spectre.Console;
 using Tomada.Api.Control;
+using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
@@ -19,7 +19,9 @@ internal static class CdrsCommand
 {
     private const string Help =
         """
-        Lists the charges (CDRs) that the company pays or is paid for, of any age, the newest first.
+        List the charge detail records (CDRs) that you owe or are owed.
+
+        The newest come first. The ID in the first column is what dispute-cdr takes.
 
         Examples:
           tomada company cdrs --data aratu --period 3
@@ -31,27 +33,27 @@ internal static class CdrsCommand
 
     private static readonly Option<CompanyId?> s_with = new("--with")
     {
-        Description = "Only those with this company.",
+        Description = "Only CDRs with this company, such as br-bbb.",
         CustomParser = result => OptionValue.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
     };
 
     private static readonly Option<int?> s_period =
-        new("--period") { Description = "Only those that this settlement period netted." };
+        new("--period") { Description = "Only CDRs that this settlement period netted." };
 
     private static readonly Option<CdrState?> s_state =
-        new("--state") { Description = "issued, acknowledged, accepted or settled." };
+        new("--state") { Description = "Only CDRs in this state." };
 
     private static readonly Option<Timestamp?> s_from =
-        Day("--from", "Only charges that ended then or later: a day (UTC) or a time.");
+        Day("--from", "Only sessions that ended at or after this date (UTC) or ISO 8601 time.");
 
     private static readonly Option<Timestamp?> s_until =
-        Day("--until", "Only charges that ended before.");
+        Day("--until", "Only sessions that ended before this date (UTC) or ISO 8601 time.");
 
     private static readonly Option<bool> s_all =
-        new("--all") { Description = "Those of all companies, not of this one alone." };
+        new("--all") { Description = "Include the CDRs between other companies." };
 
     private static readonly Option<string?> s_csv =
-        new("--csv") { Description = "Writes them to this file as CSV; - for standard output." };
+        new("--csv") { Description = "Write CSV to this file, or - for standard output." };
 
     public static Command Create()
     {
@@ -75,7 +77,7 @@ internal static class CdrsCommand
             parsed.GetValue(s_state),
             parsed.GetValue(s_from),
             parsed.GetValue(s_until));
-        List<Cdr> found = await ReadAsync(control, filter, stop);
+        List<Cdr> found = await ReadAsync(control, filter.Takes, stop);
         switch (parsed.GetValue(s_csv))
         {
             case "-":
@@ -83,7 +85,7 @@ internal static class CdrsCommand
                 break;
             case { } file:
                 await WriteAsync(file, Csv(found), stop);
-                Console.WriteLine($"{found.Count} CDRs written to {file}");
+                Console.WriteLine($"Wrote {Display.Count(found.Count, "CDR")} to {file}.");
                 break;
             default:
                 Show(found);
@@ -93,8 +95,8 @@ internal static class CdrsCommand
         return ExitCodes.Passed;
     }
 
-    private static async Task<List<Cdr>> ReadAsync(
-        ControlClient control, CdrFilter filter, CancellationToken stop)
+    internal static async Task<List<Cdr>> ReadAsync(
+        ControlClient control, Func<Cdr, bool> isWanted, CancellationToken stop)
     {
         List<Cdr> found = [];
         long? before = null;
@@ -103,12 +105,8 @@ internal static class CdrsCommand
             JsonElement page = await control.CdrsAsync(before, stop);
             foreach (JsonElement each in page.GetProperty("items").EnumerateArray())
             {
-                if (!Cdr.Codec.TryReadJson(each, out Cdr? cdr, out string? why))
-                {
-                    throw UserException.Failed($"the node is of another version: {why}");
-                }
-
-                if (filter.Takes(cdr))
+                Cdr cdr = CompanyNode.Read(each, Cdr.Codec);
+                if (isWanted(cdr))
                 {
                     found.Add(cdr);
                 }
@@ -117,8 +115,8 @@ internal static class CdrsCommand
             if (before is null && !page.GetProperty("complete").GetBoolean())
             {
                 await Console.Error.WriteLineAsync(
-                    "note: this node does not know its whole past, so old ones may be missing; a "
-                    + "member that keeps everything has them");
+                    "warning: this node has pruned its history, so old CDRs may be missing; ask a "
+                    + "member that keeps all blocks");
             }
 
             before = page.TryGetProperty("before", out JsonElement next) ? next.GetInt64() : null;
@@ -146,29 +144,31 @@ internal static class CdrsCommand
 
     private static void Show(List<Cdr> cdrs)
     {
-        if (Console.IsOutputRedirected)
-        {
-            AnsiConsole.Profile.Width = 200;
-        }
-
-        Spectre.Console.Table table =
-            CarTables.New("ended", "EVSE", "pays", "energy", "costs", "state", "period");
-        foreach (Cdr each in cdrs)
-        {
-            table.AddRow(
-                CarText.Time(each.Period.Until),
+        string[][] rows =
+        [
+            ["ID", "Ended", "EVSE", "Debtor", "kWh", "Total", "State"],
+            .. cdrs.Select(each => (string[])
+            [
+                Charges.ShortId(each.Session),
+                Display.Time(each.Period.Until),
                 $"{each.Evse}",
                 $"{each.Home}",
-                CarText.Energy(each.EnergyWh),
+                string.Create(CultureInfo.InvariantCulture, $"{each.EnergyWh / 1_000m:0.0##}"),
                 $"{each.Total}",
-                each.State.ToString().ToUpperInvariant(),
-                $"{each.SettledIn}");
+                each.State.ToString().ToLowerInvariant()
+                    + (each.SettledIn is { } period ? $" in {period}" : ""),
+            ]),
+        ];
+        int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
+        foreach (string[] row in cdrs.Count == 0 ? [] : rows)
+        {
+            Console.WriteLine(
+                string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
         }
 
-        AnsiConsole.Write(table);
         string sums = string.Join(", ", cdrs.GroupBy(each => each.Total.Currency)
             .Select(each => new Money(each.Sum(cdr => cdr.Total.Amount), each.Key)));
-        Console.WriteLine($"{cdrs.Count} CDRs{(sums.Length > 0 ? $", {sums}" : "")}");
+        Console.WriteLine(Display.Count(cdrs.Count, "CDR") + (sums.Length > 0 ? $", {sums}" : ""));
     }
 
     private static async Task WriteAsync(string file, string text, CancellationToken stop)
@@ -180,7 +180,7 @@ internal static class CdrsCommand
         catch (Exception refused) when (refused
             is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw UserException.Configuration(refused.Message);
+            throw UserException.Configuration($"cannot write {file}: {refused.Message}");
         }
     }
 
@@ -197,11 +197,11 @@ internal static class CdrsCommand
     };
 }
 
-/// <summary>Which CDRs are wanted.</summary>
-/// <param name="Party">Only where it pays or is paid; null: all.</param>
-/// <param name="With">Only where this one is the other.</param>
+/// <summary>Filters CDRs.</summary>
+/// <param name="Party">Only CDRs that it owes or is owed; null for all.</param>
+/// <param name="With">Only CDRs with this company.</param>
 /// <param name="Period">Only those that it netted.</param>
-/// <param name="State">Only those that stand there.</param>
+/// <param name="State">Only CDRs in this state.</param>
 /// <param name="From">Only charges that ended then or later.</param>
 /// <param name="Until">Only charges that ended before.</param>
 internal sealed record CdrFilter(

@@ -1,29 +1,29 @@
 using System.CommandLine;
-using System.Globalization;
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Cli.Clearing;
 
-/// <summary>
-/// <c>tomada company money</c>: who owes whom, before and after a period is closed.
-/// </summary>
+/// <summary><c>tomada company money</c>: positions, payments, disputes and credit limits.</summary>
 internal static class MoneyCommand
 {
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
         Option<FileInfo?> json =
-            new("--json") { Description = "Also write it to this file as JSON." };
+            new("--json") { Description = "Also write the result to this file as JSON." };
         Command command = new("money", """
-            Shows what the open settlement period would come to if it were closed now, what home
-            companies have not accepted yet, what it comes to with that and with the cars that
-            charge now, and payments of closed periods that are open or overdue. Then come
-            disputes that wait for a word, the most urgent first, and limits of credit.
+            Show balances, open payments, disputes and credit limits.
+
+            It starts with the result of the open settlement period if it were closed now. A
+            forecast adds the CDRs that are not accepted yet and the sessions in progress. Payments
+            and disputes are listed with the reference or ID that the other commands take.
+
             Example: tomada company money --data aratu
             """)
         {
@@ -34,15 +34,12 @@ internal static class MoneyCommand
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             JsonElement money = await control.MoneyAsync(stop);
-            foreach (string line in Lines(money))
-            {
-                Console.WriteLine(line);
-            }
-
+            CompanyNode node = await CompanyNode.ReadAsync(control, stop);
+            Screen.Write(
+                string.Join('\n', Lines(new MoneyView(money), node.Status.Network, node.Names)));
             if (parsed.GetValue(json) is { } file)
             {
-                await JsonFile.WriteAsync(
-                    file, money, ControlJson.Default.JsonElement, stop);
+                await JsonFile.WriteAsync(file, money, ControlJson.Default.JsonElement, stop);
             }
 
             return ExitCodes.Passed;
@@ -50,146 +47,107 @@ internal static class MoneyCommand
         return command;
     }
 
-    /// <summary>The answer in words.</summary>
-    internal static IEnumerable<string> Lines(JsonElement money)
+    internal static IEnumerable<string> Lines(MoneyView money, string network, CompanyNames names)
     {
-        int period = money.GetProperty("period").GetInt32();
-        yield return string.Create(
-            CultureInfo.InvariantCulture,
-            $"period {period}, open since {money.GetProperty("from").GetString()}; closed now:");
-        foreach (string each in Positions(money.GetProperty("positions")))
-        {
-            yield return each;
-        }
-
-        foreach (Payment each in Read(money.GetProperty("payments"), Payment.Codec))
-        {
-            yield return $"  {each.From} would pay {each.To} {each.Amount}";
-        }
-
-        Position[] unaccepted = Read(money.GetProperty("unaccepted"), Position.Codec);
-        if (unaccepted.Length > 0)
-        {
-            yield return "not accepted yet, and left out:";
-            foreach (string each in Positions(money.GetProperty("unaccepted")))
-            {
-                yield return each;
-            }
-        }
-
-        // A node of an earlier release foresees nothing.
-        if (money.TryGetProperty("forecast", out JsonElement forecast)
-            && (unaccepted.Length > 0 || money.GetProperty("running").GetArrayLength() > 0))
-        {
-            yield return "forecast"
-                + (money.TryGetProperty("cutOff", out JsonElement end)
-                    ? $" for the period's end at {end.GetString()}"
-                    : "")
-                + ", with that and with the cars that charge now:";
-            foreach (string each in Positions(forecast))
-            {
-                yield return each;
-            }
-        }
-
-        foreach (Period each in Read(money.GetProperty("unpaid"), Period.Codec))
-        {
-            foreach (Payment open in each.Payments.Where(payment => payment.IsOpen))
-            {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"period {each.Number}, payment {open.Number}: {open.From} pays {open.To} "
-                    + $"{open.Amount}; {Stands(open)}{Late(money, each.Number, open.Number)}")
-                    + Contest(Find(money, "open", each.Number, open.Number))
-                    + WriteOffVotes(money, each.Number, open.Number);
-            }
-        }
-
-        foreach (string each in Disputes(money).Concat(Limits(money)))
-        {
-            yield return each;
-        }
-    }
-
-    private static IEnumerable<string> Disputes(JsonElement money) =>
-        from open in Optional(money, "disputes")
-        let dispute = ReadOne(open.GetProperty("dispute"), Dispute.Codec)
-        let until = open.GetProperty("until").GetString()
-        let why = EnergyCheck.IsReasonOf(dispute)
-            ? " because the EVSE cannot deliver that energy in that time"
-            : ""
-        select $"dispute about {dispute.Session}: {dispute.Debtor} admits {dispute.Admitted} of "
-            + $"{dispute.Total}{why}; " + (dispute.State == DisputeState.AwaitsOwner
-                ? $"{dispute.Creditor} answers until {until}, or credits it by its silence"
-                : $"the other members vote until {until}, or the charge stands");
-
-    private static IEnumerable<string> Limits(JsonElement money) =>
-        from limit in Optional(money, "limits")
-        select $"{limit.GetProperty("debtor")} owes {limit.GetProperty("creditor")} "
-            + $"{ReadOne(limit.GetProperty("owed"), Money.Codec)}, holds included; it may owe "
-            + $"{ReadOne(limit.GetProperty("limit"), Money.Codec)}";
-
-    /// <summary>Nothing where the node is of an earlier release.</summary>
-    private static JsonElement[] Optional(JsonElement money, string name) =>
-        money.TryGetProperty(name, out JsonElement list) ? [.. list.EnumerateArray()] : [];
-
-    private static string Late(JsonElement money, int period, int payment)
-    {
-        JsonElement late = Find(money, "overdue", period, payment);
-        return late.ValueKind == JsonValueKind.Object
-            ? $"; OVERDUE since {late.GetProperty("due").GetString()}"
+        Position[] unaccepted = money.List("unaccepted", Position.Codec);
+        bool willChange = unaccepted.Length > 0 || money.List("running", Position.Codec).Length > 0;
+        string end = money.Time("cutOff") is { } cutOff
+            ? $" and ends at {Display.Time(cutOff)}"
             : "";
+        Position[] positions = money.List("positions", Position.Codec);
+        return
+        [
+            $"Period {money.OpenPeriod} opened at {Display.Time(money.Time("from")!.Value)}{end}. "
+                + "If it closed now:",
+            .. positions.Length == 0 ? ["  Nobody owes anything."] : Positions(positions, names),
+            .. from each in money.List("payments", Payment.Codec)
+               select $"  {names[each.From]} would pay {names[each.To]} {each.Amount}",
+            .. Section("Not accepted yet, and not included above", Positions(unaccepted, names)),
+            .. Section(
+                "Forecast, including unaccepted CDRs and sessions in progress",
+                Positions(willChange ? money.List("forecast", Position.Codec) : [], names)),
+            .. Section(
+                "Open payments",
+                money.Unpaid.SelectMany(each => Lines(each, network, names))
+                    .Select(line => $"  {line}")),
+            .. Section(
+                "Open disputes",
+                money.Disputes.SelectMany(each => Lines(each.Dispute, each.Until, names))),
+            .. Section(
+                "Credit limits (amounts include reservations)",
+                from each in money.Limits
+                select $"  {names[each.Debtor]} owes {names[each.Creditor]} {each.Owed} of at "
+                    + $"most {each.Limit}"),
+        ];
     }
 
-    private static string Contest(JsonElement open)
+    /// <summary>Describes a payment in one line, and its state in indented lines.</summary>
+    internal static IEnumerable<string> Lines(
+        UnpaidPayment unpaid, string network, CompanyNames names)
     {
-        if (open.ValueKind != JsonValueKind.Object || !open.TryGetProperty("contest", out var json))
+        Payment payment = unpaid.Payment;
+        yield return Line(
+            PaymentReference.Of(network, unpaid.Period, payment.Number), payment, names);
+        yield return payment switch
         {
-            return "";
+            { ReferenceHash: null } => "  Not reported as paid yet.",
+            { State: PaymentState.Overdue } =>
+                "  Reported as paid, but found unpaid. It counts as overdue.",
+            _ => "  Reported as paid, but not confirmed yet.",
+        };
+        if (unpaid.OverdueSince is { } due)
+        {
+            yield return $"  OVERDUE since {Display.Time(due)}.";
         }
 
-        PaymentContest contest = ReadOne(json, PaymentContest.Codec);
-        string denied = contest.Denial is null ? "" : "; the creditor denies that it was paid";
-        return denied + string.Concat(contest.Votes.Select(
-            each => $"; {each.Company} voted {(each.IsPaid ? "paid" : "not paid")}"));
+        if (unpaid.Contest?.Denial is not null)
+        {
+            yield return $"  {names[payment.To]} denies that it was paid.";
+        }
+
+        foreach (PaymentVote vote in unpaid.Contest?.Votes ?? [])
+        {
+            yield return $"  {names[vote.Company]} voted {(vote.IsPaid ? "paid" : "unpaid")}.";
+        }
+
+        if (unpaid.WriteOffVotes.Length > 0)
+        {
+            yield return $"  Votes to write it off: {names.List(unpaid.WriteOffVotes)}.";
+        }
     }
 
-    private static string WriteOffVotes(JsonElement money, int period, int payment)
+    internal static string Line(PaymentReference reference, Payment payment, CompanyNames names) =>
+        $"{reference}: {names[payment.From]} pays {names[payment.To]} {payment.Amount}";
+
+    /// <summary>Describes who must act next in an open dispute, and by when.</summary>
+    internal static string NextStep(Dispute dispute, Timestamp until, CompanyNames names) =>
+        dispute.State == DisputeState.AwaitsOwner
+            ? $"{names[dispute.Creditor]} must credit or uphold the charge by "
+                + $"{Display.Time(until)}."
+            : $"The other members can vote until {Display.Time(until)}. Without a decision, the "
+                + "charge stands.";
+
+    private static IEnumerable<string> Lines(Dispute dispute, Timestamp until, CompanyNames names)
     {
-        JsonElement open = Find(money, "open", period, payment);
-        JsonElement[] votes =
-            open.ValueKind == JsonValueKind.Object ? Optional(open, "writeOffVotes") : [];
-        return votes.Length > 0 ? $"; votes to write it off: {string.Join(", ", votes)}" : "";
+        string reason = EnergyCheck.IsReasonOf(dispute)
+            ? "the EVSE cannot deliver that energy in that time"
+            : DisputeCommands.NameOf(dispute.Reason);
+        return
+        [
+            $"  {Charges.ShortId(dispute.Session)}: {names[dispute.Debtor]} admits "
+                + $"{dispute.Admitted} of {dispute.Total}",
+            $"    Reason: {reason}.",
+            $"    {NextStep(dispute, until, names)}",
+            .. from vote in dispute.Votes
+               select $"    {names[vote.Company]} voted to {(vote.Upholds ? "uphold" : "credit")}.",
+        ];
     }
 
-    private static JsonElement Find(JsonElement money, string list, int period, int payment) =>
-        Optional(money, list).FirstOrDefault(each =>
-            each.GetProperty("period").GetInt32() == period
-            && each.GetProperty("payment").GetProperty("number").GetInt32() == payment);
+    private static string[] Section(string title, IEnumerable<string> lines) =>
+        lines.ToArray() is { Length: > 0 } all ? ["", $"{title}:", .. all] : [];
 
-    internal static string Stands(Payment payment) => payment switch
-    {
-        { ReferenceHash: null } => "not paid yet",
-        { State: PaymentState.Overdue } =>
-            $"{payment.From} reported it, but it was found unpaid and counts as overdue",
-        _ => $"{payment.From} says that it is paid, {payment.To} has not confirmed it",
-    };
-
-    private static IEnumerable<string> Positions(JsonElement positions)
-    {
-        Position[] all = Read(positions, Position.Codec);
-        return all.Length == 0
-            ? ["  nobody owes anything"]
-            : all.Select(each => each.Net.Amount < 0
-                ? $"  {each.Company} owes {-each.Net}"
-                : $"  {each.Company} is owed {each.Net}");
-    }
-
-    private static T[] Read<T>(JsonElement list, Codec<T> codec) =>
-        [.. list.EnumerateArray().Select(each => ReadOne(each, codec))];
-
-    private static T ReadOne<T>(JsonElement json, Codec<T> codec) =>
-        codec.TryReadJson(json, out T? value, out string? why)
-            ? value
-            : throw UserException.Failed($"the node is of another version: {why}");
+    private static IEnumerable<string> Positions(Position[] positions, CompanyNames names) =>
+        positions.Select(each => each.Net.Amount < 0
+            ? $"  {names[each.Company]} owes {-each.Net}"
+            : $"  {names[each.Company]} is owed {each.Net}");
 }

@@ -1,30 +1,30 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 using Tomada.Settlement.Banks;
 
 namespace Tomada.Cli.Clearing;
 
 /// <summary>
-/// <c>tomada company payments</c>: settlement payments go to the bank as a file, and what the bank
-/// booked comes back as one.
+/// <c>tomada company payments</c>: lists open payments, and writes and reads bank files.
 /// </summary>
 internal static class PaymentsCommand
 {
     private const string Help =
         """
-        Shows the payments of closed periods that are open, and moves them through the bank. With
-        --pain001 it writes what the company owes as credit transfers (ISO 20022 pain.001), with
-        accounts from accounts.json in the data directory. With --camt054 it reads what the bank
-        booked, and reports or confirms on the ledger what was paid in full, each payment once.
-        Give it all notifications of a payment together: parts are added up. It ends with 1 when
-        something was paid too little, twice, in another currency, or under an unknown reference.
+        List your open payments, or exchange them with your bank.
+
+        With --pain001, it writes the payments that you owe as ISO 20022 credit transfers. With
+        --camt054, it reads the bank's notifications, and reports or confirms each payment that was
+        booked in full. Partial payments are added up, so give all their notifications together.
+
+        It exits with code 1 if a booking needs your attention: a wrong amount or currency, a
+        duplicate, or an unknown reference.
 
         Examples:
           tomada company payments --data aratu
@@ -35,7 +35,7 @@ internal static class PaymentsCommand
     private static readonly Argument<int?> s_period = new("period")
     {
         Arity = ArgumentArity.ZeroOrOne,
-        Description = "Only those of this settlement period.",
+        Description = "Only payments of this settlement period. Default: all periods.",
         CustomParser = result => OptionValue.Parse<int?>(
             result, text => StatementCommand.ParsePeriod(text)),
     };
@@ -44,29 +44,30 @@ internal static class PaymentsCommand
 
     private static readonly Option<FileInfo?> s_pain = new("--pain001")
     {
-        Description = "Writes the company's own payments to this file, for its bank.",
+        Description = "Write the payments that you owe to this pain.001 file.",
     };
 
     private static readonly Option<PainVersion> s_version = new("--pain001-version")
     {
-        Description = "3 or 9: the version that the bank takes; 9 by default.",
+        Description = "The pain.001 version that your bank accepts: 3 or 9. Default: 9.",
         CustomParser = result => OptionValue.Parse(result, text => text switch
         {
             "3" => PainVersion.V3,
             "9" => PainVersion.V9,
-            _ => throw new FormatException($"'{text}' is neither 3 nor 9."),
+            _ => throw new FormatException($"'{text}' is not a supported version; use 3 or 9."),
         }),
         DefaultValueFactory = _ => PainVersion.V9,
     };
 
     private static readonly Option<FileInfo?> s_accounts = new("--accounts")
     {
-        Description = $"The accounts; {PaymentAccounts.FileName} in the data directory by default.",
+        Description = "The file with the bank accounts. "
+            + $"Default: {PaymentAccounts.FileName} in the data directory.",
     };
 
     private static readonly Option<FileInfo[]> s_camt = new("--camt054")
     {
-        Description = "Reads the bank's notifications from these files.",
+        Description = "Read the bank's notifications from these camt.054 files.",
         AllowMultipleArgumentsPerToken = true,
     };
 
@@ -86,69 +87,68 @@ internal static class PaymentsCommand
         if (parsed.GetValue(s_pain) is not null && notifications.Length > 0)
         {
             throw new UserException(
-                ExitCodes.Usage, "--pain001 and --camt054 are two steps; take one after the other");
+                ExitCodes.Usage, "--pain001 and --camt054 cannot be combined; run one at a time");
         }
 
         if (parsed.GetValue(s_period) is not null && notifications.Length > 0)
         {
             throw new UserException(
                 ExitCodes.Usage,
-                "--camt054 takes the payments of all periods; leave the number out");
+                "--camt054 covers all periods; omit the period number");
         }
 
         string folder = parsed.GetRequiredValue(s_data).FullName;
         using ControlClient control = ControlClient.Open(folder);
-        StatusAnswer status = await control.StatusAsync(stop);
-        CompanyId company = CompanyId.Parse(status.Company);
+        CompanyNode node = await CompanyNode.ReadAsync(control, stop);
         if (notifications.Length > 0)
         {
             BankNotifications bank = Read(notifications);
-            return await TakeAsync(control, company, status.Network, bank, stop);
+            return await TakeAsync(control, node.Self, node.Status.Network, bank, stop);
         }
 
         int? only = parsed.GetValue(s_period);
-        ImmutableArray<CreditTransfer> open =
+        UnpaidPayment[] open =
         [
-            .. from period in await UnpaidAsync(control, stop)
-               where only is null || period.Number == only
-               from payment in period.Payments
-               where payment.IsOpen
-                   && (payment.From == company || payment.To == company)
-               select new CreditTransfer(
-                   PaymentReference.Of(status.Network, period.Number, payment.Number), payment),
+            .. from each in (await MoneyView.ReadAsync(node)).Unpaid
+               where only is null || each.Period == only
+               where each.Payment.From == node.Self || each.Payment.To == node.Self
+               select each,
         ];
         if (parsed.GetValue(s_pain) is { } file)
         {
             PaymentAccounts accounts = PaymentAccounts.Load(
                 parsed.GetValue(s_accounts)
                 ?? new FileInfo(Path.Combine(folder, PaymentAccounts.FileName)));
-            return await OrderAsync(
-                file, new CreditTransfers(accounts, parsed.GetValue(s_version)),
-                [.. open.Where(each => each.Payment.From == company
-                    && each.Payment.ReferenceHash is null)]);
+            CreditTransfers writer = new(accounts, parsed.GetValue(s_version));
+            return await OrderAsync(file, writer, [.. Owed(open, node)], node.Names);
         }
 
-        foreach (CreditTransfer each in open)
+        foreach (UnpaidPayment each in open)
         {
-            Console.WriteLine($"{Words(each)}; {MoneyCommand.Stands(each.Payment)}");
+            Screen.Write(
+                string.Join('\n', MoneyCommand.Lines(each, node.Status.Network, node.Names)));
         }
 
-        Console.WriteLine($"open payments: {open.Length}");
+        Console.WriteLine($"You have {Display.Count(open.Length, "open payment")}.");
         return ExitCodes.Passed;
     }
 
-    /// <summary>Closed periods with open payments.</summary>
-    internal static async Task<IEnumerable<Period>> UnpaidAsync(
-        ControlClient control, CancellationToken stop) =>
-        (await control.MoneyAsync(stop)).GetProperty("unpaid").EnumerateArray()
-            .Select(each => Read(each, Period.Codec)).ToArray();
+    private static IEnumerable<CreditTransfer> Owed(UnpaidPayment[] open, CompanyNode node) =>
+        from each in open
+        where each.Payment.From == node.Self && each.Payment.ReferenceHash is null
+        select new CreditTransfer(
+            PaymentReference.Of(node.Status.Network, each.Period, each.Payment.Number),
+            each.Payment);
 
     private static async Task<int> OrderAsync(
-        FileInfo file, CreditTransfers writer, ImmutableArray<CreditTransfer> transfers)
+        FileInfo file,
+        CreditTransfers writer,
+        ImmutableArray<CreditTransfer> transfers,
+        CompanyNames names)
     {
         if (transfers.IsEmpty)
         {
-            Console.WriteLine("the company has nothing to pay; no file was written");
+            Console.WriteLine("You have nothing to pay, so no file was written.");
             return ExitCodes.Passed;
         }
 
@@ -156,12 +156,13 @@ internal static class PaymentsCommand
         await AtomicFile.WriteAsync(file, to => to.WriteAsync(content).AsTask());
         foreach (CreditTransfer each in transfers)
         {
-            Console.WriteLine(Words(each));
+            Screen.Write(MoneyCommand.Line(each.Reference, each.Payment, names));
         }
 
-        Console.WriteLine(
-            $"payments written to {file}: {transfers.Length}; give it to the bank once: until its "
-            + "answer was read with --camt054, the next file has them again");
+        Screen.Write(
+            $"Wrote {Display.Count(transfers.Length, "payment")} to {file}.\n"
+            + "Send this file to your bank once. Until a payment is reported, every new file "
+            + "contains it again.");
         return ExitCodes.Passed;
     }
 
@@ -195,29 +196,23 @@ internal static class PaymentsCommand
         bool isWhole = found.All(each => !each.NeedsCare);
         foreach (BankFinding each in found)
         {
-            Console.WriteLine(BankFindings.Words(each));
+            Screen.Write(BankFindings.Words(each));
             if (BankFindings.BodyOf(each) is { } body)
             {
                 SubmitAnswer end = await control.SubmitAsync(body, stop);
-                bool isApplied = end.Outcome == nameof(OutcomeCode.Applied);
-                isWhole &= isApplied;
-                Console.WriteLine(isApplied ? "  said so on the ledger" : $"  {end.Explanation}");
+                isWhole &= end.IsApplied();
+                string done = body is ReportPayment ? "Reported" : "Confirmed";
+                Screen.Write(end.IsApplied()
+                    ? $"  {done} on the ledger."
+                    : $"  Not {done.ToLowerInvariant()}: {end.Message()}");
             }
         }
 
         int others = bank.Entries.Count(each =>
             each.Reference?.Network != network[..PaymentReference.NetworkDigits]);
         Console.WriteLine(
-            $"bookings read: {bank.Entries.Count}"
-            + (others > 0 ? $", of which name no payment of this network: {others}" : ""));
+            $"Read {Display.Count(bank.Entries.Count, "booking")}."
+            + (others > 0 ? $" Skipped {others} without a reference of this network." : ""));
         return isWhole ? ExitCodes.Passed : ExitCodes.Failed;
     }
-
-    private static string Words(CreditTransfer each) =>
-        $"{each.Reference}: {each.Payment.From} pays {each.Payment.To} {each.Payment.Amount}";
-
-    private static T Read<T>(JsonElement json, Codec<T> codec) =>
-        codec.TryReadJson(json, out T? value, out string? why)
-            ? value
-            : throw UserException.Failed($"the node is of another version: {why}");
 }

@@ -11,23 +11,23 @@ using Tomada.Settlement.Statements;
 namespace Tomada.Cli.Clearing;
 
 /// <summary>
-/// <c>tomada company reconcile</c>: the company's own books beside a period on the ledger.
+/// <c>tomada company reconcile</c>: compares the company's books with a period.
 /// </summary>
 internal static class ReconcileCommand
 {
-    /// <summary>Rows without a session that are shown; a person sees whether they are sums.
-    /// </summary>
+    /// <summary>How many skipped rows are shown, so that the reader can check them.</summary>
     private const int SumsShown = 10;
 
     private const string Help =
         """
-        Compares the company's own books with what a settlement period netted: what is missing in
-        the file, what the ledger does not have, other amounts, and what was booked twice; then how
-        the sums lead to each other. Ends with 0 when all is equal, with 1 when something differs.
+        Compare your own books with a settlement period.
 
-        The file is CSV as a spreadsheet saves it, with a row for each session. Its columns may have
-        any order, and English or Portuguese names: session or cdr, total or amount, currency. Where
-        some amounts are negative, those are what the company owes.
+        It lists charges that are missing from your file, rows that the ledger does not have,
+        different amounts and duplicates. It exits with code 1 if there is any difference.
+
+        The file is CSV with one row for each session. It needs an ID column (session or cdr) and
+        an amount column (total or amount), and can have a currency column. Portuguese names work
+        too. If some amounts are negative, those are the ones that you owe.
 
         Examples:
           tomada company reconcile 3 december.csv --data aratu
@@ -39,13 +39,13 @@ internal static class ReconcileCommand
 
     private static readonly Argument<int> s_period = StatementCommand.PeriodArgument();
     private static readonly Argument<FileInfo> s_file =
-        new("file") { Description = "The company's own books, as CSV." };
+        new("file") { Description = "Your books, as a CSV file." };
 
     private static readonly Option<DirectoryInfo> s_data = Options.Data();
 
     private static readonly Option<KeyValuePair<string, string>[]> s_columns = new("--column")
     {
-        Description = "id=NAME, amount=NAME or currency=NAME: what a column is called.",
+        Description = "The name of a column: id=NAME, amount=NAME or currency=NAME. Repeatable.",
         CustomParser = result =>
         [
             .. result.Tokens.Select(
@@ -55,7 +55,7 @@ internal static class ReconcileCommand
 
     private static readonly Option<DecimalMark?> s_decimal = new("--decimal")
     {
-        Description = "comma or point: what stands before the cents, where no amount tells it.",
+        Description = "The decimal separator. Default: detected from the amounts.",
     };
 
     public static Command Create()
@@ -104,7 +104,7 @@ internal static class ReconcileCommand
     }
 
     /// <summary>
-    /// What a company charged at its own stations moves no money, and is left out of both.
+    /// Compares the two. Sessions at the company's own EVSEs move no money, so they are skipped.
     /// </summary>
     /// <exception cref="FormatException">A row cannot be read.</exception>
     internal static Reconciliation Compare(
@@ -134,21 +134,24 @@ internal static class ReconcileCommand
 
     internal static IEnumerable<string> Lines(Reconciliation found, string file, BookedRows rows)
     {
-        yield return $"rows in {file}: {rows.Rows.Length}"
-            + (rows.LeftOut.IsEmpty ? "" : $"; left out as sums: {rows.LeftOut.Length}");
+        yield return $"Read {Display.Count(rows.Rows.Length, "row")} from {file}."
+            + (rows.LeftOut.IsEmpty
+                ? ""
+                : $" Skipped {Display.Count(rows.LeftOut.Length, "total row")}:");
         foreach (string each in rows.LeftOut.Take(SumsShown))
         {
             yield return $"  {each}";
         }
 
-        foreach (string each in Part($"missing in {file}", found.Missing, line =>
-            $"{line.Id}  {line.Time}  {line.Debtor} owes {line.Creditor} {line.Total}")
-            .Concat(Part("not on the ledger in this period", found.Unknown, booked =>
+        foreach (string each in Part($"Missing from {file}", found.Missing, line =>
+            $"{line.Id}\n    {Display.Time(line.Time)}: {line.Debtor} owes {line.Creditor} "
+            + $"{line.Total}")
+            .Concat(Part("Not on the ledger in this period", found.Unknown, booked =>
                 $"line {booked.Line}: {booked.Id}  {booked.Amount}"))
-            .Concat(Part("another amount", found.Other, other =>
-                $"line {other.Booked.Line}: {other.Booked.Id}  {other.Booked.Amount}, on the "
-                + $"ledger {other.Owed}"))
-            .Concat(Part("booked twice", found.Repeated, booked =>
+            .Concat(Part("Different amount", found.Other, other =>
+                $"line {other.Booked.Line}: {other.Booked.Id}\n    {other.Booked.Amount} in the "
+                + $"file, {other.Owed} on the ledger"))
+            .Concat(Part("Booked twice", found.Repeated, booked =>
                 $"line {booked.Line}: {booked.Id}  {booked.Amount}")))
         {
             yield return each;
@@ -158,11 +161,11 @@ internal static class ReconcileCommand
         {
             yield return $"{file} has {total.Books}"
                 + Step(" + missing ", total.Missing) + Step(" - not on the ledger ", total.Unknown)
-                + Step(" + other amounts ", total.Other) + Step(" - booked twice ", total.Repeated)
+                + Step(" + differences ", total.Other) + Step(" - booked twice ", total.Repeated)
                 + $" = {total.Ledger} on the ledger";
         }
 
-        yield return found.IsEqual ? "nothing differs" : "something differs";
+        yield return found.IsEqual ? "The books match the ledger." : "The books do not match.";
     }
 
     private static string Step(string what, Money money) =>
@@ -181,12 +184,12 @@ internal static class ReconcileCommand
             ? CurrencyOf(row, named)
             : line?.Total.Currency ?? (currencies is [var only] ? only
                 : throw new FormatException(
-                    $"line {row.Line}: in which currency is '{row.Amount}'? The ledger has no "
-                    + $"{row.Id}, so add a column currency"));
+                    $"line {row.Line}: the currency of '{row.Amount}' is unknown, because the "
+                    + $"ledger has no {row.Id}; add a currency column"));
         if (Math.Abs(amount) > AmountMax)
         {
             throw new FormatException(
-                $"line {row.Line}: '{row.Amount}' is more than the {AmountMax} allowed");
+                $"line {row.Line}: '{row.Amount}' is above the limit of {AmountMax}; correct it");
         }
 
         for (int i = 0; i < currency.Exponent; i++)
@@ -197,8 +200,8 @@ internal static class ReconcileCommand
         return amount == decimal.Truncate(amount)
             ? new Money((long)amount, currency)
             : throw new FormatException(
-                $"line {row.Line}: '{row.Amount}' is no amount of {currency}, which has "
-                + $"{currency.Exponent} decimals");
+                $"line {row.Line}: '{row.Amount}' has too many decimals; {currency} has "
+                + $"{currency.Exponent}");
     }
 
     private static Currency CurrencyOf(BookedRow row, string named)
@@ -215,7 +218,7 @@ internal static class ReconcileCommand
         catch (FormatException)
         {
             throw new FormatException(
-                $"line {row.Line}: '{named}' is no currency; write its ISO 4217 code as BRL");
+                $"line {row.Line}: '{named}' is not a currency; use an ISO 4217 code such as BRL");
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Tomada.Api.Control;
+using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
@@ -16,10 +17,11 @@ internal static class StatementCommand
 {
     private const string Help =
         """
-        Writes every charge, penalty and fee that a settlement period netted for the company: who
-        owes whom, for which session and reservation, energy, taxes, and the entry of the log that
-        proves it. The totals are the ledger's own, or the command fails. The open period can be
-        looked at too.
+        Export a settlement period as CSV, JSON or Parquet.
+
+        The statement has a line for each CDR, penalty, fee and credit that the period netted for
+        your company, with the log entry that proves it. The command fails if the totals differ
+        from the ledger's. You can also export the open period.
 
         Examples:
           tomada company statement 3 --data aratu
@@ -32,15 +34,15 @@ internal static class StatementCommand
 
     private static readonly Option<StatementFormat?> s_format = new("--format")
     {
-        Description = "csv, json or parquet; without it as the file's name ends, or csv.",
+        Description = "The file format. Default: the extension of --out, or else csv.",
     };
 
     private static readonly Option<FileInfo?> s_out =
-        new("--out") { Description = "Writes to this file, not to standard output." };
+        new("--out") { Description = "The file to write. Default: standard output." };
 
     private static readonly Option<CompanyId?> s_company = new("--company")
     {
-        Description = "Another company, whose lines are on the ledger as well.",
+        Description = "Export this company's statement. Default: your own.",
         CustomParser = result => OptionValue.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
     };
 
@@ -54,17 +56,17 @@ internal static class StatementCommand
     /// <summary>A settlement period by its number.</summary>
     internal static Argument<int> PeriodArgument() => new("period")
     {
-        Description = "The settlement period's number.",
+        Description = "The number of the settlement period.",
         CustomParser = result => OptionValue.Parse(result, ParsePeriod),
     };
 
-    /// <exception cref="FormatException">It is no period's number.</exception>
+    /// <exception cref="FormatException">The text is not a period number.</exception>
     internal static int ParsePeriod(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             && number is >= 1 and <= LedgerLimits.PeriodMax
             ? number
             : throw new FormatException(
-                $"'{text}' is no period: a number from 1 to {LedgerLimits.PeriodMax}.");
+                $"'{text}' is not a period; use a number from 1 to {LedgerLimits.PeriodMax}.");
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -73,7 +75,7 @@ internal static class StatementCommand
         if (format == StatementFormat.Parquet && to is null)
         {
             throw new UserException(
-                ExitCodes.Usage, "Parquet is no text for a screen: name a file with --out");
+                ExitCodes.Usage, "Parquet is a binary format; name a file with --out");
         }
 
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
@@ -89,12 +91,13 @@ internal static class StatementCommand
         await AtomicFile.WriteAsync(
             to, file => StatementWriter.WriteAsync(statement, format, file, stop));
         int lines = statement.Totals.Values.Sum(each => each.Lines);
-        Console.WriteLine($"lines written to {to}: {lines}");
+        Console.WriteLine($"Wrote {Display.Count(lines, "line")} to {to}.");
+        CompanyNames names = new((await control.NetworkAsync(stop)).Names);
         foreach (StatementTotal each in statement.Totals.Values)
         {
             Console.WriteLine(each.Position.Amount < 0
-                ? $"  {statement.Company} owes {-each.Position}"
-                : $"  {statement.Company} is owed {each.Position}");
+                ? $"  {names[statement.Company]} owes {-each.Position}"
+                : $"  {names[statement.Company]} is owed {each.Position}");
         }
 
         return ExitCodes.Passed;

@@ -8,108 +8,82 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada company</c>: what a company's operator asks of its own node.</summary>
+/// <summary><c>tomada company</c>: publishes and settles through the company's node.</summary>
 internal static class CompanyCommand
 {
     private const string Help =
         """
-        Publishes and settles in the company's name, through its own node. What is published under
-        an id that is there already changes it.
+        Publish charging stations, settle payments and vote on rules.
 
-        Example:
+        The commands act for your company through its running node. Publishing with an existing ID
+        updates that record.
+
+        Examples:
           tomada company sample tariff --data aratu > tariff.json
-          tomada company put-tariff --data aratu tariff.json
-          tomada company list --data aratu
+          tomada company put-tariff tariff.json --data aratu
+          tomada company money --data aratu
         """;
 
     public static Command Create()
     {
-        Command command = new("company", Help)
-        {
+        Command command = new("company", Help);
+        Command[] all =
+        [
             OpenCommand.Create(),
-            SampleCommand.Create(),
-            Submit("put-location", PutLocation.Codec, "Publishes or changes a site."),
-            TariffCommands.Simple(),
-            TariffCommands.Ocpi(),
-            Submit("put-evse", PutEvse.Codec, "Publishes or changes an EVSE."),
-            PublishedCommands.List(),
-            PublishedCommands.Show(),
-            PublishedCommands.Retire(),
-            Submit(
-                "set-availability",
-                SetEvseAvailability.Codec,
-                "Offers an EVSE to the network, or takes it back."),
-            Submit(
-                "withdraw-evse",
-                WithdrawEvse.Codec,
-                "Takes an EVSE off the ledger; its bookings stand. put-evse brings it back."),
-            FreeEvse(),
-            Submit(
-                "set-rules",
-                SetRules.Codec,
-                "Votes for new network rules; a quorum puts them in force."),
+            .. Stations(),
             MoneyCommand.Create(),
             CdrsCommand.Create(),
+            PeriodCommands.Close(),
             StatementCommand.Create(),
             ReconcileCommand.Create(),
             PaymentsCommand.Create(),
-            Submit("close-period", ClosePeriod.Codec, "Closes the open settlement period."),
-            Submit(
-                "set-credit-limit",
-                SetCreditLimit.Codec,
-                "Limits what another company may owe this one, in place of the rules' limit."),
-            PublishCommand.Create(),
-            AddDevice(),
-        };
-        foreach (Command said in AboutDisputes().Concat(AboutPayments()))
-        {
-            command.Add(said);
-        }
-
+            .. PaymentCommands.All(),
+            .. DisputeCommands.All(),
+            EvidenceCommands.Seal(),
+            EvidenceCommands.Open(),
+            PeriodCommands.SetCreditLimit(),
+            RulesCommand.Create(),
+        ];
+        Array.ForEach(all, command.Add);
         return command;
     }
 
-    private static Command[] AboutDisputes() =>
+    private static Command[] Stations() =>
     [
-        Submit(
-            "dispute-cdr",
-            DisputeCdr.Codec,
-            "Says that this company does not owe a charge or penalty, or not all of it."),
-        Submit("withdraw-dispute", WithdrawDispute.Codec, "Takes a dispute back."),
-        Submit(
-            "credit-cdr",
-            CreditCdr.Codec,
-            "Takes a disputed charge back; the admitted part is owed instead."),
-        Submit(
-            "uphold-cdr",
-            UpholdCdr.Codec,
-            "Stands by a disputed charge; members that are no party decide."),
-        Submit("vote-dispute", VoteDispute.Codec, "Decides a dispute of two others."),
-        EvidenceCommands.Seal(),
-        EvidenceCommands.Open(),
+        SampleCommand.Create(),
+        Put("put-location", PutLocation.Codec, """
+            Publish or update a location.
+
+            To get a file to start from, run 'tomada company sample location'.
+
+            Example: tomada company put-location location.json --data aratu
+            """),
+        TariffCommands.Simple(),
+        TariffCommands.Ocpi(),
+        AddDevice(),
+        Put("put-evse", PutEvse.Codec, """
+            Publish or update an EVSE (a charging point).
+
+            To get a file to start from, run 'tomada company sample evse'. Publish the location and
+            the tariff first. Drivers can reserve the EVSE after you offer it with set-availability.
+
+            Example: tomada company put-evse evse.json --data aratu
+            """),
+        EvseCommands.SetAvailability(),
+        PublishCommand.Create(),
+        PublishedCommands.List(),
+        PublishedCommands.Show(),
+        EvseCommands.Free(),
+        EvseCommands.Withdraw(),
+        PublishedCommands.Retire(),
     ];
 
-    private static Command[] AboutPayments() =>
-    [
-        Submit("report-payment", ReportPayment.Codec, "Says that a settlement payment was made."),
-        Submit("confirm-payment", ConfirmPayment.Codec, "Says that a settlement payment has come."),
-        Submit(
-            "deny-payment",
-            DenyPayment.Codec,
-            "Says that a reported payment has not come; members that are no party decide."),
-        Submit("vote-payment", VotePayment.Codec, "Decides about a payment of two others."),
-        Submit(
-            "vote-write-off",
-            VoteWriteOff.Codec,
-            "Votes to write off an unpaid payment of another company; a quorum decides."),
-    ];
-
-    private static Command Submit<T>(string name, Codec<T> codec, string what)
+    private static Command Put<T>(string name, Codec<T> codec, string help)
         where T : Body
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> file = Content.Argument();
-        Command command = new(name, $"{what} The content is {codec.Allowed}.") { data, file };
+        Command command = new(name, help) { data, file };
         command.SetAction(async (parsed, stop) =>
         {
             string named = parsed.GetRequiredValue(file);
@@ -117,28 +91,7 @@ internal static class CompanyCommand
             Content.RequireKnownNames(body, named);
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            return Content.Tell(await control.SubmitAsync(body, stop));
-        });
-        return command;
-    }
-
-    private static Command FreeEvse()
-    {
-        Option<DirectoryInfo> data = Options.Data();
-        Argument<string> evse = new("evse") { Description = "The ID of one of your EVSEs." };
-        Command command = new("free-evse", """
-            Ends the current reservation of an EVSE when the driver is more than 15 minutes late.
-            You pay no penalty, and the eMSP owes your tariff's no-show fee until now.
-            Example: tomada company free-evse dc-1 --data aratu
-            """)
-        {
-            evse, data,
-        };
-        command.SetAction(async (parsed, stop) =>
-        {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            return Content.Tell(await control.FreeAsync(parsed.GetRequiredValue(evse), stop));
+            return Content.Report(await control.SubmitAsync(body, stop), Published.Describe(body));
         });
         return command;
     }
@@ -148,8 +101,16 @@ internal static class CompanyCommand
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> kind = new("kind") { Description = "car or station." };
         Argument<string> id = new("id") { Description = "1 to 40 characters of a-z, 0-9 and '-'." };
-        Command command =
-            new("add-device", "Enrols a device and prints its secret, once.") { data, kind, id };
+        Command command = new("add-device", """
+            Enroll a car or charging station and print its secret.
+
+            The secret is shown only once. For certificates and tokens, see 'tomada device --help'.
+
+            Example: tomada company add-device station posto-1 --data aratu
+            """)
+        {
+            data, kind, id,
+        };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control =

@@ -1,5 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Cli.Clearing;
+using Tomada.Cli.Publish;
 using Tomada.Cli.Trips;
 using Tomada.Common;
 using Tomada.Demo.Cars;
@@ -10,9 +13,8 @@ using Tomada.Primitives;
 namespace Tomada.Cli.Commands;
 
 /// <summary>
-/// <c>tomada company seal-evidence</c> and <c>open-evidence</c>: the ledger has only the hash of
-/// what a party to a dispute shows. The file travels sealed, by any way, and the hash says that it
-/// is the one which that party signed for.
+/// <c>tomada company seal-evidence</c> and <c>open-evidence</c>. The ledger has only the hash of a
+/// party's evidence. The file is sent encrypted, and the hash proves that it is the right one.
 /// </summary>
 internal static class EvidenceCommands
 {
@@ -21,9 +23,10 @@ internal static class EvidenceCommands
 
     private const string SealHelp =
         """
-        Seals a file for one other company, by its identity key on the ledger: the other party to a
-        dispute, or a member that votes on it. Nobody else can read it, so any way will do to send
-        it. Prints the file's SHA-256, which dispute-cdr and uphold-cdr ask for.
+        Encrypt an evidence file for one other company.
+
+        Only the recipient can decrypt it, with its identity key, so you can send it by email. Seal
+        the same file that you give to dispute-cdr or uphold-cdr with --evidence.
 
         Example:
           tomada company seal-evidence meter.pdf --to br-bbb --out meter.sealed --data aratu
@@ -31,11 +34,13 @@ internal static class EvidenceCommands
 
     private const string OpenHelp =
         """
-        Opens a file that was sealed for this company, and writes it only if it is what a party to
-        the dispute named on the ledger. Ends with 1 when it is not.
+        Decrypt an evidence file and check it against the ledger.
+
+        The file is written only if a party to the dispute recorded its hash. Otherwise the command
+        exits with code 1.
 
         Example:
-          tomada company open-evidence meter.sealed --session SESSION --out meter.pdf --data baoba
+          tomada company open-evidence meter.sealed --cdr 5d41402a --out meter.pdf --data baoba
         """;
 
     public static Command Seal()
@@ -43,7 +48,7 @@ internal static class EvidenceCommands
         (Argument<FileInfo> file, Option<FileInfo> output, Option<DirectoryInfo> data) = Common();
         Option<CompanyId> to = new("--to")
         {
-            Description = "The company that shall read it, as br-bbb.",
+            Description = "The ID of the recipient, such as br-bbb.",
             Required = true,
             CustomParser = result => OptionValue.Parse(result, CompanyId.Parse),
         };
@@ -56,9 +61,11 @@ internal static class EvidenceCommands
             JsonElement company = await node.GetAsync($"/v1/companies/{reader}", stop);
             byte[] box = SealedBox.Seal(
                 PublicNode.Read(PublicKey.Codec, company.GetProperty("identityKey")), content)
-                ?? throw UserException.Failed($"nothing can be sealed for the key of {reader}");
+                ?? throw UserException.Failed(
+                    $"cannot encrypt for the identity key of {reader}; ask it to rotate that key");
             await WriteAsync(parsed.GetRequiredValue(output), box);
-            Console.WriteLine($"sealed for {reader}; SHA-256 of the file: {Digest.Of(content)}");
+            Console.WriteLine($"Wrote {parsed.GetValue(output)}, which only {reader} can open.");
+            Console.WriteLine($"SHA-256 of the original file: {Digest.Of(content)}");
             return ExitCodes.Passed;
         });
         return command;
@@ -67,11 +74,14 @@ internal static class EvidenceCommands
     public static Command Open()
     {
         (Argument<FileInfo> file, Option<FileInfo> output, Option<DirectoryInfo> data) = Common();
-        Option<ChargeId> session = new("--session")
+        Option<string> session = new("--session", "--cdr")
         {
-            Description = "What is disputed: trip/number/attempt, or trip/number of a penalty.",
+            Description = "The ID of the disputed CDR, penalty or fee, as 'company money' shows.",
             Required = true,
-            CustomParser = result => OptionValue.Parse(result, ChargeId.Parse),
+            CustomParser = result => OptionValue.Parse(result, text =>
+                Charges.Subject.Matches(text)
+                    ? text
+                    : throw new FormatException($"'{text}' is not {Charges.Subject.Expected}.")),
         };
         Command command = new("open-evidence", OpenHelp) { file, session, output, data };
         command.SetAction(async (parsed, stop) =>
@@ -81,18 +91,33 @@ internal static class EvidenceCommands
             byte[] content =
                 NodeKeys.Unseal(folder, Files.ReadAll(box, BytesMax + SealedBox.Overhead))
                 ?? throw UserException.Failed(
-                    $"{box} was changed, or is not sealed for this company's present identity "
-                    + "key; ask for it again");
-            string party = await PartyAsync(
-                folder, parsed.GetRequiredValue(session), Digest.Of(content), stop);
+                    $"cannot decrypt {box}: it is damaged, or was not sealed for your current "
+                    + "identity key; ask the sender to seal it again");
+            ChargeId charge = await FindAsync(folder, parsed.GetRequiredValue(session), stop);
+            string party = await PartyAsync(folder, charge, Digest.Of(content), stop);
             await WriteAsync(parsed.GetRequiredValue(output), content);
-            Console.WriteLine($"this is what {party} named on the ledger for the dispute");
+            Console.WriteLine(
+                $"Wrote {parsed.GetValue(output)}. It is the evidence that {party} recorded.");
             return ExitCodes.Passed;
         });
         return command;
     }
 
-    /// <summary>Who named this hash in the dispute; both may have.</summary>
+    /// <summary>Completes a shortened ID. A full one needs no control API.</summary>
+    private static async Task<ChargeId> FindAsync(string folder, string id, CancellationToken stop)
+    {
+        try
+        {
+            return ChargeId.Parse(id);
+        }
+        catch (FormatException)
+        {
+            using ControlClient control = ControlClient.Open(folder);
+            return (await Charges.FindAsync(id, await CompanyNode.ReadAsync(control, stop))).Id;
+        }
+    }
+
+    /// <summary>Returns the party that recorded this hash in the dispute, or both.</summary>
     private static async Task<string> PartyAsync(
         string folder, ChargeId charge, Digest hash, CancellationToken stop)
     {
@@ -101,7 +126,8 @@ internal static class EvidenceCommands
             $"/v1/state?table={Tables.Disputes.Name}&key={charge}", stop)).GetProperty("row");
         Dispute dispute = row.ValueKind == JsonValueKind.Null
             ? throw UserException.Failed(
-                $"the ledger has no dispute about {charge}: not yet, or not any more")
+                $"the ledger has no dispute about {Charges.ShortId(charge)}; check the ID with "
+                + "'tomada company money'")
             : PublicNode.Read(Dispute.Codec, row);
         return (dispute.Evidence == hash, dispute.Answer == hash) switch
         {
@@ -109,8 +135,8 @@ internal static class EvidenceCommands
             (true, false) => $"{dispute.Debtor}",
             (false, true) => $"{dispute.Creditor}",
             _ => throw UserException.Failed(
-                $"neither {dispute.Debtor} nor {dispute.Creditor} named this file for the "
-                + $"dispute: its SHA-256 is {hash}"),
+                $"neither {dispute.Debtor} nor {dispute.Creditor} recorded this file as evidence "
+                + $"(its SHA-256 is {hash}); ask the sender for the right file"),
         };
     }
 
@@ -118,7 +144,7 @@ internal static class EvidenceCommands
         AtomicFile.WriteAsync(file, to => to.WriteAsync(bytes).AsTask());
 
     private static (Argument<FileInfo>, Option<FileInfo>, Option<DirectoryInfo>) Common() => (
-        new Argument<FileInfo>("file") { Description = "What is read; up to 64 MiB." },
+        new Argument<FileInfo>("file") { Description = "The file to read, up to 64 MiB." },
         new Option<FileInfo>("--out") { Description = "The file to write.", Required = true },
         Options.Data());
 }

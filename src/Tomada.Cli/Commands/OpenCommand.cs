@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Control.Staff;
@@ -9,15 +8,19 @@ using Tomada.Node.PublicApi;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada company open</c>: the page of the company's staff.</summary>
+/// <summary><c>tomada company open</c>: signs in to the staff app.</summary>
 internal static class OpenCommand
 {
     private const string Help =
         """
-        Prints a link to the page of the company's staff, and opens it where there is a browser:
-        what needs somebody now, stations, prices, money, votes and devices. The link is good for
-        one sign-in. Roles: 'look' reads, 'operate' also changes stations, prices and devices and
-        votes, 'money' also answers disputes, reports payments and sets limits.
+        Open the staff app in a browser.
+
+        It prints a link that is valid for one sign-in, and opens it if there is a browser.
+
+        Roles:
+          look     Read everything.
+          operate  Also change stations, tariffs and devices, and vote.
+          money    Also respond to disputes, report payments and set credit limits.
 
         Examples:
           tomada company open --data aratu
@@ -30,7 +33,7 @@ internal static class OpenCommand
         Option<DirectoryInfo> data = Options.Data();
         Option<string[]> role = new("--role")
         {
-            Description = "What one may do: look, operate or money; several are allowed. "
+            Description = "What the sign-in may do. Repeat the option for several roles. "
                 + "Default: all.",
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
@@ -41,17 +44,17 @@ internal static class OpenCommand
         {
             if (!PublicApiHost.HasPages)
             {
-                throw UserException.Failed("this program was built without its pages");
+                throw UserException.Failed(
+                    "this build does not include the web apps; install a release instead");
             }
 
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             LinkAnswer link = await control.LinkAsync(parsed.GetValue(role) ?? [], stop);
             Console.WriteLine(link.Address);
-            await Console.Error.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"Good for one sign-in until {link.Until.ToLocalTime():HH:mm zzz}; it may "
-                + $"{string.Join(", ", link.Roles)}."));
+            await Console.Error.WriteLineAsync(
+                $"The link is valid for one sign-in until {Display.Time(link.Until)}. "
+                + $"Roles: {string.Join(", ", link.Roles)}.");
             if (!Console.IsOutputRedirected && HasScreen)
             {
                 Show(link.Address);
@@ -75,7 +78,7 @@ internal static class OpenCommand
         }
         catch (Exception none) when (none is Win32Exception or PlatformNotSupportedException)
         {
-            // The link stands there, for a browser that somebody opens by hand.
+            // The link was printed, so it can be opened by hand.
         }
     }
 }

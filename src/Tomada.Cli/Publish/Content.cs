@@ -8,14 +8,15 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
+using Tomada.Replication;
 
 namespace Tomada.Cli.Publish;
 
-/// <summary>A file with the content of a transaction, and how that transaction ended.</summary>
+/// <summary>Reads a transaction from a file, and reports its result.</summary>
 internal static class Content
 {
     public static Argument<string> Argument() =>
-        new("file") { Description = "A JSON file with the content, or - for standard input." };
+        new("file") { Description = "A JSON file, or - for standard input." };
 
     /// <summary>Reads a file, or standard input.</summary>
     /// <exception cref="UserException">It cannot be read.</exception>
@@ -24,6 +25,11 @@ internal static class Content
         try
         {
             return read(file == "-" ? ReadInput() : File.ReadAllBytes(file));
+        }
+        catch (Exception missing)
+            when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw new UserException(ExitCodes.Usage, $"{file}: no such file; check the path");
         }
         catch (Exception unreadable) when (unreadable
             is IOException or UnauthorizedAccessException or JsonException
@@ -63,16 +69,40 @@ internal static class Content
     public static async Task<Edition> EditionAsync(ControlClient control, CancellationToken stop) =>
         new((await control.NetworkAsync(stop)).Upgrade?.Edition ?? Edition.First.Number);
 
-    /// <summary>Says how a transaction ended; the exit code.</summary>
-    public static int Tell(SubmitAnswer answer)
+    /// <summary>Submits a transaction, prints its result, and returns the exit code.</summary>
+    public static async Task<int> SubmitAsync(
+        ControlClient control, Body body, Func<Task<string>> describe, CancellationToken stop)
     {
-        Console.WriteLine($"{answer.Id} {answer.Explanation}");
-        return answer.Outcome == nameof(OutcomeCode.Applied)
-            ? ExitCodes.Passed
-            : ExitCodes.Failed;
+        SubmitAnswer answer = await control.SubmitAsync(body, stop);
+        string success = $"The {body.Kind} transaction was applied.";
+        try
+        {
+            success = answer.IsApplied() ? await describe() : success;
+        }
+        catch (UserException)
+        {
+            // The transaction counts even if the node cannot be asked for the details afterwards.
+        }
+
+        return Report(answer, success);
     }
 
-    /// <summary>Whose data directory it is.</summary>
+    /// <summary>Prints the result of a transaction, and returns the exit code.</summary>
+    public static int Report(SubmitAnswer answer, string success)
+    {
+        Screen.Write(answer switch
+        {
+            _ when answer.IsApplied() =>
+                $"{success}\nRecorded in block {answer.Height}, log entry {answer.Index}.",
+            { Outcome: not null } => $"Rejected: {answer.Message()}",
+            { End: nameof(TransactionEnd.Undecided) } =>
+                $"No result yet: {answer.Message()}\nTransaction: {answer.Id}",
+            _ => $"Not applied: {answer.Message()}",
+        });
+        return answer.IsApplied() ? ExitCodes.Passed : ExitCodes.Failed;
+    }
+
+    /// <summary>Returns the company that owns a data directory.</summary>
     public static CompanyId CompanyOf(string folder) =>
         NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
             ? config.Company

@@ -9,11 +9,11 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Cli.Publish;
 
 /// <summary>
-/// What 'company put-ocpi-tariff' takes: the ledger's own form, or a Tariff as OCPI writes it.
+/// Reads a tariff file in OCPI's own format.
 /// </summary>
 internal static class OcpiTariffContent
 {
-    /// <summary>Whether a text is OCPI's Tariff and not the ledger's form.</summary>
+    /// <summary>Whether the file is an OCPI Tariff rather than the ledger's format.</summary>
     public static bool IsOcpi(byte[] content)
     {
         using JsonDocument json = SavedJson.Parse(content);
@@ -21,9 +21,8 @@ internal static class OcpiTariffContent
             && !json.RootElement.TryGetProperty("tariff", out _);
     }
 
-    /// <summary>The price list of a company under the id that OCPI gives it.</summary>
-    /// <exception cref="UserException">It has none, is another company's, or cannot be priced
-    /// exactly.</exception>
+    /// <summary>Reads the company's tariff under its OCPI ID.</summary>
+    /// <exception cref="UserException">The tariff cannot be published as it is.</exception>
     public static PutOcpiTariff Read(byte[] content, string name, CompanyId company)
     {
         (JsonObject tariff, OcpiTariff prices) =
@@ -31,16 +30,28 @@ internal static class OcpiTariffContent
         string owner = $"{tariff.Text("country_code")}-{tariff.Text("party_id")}";
         Timestamp now = new(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
         PriceList list = PriceList.Of(tariff, default, prices);
-        return owner.Length > 1 && !owner.Equals(company.Value, StringComparison.OrdinalIgnoreCase)
-            ? throw Wrong($"country_code and party_id say {owner}, and this is {company}")
-            : !list.IsForRoaming
-                ? throw Wrong($"type: {list.Type} is for drivers who come without a contract")
-            : list.Until is not null || !list.HoldsAt(now)
-                ? throw Wrong("start_date_time, end_date_time: on the ledger a price list holds "
-                    + "from now until another takes its place; publish it without them then")
-            : StationList.NameOf(tariff.Text("id")) is { } id
-                ? new PutOcpiTariff(new TariffId(company, id), prices)
-                : throw Wrong("id: is missing");
+        if (owner.Length > 1 && !owner.Equals(company.Value, StringComparison.OrdinalIgnoreCase))
+        {
+            throw Wrong(
+                $"country_code and party_id name {owner}, but you are {company}; correct or remove "
+                + "them");
+        }
+
+        if (!list.IsForRoaming)
+        {
+            throw Wrong($"type: {list.Type} is not a roaming tariff; use REGULAR or omit the type");
+        }
+
+        if (list.Until is not null || !list.HoldsAt(now))
+        {
+            throw Wrong(
+                "start_date_time, end_date_time: a tariff on the ledger is valid from now until "
+                + "you replace it; remove these fields, and publish it when it starts");
+        }
+
+        return StationList.NameOf(tariff.Text("id")) is { } id
+            ? new PutOcpiTariff(new TariffId(company, id), prices)
+            : throw Wrong("id: is missing; add one, such as \"id\": \"dc\"");
 
         UserException Wrong(string why) => new(ExitCodes.Usage, $"{name}: {why}");
     }

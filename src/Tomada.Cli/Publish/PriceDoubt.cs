@@ -5,32 +5,31 @@ using Tomada.Node.Control;
 namespace Tomada.Cli.Publish;
 
 /// <summary>
-/// A point in the wrong place makes a price ten times too high or too low, and whoever reserves by
-/// it is owed that price. So its owner is asked first.
+/// Asks before an unusual price is published. A misplaced decimal point makes a price ten times too
+/// high or too low, and reservations made in the meantime keep it.
 /// </summary>
 internal static class PriceDoubt
 {
     /// <summary>
-    /// How long a person has to answer. The first release asked nothing, and a program that was
-    /// written for it may run at a terminal where nobody is, as 'docker run -t' makes one.
+    /// The timeout of the question. A script can run on a terminal that nobody watches, as with
+    /// 'docker run -t', and must not hang there.
     /// </summary>
     public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// What costs at least ten times as much as is usual in the network, or a tenth at most; null
-    /// when nothing does, or when nobody has a price to compare with.
+    /// Describes a price that is at least ten times higher or lower than usual; null if there is
+    /// none, or nothing to compare with.
     /// </summary>
-    /// <param name="published">The price lists that shall be published.</param>
-    /// <param name="network">Everybody's, with those that they replace.</param>
+    /// <param name="published">The tariffs to publish.</param>
+    /// <param name="network">All tariffs on the ledger, including those being replaced.</param>
     public static string? Of(IEnumerable<Body> published, IEnumerable<Body> network) =>
         PriceUnits.FarFromUsual(published, network) is var (price, usual)
-            ? $"{PriceWords.Of(price)} is far from what is usual in this network, "
+            ? $"{PriceWords.Of(price)} is far from the usual price in this network, "
                 + PriceWords.Of(usual)
             : null;
 
     /// <summary>
-    /// Whether to go on. A person at a terminal is asked; a script is told and goes on, as it
-    /// always did.
+    /// Returns whether to publish. It asks on a terminal, and otherwise prints a warning.
     /// </summary>
     public static async Task<bool> IsSettledAsync(
         IReadOnlyCollection<Body> published, ControlClient control, bool isSure,
@@ -43,37 +42,37 @@ internal static class PriceDoubt
 
         if (Console.IsInputRedirected || Console.IsOutputRedirected)
         {
-            await Console.Error.WriteLineAsync($"note: {doubt}; it is published as it is written");
+            await Console.Error.WriteLineAsync($"warning: {doubt}; publishing it anyway");
             return true;
         }
 
-        Console.Write($"{doubt}. Publish it all the same? [y/N] "
-            + $"(without an answer it is published in {AnswerWithin.TotalSeconds} s) ");
+        Console.Write($"{doubt}.\nPublish it anyway? "
+            + $"Without an answer it is published in {AnswerWithin.TotalSeconds} seconds. [y/N] ");
         return await IsYesAsync(Task.Run(Console.ReadLine, stop), TimeProvider.System, stop);
     }
 
     /// <summary>
-    /// Whether the answer is yes, or none comes: where nobody is, the input ends or nothing does.
+    /// Returns true for yes, after the timeout, and at the end of the input.
     /// </summary>
     public static async Task<bool> IsYesAsync(
         Task<string?> answer, TimeProvider wall, CancellationToken stop)
     {
-        string? said;
+        string? typed;
         try
         {
-            said = await answer.WaitAsync(AnswerWithin, wall, stop);
+            typed = await answer.WaitAsync(AnswerWithin, wall, stop);
         }
         catch (TimeoutException)
         {
-            said = null;
+            typed = null;
         }
 
-        if (said is null)
+        if (typed is null)
         {
             await Console.Error.WriteLineAsync(
-                "\nnote: nobody answered; it is published as it is written");
+                "\nwarning: no answer; publishing the price anyway");
         }
 
-        return said?.Trim() is null or "y" or "Y" or "yes";
+        return typed?.Trim() is null or "y" or "Y" or "yes";
     }
 }

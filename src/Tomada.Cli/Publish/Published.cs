@@ -4,11 +4,11 @@ using Tomada.Ledger;
 
 namespace Tomada.Cli.Publish;
 
-/// <summary>What a company has on the ledger, as its own node tells it.</summary>
+/// <summary>What a company has on the ledger, as its node reports it.</summary>
 internal sealed class Published(IReadOnlyList<Body> all)
 {
-    /// <summary>What can be named, shown and retired.</summary>
-    public static string[] Kinds { get; } = ["site", "tariff", "evse"];
+    /// <summary>The records that can be shown and retired. "site" means "location".</summary>
+    public static string[] Kinds { get; } = ["location", "site", "tariff", "evse"];
 
     public IEnumerable<Body> Prices => all.Where(each => each is PutTariff or PutOcpiTariff);
 
@@ -23,15 +23,16 @@ internal sealed class Published(IReadOnlyList<Body> all)
     /// <exception cref="UserException">The company has none of that id.</exception>
     public Body Find(string kind, string id)
     {
+        kind = kind == "site" ? "location" : kind;
         Body[] those = [.. all.Where(each => KindOf(each) == kind)];
         return those.FirstOrDefault(each => IdOf(each) == id || IdOf(each).Split('/')[1] == id)
             ?? throw UserException.Failed(those.Length == 0
-                ? $"the company has no {kind} on the ledger"
-                : $"the company has no {kind} '{id}'; there are "
+                ? $"there is no {kind} '{id}', because you have not published any"
+                : $"you have no {kind} '{id}'; use one of "
                     + string.Join(", ", those.Select(IdOf)));
     }
 
-    /// <summary>The transactions that take it away; a site leaves with the last of its EVSEs.
+    /// <summary>Returns the transactions that remove it. A location goes with its last EVSE.
     /// </summary>
     public IEnumerable<Body> Withdrawals(Body found) => found switch
     {
@@ -53,7 +54,19 @@ internal sealed class Published(IReadOnlyList<Body> all)
         _ => throw new UnreachableException(body.Kind),
     };
 
-    /// <summary>What publishes it.</summary>
+    /// <summary>Describes what an applied transaction did.</summary>
+    public static string Describe(Body body) => body switch
+    {
+        PutLocation site => $"Published location {site.Location}: {site.Name}, {site.City}.",
+        PutEvse evse => $"Published EVSE {evse.Evse} with tariff {evse.Tariff}.",
+        PutTariff or PutOcpiTariff => $"Published tariff {IdOf(body)}: {PriceWords.Of(body)}",
+        WithdrawEvse evse => $"Withdrew EVSE {evse.Evse}. Existing reservations remain.",
+        WithdrawTariff tariff => $"Withdrew tariff {tariff.Id}.",
+        WithdrawLocation site => $"Withdrew location {site.Location}.",
+        _ => throw new UnreachableException(body.Kind),
+    };
+
+    /// <summary>Returns the command that publishes it.</summary>
     public static string CommandOf(Body body) => body switch
     {
         PutEvse => "put-evse",
@@ -67,7 +80,7 @@ internal sealed class Published(IReadOnlyList<Body> all)
     {
         PutEvse => "evse",
         PutTariff or PutOcpiTariff => "tariff",
-        PutLocation => "site",
+        PutLocation => "location",
         _ => "",
     };
 }

@@ -3,23 +3,18 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Spectre.Console;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Demo.Cars;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Publish;
 
 /// <summary>
-/// What a company has on the ledger: <c>tomada company list</c> shows it, <c>show</c> prints one
-/// as a file to change, <c>retire</c> takes one away.
+/// <c>tomada company list</c>, <c>show</c> and <c>retire</c>: the company's locations, tariffs and
+/// EVSEs on the ledger.
 /// </summary>
 internal static class PublishedCommands
 {
-    private const int FileColumns = 200;
-    private const string Example = "br-aaa/posto-1, or posto-1 alone";
-
     private static readonly JsonSerializerOptions s_indented =
         new(JsonSerializerDefaults.Web) { WriteIndented = true, NewLine = "\n" };
 
@@ -27,7 +22,8 @@ internal static class PublishedCommands
     {
         Option<DirectoryInfo> data = Options.Data();
         Command command = new("list", """
-            Lists the company's sites, EVSEs and price lists, as they stand on the ledger.
+            List your locations, tariffs and EVSEs on the ledger.
+
             Example: tomada company list --data aratu
             """)
         {
@@ -38,13 +34,7 @@ internal static class PublishedCommands
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             Published all = new(await control.PublishedAsync(stop));
-            if (Console.IsOutputRedirected)
-            {
-                // A file has no edge at which a table would have to be folded.
-                AnsiConsole.Profile.Width = FileColumns;
-            }
-
-            AnsiConsole.Write(TableOf(all));
+            Screen.Write(ListOf(all));
             return ExitCodes.Passed;
         });
         return command;
@@ -55,10 +45,13 @@ internal static class PublishedCommands
         Option<DirectoryInfo> data = Options.Data();
         (Argument<string> kind, Argument<string> id) = Named();
         Command command = new("show", """
-            Prints a site, a price list or an EVSE of the company as the file that publishes it. To
-            change one:
+            Print a location, tariff or EVSE as a JSON file.
+
+            To change the record, edit the file and publish it again.
+
+            Example:
               tomada company show tariff dc --data aratu > dc.json
-              tomada company put-tariff --data aratu dc.json
+              tomada company put-ocpi-tariff dc.json --data aratu
             """)
         {
             kind, id, data,
@@ -70,7 +63,8 @@ internal static class PublishedCommands
             Published all = new(await control.PublishedAsync(stop));
             Body found = all.Find(parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id));
             JsonNode json = JsonNode.Parse(Encoding.UTF8.GetString(Body.Codec.EncodeJson(found)))!;
-            Console.WriteLine($"// Change it, then: tomada company {Published.CommandOf(found)}");
+            Console.WriteLine(
+                $"// Publish your changes with: tomada company {Published.CommandOf(found)}");
             Console.WriteLine(json["body"]!.ToJsonString(s_indented));
             return ExitCodes.Passed;
         });
@@ -82,9 +76,12 @@ internal static class PublishedCommands
         Option<DirectoryInfo> data = Options.Data();
         (Argument<string> kind, Argument<string> id) = Named();
         Command command = new("retire", """
-            Takes an EVSE, a site with all its EVSEs, or a price list that no EVSE has off the
-            ledger. What cars have reserved there stands, and leaves when it has ended.
-            Example: tomada company retire site posto-1 --data aratu
+            Remove a location, tariff or EVSE from the ledger.
+
+            Retiring a location withdraws all of its EVSEs. Existing reservations remain, and the
+            records are removed when those have ended. A tariff must not be in use by any EVSE.
+
+            Example: tomada company retire location posto-1 --data aratu
             """)
         {
             kind, id, data,
@@ -101,13 +98,13 @@ internal static class PublishedCommands
                 if (edition is { } number && !new Edition(number).Reads(each))
                 {
                     throw UserException.Failed(
-                        $"the network follows edition {number}, in which nothing is withdrawn: "
-                        + "'tomada company set-availability' with INOPERATIVE takes an EVSE off "
-                        + "the offer, and 'tomada network upgrade' votes for the next edition");
+                        $"the network uses edition {number}, which cannot remove records; stop "
+                        + "offering an EVSE with 'tomada company set-availability', or vote for "
+                        + "the next edition with 'tomada network upgrade'");
                 }
 
                 SubmitAnswer answer = await control.SubmitAsync(each, stop);
-                if (Content.Tell(answer) != ExitCodes.Passed)
+                if (Content.Report(answer, Published.Describe(each)) != ExitCodes.Passed)
                 {
                     return ExitCodes.Failed;
                 }
@@ -121,33 +118,26 @@ internal static class PublishedCommands
     private static (Argument<string> Kind, Argument<string> Id) Named()
     {
         Argument<string> kind =
-            new("kind") { Description = $"{string.Join(", ", Published.Kinds)}." };
+            new("kind") { Description = "The kind of record. site is another word for location." };
         kind.AcceptOnlyFromAmong(Published.Kinds);
-        return (kind, new("id") { Description = $"Its id: {Example}." });
+        return (kind, new("id") { Description = "Its ID, such as posto-1 or br-aaa/posto-1." });
     }
 
-    private static Spectre.Console.Table TableOf(Published all)
+    private static string ListOf(Published all)
     {
-        Spectre.Console.Table table = CarTables.New("what", "id", "");
-        foreach (Body each in all.Prices)
-        {
-            Row(table, "tariff", Published.IdOf(each), PriceWords.Of(each)!);
-        }
-
+        List<string> lines =
+            [.. all.Prices.Select(each => $"Tariff {Published.IdOf(each)}: {PriceWords.Of(each)}")];
         foreach (PutLocation site in all.Sites)
         {
-            Row(table, "site", $"{site.Location}", $"{site.Name}, {site.City}");
-            foreach (PutEvse evse in all.EvsesOf(site))
-            {
-                Row(table, "evse", $"{evse.Evse}", Describe(evse, all.OfferOf(evse)));
-            }
+            lines.Add($"Location {site.Location}: {site.Name}, {site.City}");
+            lines.AddRange(all.EvsesOf(site).Select(
+                evse => $"  EVSE {evse.Evse}: {Describe(evse, all.OfferOf(evse))}"));
         }
 
-        return table;
+        return lines.Count > 0
+            ? string.Join('\n', lines)
+            : "You have not published anything yet. Start with 'tomada company sample --help'.";
     }
-
-    private static void Row(Spectre.Console.Table table, string what, string id, string text) =>
-        table.AddRow(new Text(what), new Text(id), new Text(text));
 
     private static string Describe(PutEvse evse, SetEvseAvailability? offer)
     {
@@ -155,7 +145,7 @@ internal static class PublishedCommands
             CultureInfo.InvariantCulture,
             $"{ConnectorStandards.OcpiName(each.Standard)} {each.MaxPowerW / 1_000m:0.#} kW")));
         string offered = offer?.Availability == Availability.Available
-            ? $"offered until {offer.ValidUntil}" : "not offered";
-        return $"{plugs}; {evse.Tariff}; {offered}";
+            ? $"offered until {Display.Time(offer.ValidUntil)}" : "not offered";
+        return $"{plugs}, tariff {evse.Tariff.Name}, {offered}";
     }
 }

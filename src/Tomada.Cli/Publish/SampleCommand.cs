@@ -7,42 +7,43 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Publish;
 
-/// <summary><c>tomada company sample</c>: a filled file to begin with.</summary>
+/// <summary><c>tomada company sample</c>: prints an example file.</summary>
 internal static class SampleCommand
 {
     private static readonly string s_help =
         $"""
-        Prints a filled example with comments, which the commands read as it is. Change it, and
-        publish it. With --data the ids are your company's and the addresses your node's.
+        Print an example file to edit and publish.
+
+        The commands read the file as it is, including its comments. With --data, it contains your
+        company's ID and your node's addresses.
 
         {string.Join('\n', Samples.Kinds.Select(each => $"  {each.Name,-10}{each.What}"))}
 
-        A first charger:
-          tomada company sample site --data aratu > site.json
-          tomada company put-location --data aratu site.json
-          tomada company sample tariff --data aratu > tariff.json
-          tomada company put-tariff --data aratu tariff.json
+        Example:
+          tomada company sample location --data aratu > location.json
+          tomada company put-location location.json --data aratu
         """;
 
     public static Command Create()
     {
-        Argument<string> kind = new("kind") { Description = "What for." };
-        kind.AcceptOnlyFromAmong([.. Samples.Kinds.Select(each => each.Name)]);
+        Argument<string> kind =
+            new("kind") { Description = "The kind of file. site is another word for location." };
+        kind.AcceptOnlyFromAmong([.. Samples.Kinds.Select(each => each.Name), "site"]);
         Option<DirectoryInfo?> data = new("--data")
         {
-            Description = "The company's data directory; default: a company br-aaa of nobody.",
+            Description = "The company's data directory. Default: example values for br-aaa.",
         };
         Option<PublicKey?> key = new("--key")
         {
             Description =
-                "Of an evse: its station's public key, which 'tomada station key' shows.",
+                "For an evse: the charging station's public key, from 'tomada station key'.",
             CustomParser = result =>
                 OptionValue.Parse<PublicKey?>(result, text => new PublicKey(Digest.Parse(text))),
         };
         Option<string?> secret = new("--secret")
         {
             Description =
-                "Of a car or a station: what 'tomada company add-device' printed for it.",
+                "For a car or stations: the secret from 'tomada company add-device'.",
         };
         Command command = new("sample", s_help) { kind, data, key, secret };
         command.SetAction(parsed =>
@@ -60,17 +61,17 @@ internal static class SampleCommand
     }
 }
 
-/// <summary>What is filled in.</summary>
-/// <param name="Company">Whose file it is.</param>
+/// <summary>The values that go into a sample.</summary>
+/// <param name="Company">The company's ID.</param>
 /// <param name="Data">Its data directory, as it is written in commands.</param>
 /// <param name="Broker">Where its devices connect.</param>
-/// <param name="Key">Of an EVSE's station.</param>
-/// <param name="Secret">Of a device.</param>
-/// <param name="Now">For what holds until some day.</param>
+/// <param name="Key">The public key of an EVSE's station.</param>
+/// <param name="Secret">A device's secret.</param>
+/// <param name="Now">The start of an offer.</param>
 internal sealed record SampleValues(
     string Company, string Data, string Broker, string Key, string Secret, Timestamp Now)
 {
-    /// <summary>Is refused wherever a key or a secret is wanted, and says what to do.</summary>
+    /// <summary>Is rejected as a key or secret, and points to the comment above it.</summary>
     private const string Missing = "see above";
 
     /// <exception cref="UserException">The directory has no configuration.</exception>

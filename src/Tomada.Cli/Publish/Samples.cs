@@ -13,20 +13,20 @@ internal static class Samples
 {
     private static readonly TimeSpan s_offered = TimeSpan.FromDays(20);
 
-    /// <summary>What there is, in the order in which a new company needs it.</summary>
+    /// <summary>The kinds, in the order in which a new company needs them.</summary>
     public static IReadOnlyList<(string Name, string What)> Kinds { get; } =
     [
-        ("site", "where chargers stand, for 'tomada company put-location'"),
-        ("tariff", "what charging costs, for 'tomada company put-tariff'"),
-        ("stations", "simulated chargers, for 'tomada station'"),
-        ("evse", "one place to charge, for 'tomada company put-evse'"),
-        ("offer", "that it can be reserved, for 'tomada company set-availability'"),
-        ("car", "a driver's car, for 'tomada car'"),
+        ("location", "a place with charging stations, for 'tomada company put-location'"),
+        ("tariff", "your prices, for 'tomada company put-tariff'"),
+        ("stations", "simulated charging stations, for 'tomada station'"),
+        ("evse", "a charging point for one car, for 'tomada company put-evse'"),
+        ("offer", "an EVSE's availability, for 'tomada company set-availability'"),
+        ("car", "a simulated car, for 'tomada car'"),
     ];
 
     public static string Write(string kind, SampleValues values) => kind switch
     {
-        "site" => Site(values),
+        "location" or "site" => Site(values),
         "tariff" => Tariff(values),
         "stations" => Stations(values),
         "evse" => Evse(values),
@@ -36,9 +36,9 @@ internal static class Samples
     } + "\n";
 
     private static string Site(SampleValues values) => $$"""
-        // A site: where chargers stand. Change what is yours, then:
-        //   tomada company put-location --data {{values.Data}} site.json
-        // Publishing it again under the same id changes it.
+        // A location: a place with charging stations. Edit the values, then run:
+        //   tomada company put-location --data {{values.Data}} location.json
+        // Publishing with an existing ID updates that location.
         {
           "location": "{{values.Company}}/posto-1",  // your company and a name: a-z, 0-9 and '-'
           "name": "Posto da Praia",
@@ -46,36 +46,37 @@ internal static class Samples
           "city": "Maceió",
           "latitudeE6": -9649000,          // degrees times a million: -9.649 is south
           "longitudeE6": -35709000,        // -35.709 is west
-          "timeZone": "America/Maceio"     // as IANA names it; prices by the hour follow it
+          "timeZone": "America/Maceio"     // IANA name, for opening hours and time-based prices
 
-          // A site that closes says when it is open, in minutes of the day; without it, always:
+          // Optional opening hours, in minutes after midnight. Default: always open.
           // , "hours": { "week": [{ "day": "MONDAY", "fromMinute": 480, "untilMinute": 1200 }],
           //              "opened": [], "closed": [] }
         }
         """;
 
     private static string Tariff(SampleValues values) => $$"""
-        // A price list, as OCPI writes it. Change the prices, then:
+        // A tariff in OCPI format. Edit the prices, then run:
         //   tomada company put-tariff --data {{values.Data}} tariff.json
-        // Under the same id it replaces the old prices; whoever reserved before pays those.
+        // An existing ID updates that tariff. Existing reservations keep the old prices.
         {
-          "id": "dc",          // EVSEs name it {{values.Company}}/dc
-          "currency": "BRL",   // three letters of ISO 4217
+          "id": "dc",          // EVSEs refer to it as {{values.Company}}/dc
+          "currency": "BRL",   // ISO 4217 code
           "elements": [
-            // The first that holds counts. By night, by the site's own clock:
+            // The first matching element applies. At night, in the location's time zone:
             {
               "price_components": [{ "type": "ENERGY", "price": 1.20, "step_size": 1 }],
               "restrictions": { "start_time": "22:00", "end_time": "06:00" }
             },
-            // Otherwise. ENERGY is for a kWh; TIME and PARKING_TIME are for an hour, FLAT is for a
-            // session, and stand beside it in the same list.
+            // At all other times. ENERGY is per kWh. You can add components for TIME and
+            // PARKING_TIME (per hour) and FLAT (per session).
             { "price_components": [{ "type": "ENERGY", "price": 2.09, "step_size": 1 }] }
           ]
         }
         """;
 
     private static string Stations(SampleValues values) => $$"""
-        // Simulated chargers. Real ones that speak OCPP: 'tomada ocpp --help'. Each needs a secret:
+        // Simulated charging stations. For real ones, see 'tomada ocpp --help'.
+        // Each needs a secret:
         //   tomada company add-device --data {{values.Data}} station posto-1
         // Then run them:  tomada station --config stations.json
         {
@@ -84,9 +85,9 @@ internal static class Samples
           "cables": "cables",              // a folder that stations and cars of this machine share
           "stations": [
             {
-              "id": "posto-1",             // as it was enrolled
+              "id": "posto-1",             // the ID that you gave to add-device
               "secret": "{{values.Secret}}",
-              "folder": "posto-1",         // its own: key, meters, sessions
+              "folder": "posto-1",         // stores its key, meters and sessions
               "evses": [{ "id": "{{values.Company}}/posto-1-1", "powerMaxW": 150000 }]
             }
           ]
@@ -94,8 +95,8 @@ internal static class Samples
         """;
 
     private static string Evse(SampleValues values) => $$"""
-        // An EVSE: one place where one car charges. Publish its site and its price list before.
-        // Its station signs what flows; this shows the station's public key:
+        // An EVSE: a charging point for one car. Publish its location and tariff first.
+        // Its charging station signs the meter values. To get the station's public key, run:
         //   tomada station key --config stations.json posto-1
         // Then:  tomada company put-evse --data {{values.Data}} evse.json
         {
@@ -103,7 +104,7 @@ internal static class Samples
           "location": "{{values.Company}}/posto-1",
           "stationKey": "{{values.Key}}",
           "connectors": [
-            // Plugs: IEC_62196_T2_COMBO (CCS), IEC_62196_T2 (Type 2) or CHADEMO,
+            // Standards: IEC_62196_T2_COMBO (CCS), IEC_62196_T2 (Type 2) or CHADEMO,
             // with DC, AC_3_PHASE or AC_1_PHASE.
             {
               "number": 1,
@@ -117,8 +118,8 @@ internal static class Samples
         """;
 
     private static string Offer(SampleValues values) => $$"""
-        // Offers an EVSE: from then on cars of all companies can reserve it. Say it again before it
-        // ends, or take it back with INOPERATIVE.
+        // Offers an EVSE, so that drivers of all companies can reserve it. Renew the offer before
+        // it expires, or end it with INOPERATIVE.
         //   tomada company set-availability --data {{values.Data}} offer.json
         {
           "evse": "{{values.Company}}/posto-1-1",
@@ -134,9 +135,9 @@ internal static class Samples
         {
           "company": "{{values.Company}}",
           "broker": "{{values.Broker}}",   // where your node listens for devices
-          "id": "car-1",                   // as it was enrolled
+          "id": "car-1",                   // the ID that you gave to add-device
           "secret": "{{values.Secret}}",
-          "folder": "car-1",               // its own: battery, trips, receipts
+          "folder": "car-1",               // stores its battery level, trips and receipts
           "cables": "cables",              // the same folder as in stations.json
           "startSocPermille": 900,         // 90 % at its first start
           // 'tomada cars' lists others, and 'tomada cars ID --out FILE' writes one:

@@ -9,32 +9,37 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Cli.Publish;
 
 /// <summary>
-/// <c>tomada company put-tariff</c> and <c>put-ocpi-tariff</c>: what a company asks for its energy.
+/// <c>tomada company put-tariff</c> and <c>put-ocpi-tariff</c>: publish a tariff.
 /// </summary>
 internal static class TariffCommands
 {
-    public static Command Simple() => Create("put-tariff", $"""
-        Publishes or changes a price list, and says it as people read it. One that is ten times off
-        what is usual in the network is asked about first. The file is a Tariff as OCPI writes it,
-        or {PutTariff.Codec.Allowed}.
+    public static Command Simple() => Create("put-tariff", """
+        Publish or update a tariff.
+
+        The file is an OCPI 2.2.1 Tariff object, or Tomada's simple tariff format. If a price is at
+        least ten times higher or lower than is usual in the network, the command asks first. It
+        publishes the tariff if you do not answer within 30 seconds, or if there is no terminal.
 
         Example:
           tomada company sample tariff --data aratu > tariff.json
-          tomada company put-tariff --data aratu tariff.json
+          tomada company put-tariff tariff.json --data aratu
         """, ReadSimple);
 
-    public static Command Ocpi() => Create(
-        "put-ocpi-tariff",
-        "Publishes or changes a price list with all that OCPI knows. It may be a Tariff of OCPI. "
-            + $"The content is {PutOcpiTariff.Codec.Allowed}.",
-        ReadOcpi);
+    public static Command Ocpi() => Create("put-ocpi-tariff", """
+        Publish or update a tariff in the ledger's full format.
+
+        The file is what 'tomada company show tariff' prints for an OCPI tariff, or an OCPI 2.2.1
+        Tariff object. Unusual prices are handled as in put-tariff.
+
+        Example: tomada company put-ocpi-tariff dc.json --data aratu
+        """, ReadOcpi);
 
     private static Command Create(
         string name, string help, Func<byte[], string, Func<CompanyId>, Body> read)
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> file = Content.Argument();
-        Option<bool> yes = new("--yes") { Description = "Asks nothing about the price." };
+        Option<bool> yes = new("--yes") { Description = "Do not ask about an unusual price." };
         Command command = new(name, help) { data, file, yes };
         command.SetAction(async (parsed, stop) =>
         {
@@ -54,16 +59,10 @@ internal static class TariffCommands
 
             if (!await PriceDoubt.IsSettledAsync([body], control, parsed.GetValue(yes), stop))
             {
-                throw UserException.Failed("nothing was published");
+                throw UserException.Failed("canceled; the tariff was not published");
             }
 
-            int ended = Content.Tell(await control.SubmitAsync(body, stop));
-            if (ended == ExitCodes.Passed)
-            {
-                Console.WriteLine(PriceWords.Of(body));
-            }
-
-            return ended;
+            return Content.Report(await control.SubmitAsync(body, stop), Published.Describe(body));
         });
         return command;
     }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NodaTime.TimeZones;
 using Tomada.Ledger;
 using Tomada.Routing;
@@ -6,7 +7,7 @@ namespace Tomada.Import.Ocpi;
 
 /// <summary>The time zone of a place, by what is said of it, by its country, by where it is.
 /// </summary>
-public static class TimeZones
+public static partial class TimeZones
 {
     private static readonly ILookup<string, TzdbZoneLocation> s_ofCountry =
         ZoneData.Places(LocalClock.Version).ToLookup(each => each.CountryCode);
@@ -33,6 +34,13 @@ public static class TimeZones
     /// <summary>Explains that a name is unknown, and suggests the likely zone.</summary>
     public static string WhyNot(string name)
     {
+        if (OffsetForm().Match(name) is { Success: true, Groups: var parts })
+        {
+            string minutes = parts[3].Success ? parts[3].Value : "00";
+            return $"'{name}' is not an IANA time zone; use a name such as America/Bahia, or "
+                + $"UTC{parts[1]}{parts[2].Value.PadLeft(2, '0')}:{minutes} for a fixed offset";
+        }
+
         string typed = name.Trim().Replace(' ', '_');
         string city = typed[(typed.LastIndexOf('/') + 1)..];
         string? likelyCity = Spelling.Nearest(city, s_ofCity.Select(each => each.Key));
@@ -54,4 +62,7 @@ public static class TimeZones
         .MinBy(each => new GeoPoint(
             (int)(each.Latitude * 1_000_000), (int)(each.Longitude * 1_000_000)).DistanceM(at))
         ?.ZoneId;
+
+    [GeneratedRegex(@"^(?i:UTC|GMT)? ?([+-])(0?[0-9]|1[0-4])(?::?([0-5][0-9]))?$")]
+    private static partial Regex OffsetForm();
 }

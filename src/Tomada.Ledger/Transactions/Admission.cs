@@ -89,7 +89,8 @@ public static class Admission
 
         if (!terms.Edition.Reads(content.Body))
         {
-            return $"body: it needs a later edition than the network's, {terms.Edition.Number}";
+            return $"body: this {content.Body.Kind} needs newer ledger rules than the network's "
+                + $"{terms.Edition}; vote for the next edition with 'tomada network upgrade'";
         }
 
         if (transaction.IsSignedWithOthers && !terms.Edition.SignsTogether)

@@ -32,7 +32,7 @@ public sealed record TransactionResult(
     public string Explain() => this switch
     {
         { Outcome: { IsApplied: true } } => $"applied in block {Height}",
-        { Outcome: { } refused } => $"refused: {refused.Code}: {refused.Detail}",
+        { Outcome: { } refused } => $"refused: {refused.Code}: {ReasonMessages.Of(refused)}",
         _ => $"{End}: {Why}",
     };
 }

@@ -8,7 +8,7 @@ namespace Tomada.Settlement.Banks;
 /// <summary>Compares bank entries with the payments on the ledger.</summary>
 public static class BankFindings
 {
-    /// <summary>What the bank's word means for each payment that it names.</summary>
+    /// <summary>Matches the bank's entries with the payments that they name.</summary>
     public static async Task<ImmutableArray<BankFinding>> FindAsync(
         ControlClient control,
         CompanyId company,
@@ -33,7 +33,7 @@ public static class BankFindings
             entry.Reference?.Network == network[..PaymentReference.NetworkDigits];
     }
 
-    /// <summary>What the company says on the ledger then; null: nothing.</summary>
+    /// <summary>Returns the transaction to submit for a finding, if any.</summary>
     public static Body? BodyOf(BankFinding found) => found.Word switch
     {
         BankWord.ToReport => new ReportPayment(
@@ -48,22 +48,23 @@ public static class BankFindings
         Payment? payment = found.Payment;
         return $"{found.Reference}: " + found.Word switch
         {
-            BankWord.ToReport => $"{payment!.Amount} went to {payment.To}",
-            BankWord.ToConfirm => $"{payment!.Amount} came from {payment.From}",
-            BankWord.NotReported => $"{payment!.Amount} came, and {payment.From} has not reported "
-                + "it yet; read the file again when it has",
-            BankWord.KnownBefore => $"{payment!.Amount}, as the ledger knows",
-            BankWord.TooLittle => $"TOO LITTLE: {found.Booked} of {payment!.Amount}; when the rest "
-                + "is booked, give all notifications together",
-            BankWord.TooMuch => $"TOO MUCH: {found.Booked} instead of {payment!.Amount}",
-            BankWord.Twice => $"TWICE: {found.Booked} in all; {found.Booked - payment!.Amount} are "
-                + $"to go back to {payment.From}",
+            BankWord.ToReport => $"paid {payment!.Amount} to {payment.To}",
+            BankWord.ToConfirm => $"received {payment!.Amount} from {payment.From}",
+            BankWord.NotReported => $"received {payment!.Amount}, but {payment.From} has not "
+                + "reported it yet; read this file again after it has",
+            BankWord.KnownBefore => $"{payment!.Amount}, already recorded on the ledger",
+            BankWord.TooLittle => $"UNDERPAID: {found.Booked} of {payment!.Amount}; when the rest "
+                + "is booked, read all notifications together",
+            BankWord.TooMuch => $"OVERPAID: {found.Booked} instead of {payment!.Amount}; the "
+                + $"difference must be refunded to {payment.From}",
+            BankWord.Twice => $"PAID TWICE: {found.Booked} in total; "
+                + $"{found.Booked - payment!.Amount} are to go back to {payment.From}",
             BankWord.WrittenOff => $"WRITTEN OFF: {found.Booked} was booked for a payment that "
                 + "the members wrote off; record it in your own books",
-            BankWord.OtherCurrency =>
-                $"OTHER CURRENCY: {found.Booked} instead of {payment!.Amount}",
-            _ => $"UNKNOWN REFERENCE: {found.Booked}, for no payment between this company and "
-                + "another",
+            BankWord.OtherCurrency => $"WRONG CURRENCY: {found.Booked} instead of "
+                + $"{payment!.Amount}; check the transfer with your bank",
+            _ => $"UNKNOWN REFERENCE: {found.Booked} matches none of your payments; compare the "
+                + "reference with 'tomada company payments'",
         };
     }
 }

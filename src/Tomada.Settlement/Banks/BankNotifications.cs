@@ -50,7 +50,8 @@ public sealed class BankNotifications
                 || !xml.NamespaceURI.StartsWith(NamespaceStart, StringComparison.Ordinal))
             {
                 throw new FormatException(
-                    $"it is no camt.054: its first element is {xml.Name} of '{xml.NamespaceURI}'");
+                    $"not a camt.054 file: the root element is {xml.Name} in the namespace "
+                    + $"'{xml.NamespaceURI}'; ask your bank for camt.054 notifications");
             }
 
             string? message = null;
@@ -126,10 +127,12 @@ public sealed class BankNotifications
         {
             "CRDT" => true,
             "DBIT" => false,
-            _ => throw new FormatException("an entry says neither CRDT nor DBIT"),
+            _ => throw new FormatException(
+                "an entry's CdtDbtInd is neither CRDT nor DBIT; ask your bank for a valid file"),
         };
         Money money = MoneyOf(amount ?? (reference is null ? At(entry, "Amt") : null)
-            ?? throw new FormatException("an entry of several payments lacks their amounts"));
+            ?? throw new FormatException(
+                "a batch entry has no amounts for its payments; ask your bank for the details"));
         // Money that comes back lessens what went, and the other way round.
         return new BankEntry(
             reference,
@@ -164,7 +167,8 @@ public sealed class BankNotifications
             }
         }
 
-        throw new FormatException($"'{amount.Value}' is no amount of {currency}");
+        throw new FormatException(
+            $"'{amount.Value}' is not an amount in {currency}; ask your bank for a valid file");
     }
 
     private static string? Text(XElement element, string name) => At(element, name)?.Value.Trim();

@@ -21,7 +21,7 @@ public sealed partial record PaymentAccount(
         .Field(1, "company", x => x.Company, CompanyId.Codec)
         .Field(2, "name", x => x.Name, Codecs.Text(1, 70))
         .Optional(3, "iban", x => x.Iban, Codecs.Text(15, 42).Convert(
-            ParseIban, iban => iban, "an IBAN as BR1500000000000010932840814P2"))
+            ParseIban, iban => iban, "an IBAN such as BR1500000000000010932840814P2"))
         .Optional(4, "number", x => x.Number, Codecs.Text(1, 34))
         .Optional(5, "bic", x => x.Bic, Codecs.Text(8, 11).Convert(
             ParseBic, bic => bic, "a BIC of 8 or 11 letters and digits"))
@@ -32,12 +32,12 @@ public sealed partial record PaymentAccount(
         string iban = text.Replace(" ", "", StringComparison.Ordinal);
         return IbanForm().IsMatch(iban) && Remainder(iban[4..] + iban[..4]) == 1
             ? iban
-            : throw new FormatException($"'{text}' is no IBAN; is a digit wrong?");
+            : throw new FormatException($"'{text}' is not a valid IBAN; check its digits.");
     }
 
     private static string ParseBic(string text) => BicForm().IsMatch(text)
         ? text
-        : throw new FormatException($"'{text}' is no BIC.");
+        : throw new FormatException($"'{text}' is not a BIC; use 8 or 11 letters and digits.");
 
     /// <summary>ISO 13616: letters count from 10 on, and the number modulo 97 is 1.</summary>
     private static int Remainder(string text) => text.Aggregate(0, (rest, letter) =>
@@ -73,7 +73,7 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
         if (!file.Exists)
         {
             throw UserException.Configuration(
-                $"{file} is not there. Write the accounts into it, your own too: "
+                $"{file} does not exist. Create it with your own account and those of your payees: "
                 + """{"accounts": [{"company": "br-aaa", "name": "Aratu", "iban": "BR…"}]}""");
         }
 
@@ -103,5 +103,5 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
         Accounts.FirstOrDefault(each => each.Company == company && each.Currency == currency)
         ?? Accounts.FirstOrDefault(each => each.Company == company && each.Currency is null)
         ?? throw UserException.Configuration(
-            $"the accounts have none of {company} for {currency}");
+            $"there is no account of {company} for {currency}; add one to the accounts file");
 }

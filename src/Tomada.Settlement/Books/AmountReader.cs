@@ -34,8 +34,8 @@ public sealed partial class AmountReader(DecimalMark mark)
             {
                 throw new FormatException(
                     $"line {before.Row.Line} has '{before.Row.Amount}' and line {row.Line} "
-                    + $"'{row.Amount}': their decimals begin with different marks. Write all "
-                    + "amounts alike");
+                    + $"'{row.Amount}': their decimal separators differ; use the same one for all "
+                    + "amounts");
             }
 
             known ??= found is { } first ? (first, row) : null;
@@ -43,8 +43,8 @@ public sealed partial class AmountReader(DecimalMark mark)
 
         return known is null && unclear is not null
             ? throw new FormatException(
-                $"line {unclear.Line}: '{unclear.Amount}' may be a thousand or a fraction; say "
-                + "which: --decimal comma or --decimal point")
+                $"line {unclear.Line}: '{unclear.Amount}' could have a decimal or a thousands "
+                + "separator; add --decimal comma or --decimal point")
             : new AmountReader(known?.Mark ?? DecimalMark.Point);
     }
 
@@ -62,7 +62,8 @@ public sealed partial class AmountReader(DecimalMark mark)
                 CultureInfo.InvariantCulture,
                 out decimal amount))
         {
-            throw new FormatException($"line {row.Line}: '{row.Amount}' is no amount");
+            throw new FormatException(
+                $"line {row.Line}: '{row.Amount}' is not an amount; write it like 12.50");
         }
 
         return row.Amount.AsSpan().ContainsAny('-', '\u2212', '(') ? -amount : amount;

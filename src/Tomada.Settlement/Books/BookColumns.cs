@@ -35,8 +35,8 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
     public string Missing => string.Join(" and ", new[] { Id, Amount }.Select(
         each => named.TryGetValue(each, out string? name) ? $"'{name}'" : each switch
         {
-            Id => "a session (session, cdr, sessão, id)",
-            _ => "an amount (total, amount, valor)",
+            Id => "an ID column (session, cdr, sessão, id)",
+            _ => "an amount column (total, amount, valor)",
         }));
 
     /// <summary>Reads <c>id=NAME</c>.</summary>
@@ -45,7 +45,7 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
         text.Split('=', 2) is [var what, { Length: > 0 } name] && s_usual.ContainsKey(what)
             ? new(what, name)
             : throw new FormatException(
-                $"'{text}' names no column: id=NAME, amount=NAME or currency=NAME");
+                $"'{text}' is not a column mapping; use id=NAME, amount=NAME or currency=NAME");
 
     /// <summary>Where they are; null when the row does not name them.</summary>
     public ColumnPlaces? Find(string[] row)

@@ -63,9 +63,9 @@ public static class BooksFile
 
         string first = text.Split('\n').FirstOrDefault(each => each.Trim().Length > 0, "").Trim();
         throw new FormatException(
-            $"none of the first {TitleRowsMax} rows names {columns.Missing}. The first is "
-            + $"'{(first.Length > 100 ? first[..100] + "…" : first)}'; say what the columns are "
-            + "called: --column id=NAME --column amount=NAME");
+            $"none of the first {TitleRowsMax} rows has {columns.Missing}. The first row is "
+            + $"'{(first.Length > 100 ? first[..100] + "…" : first)}'; name the columns "
+            + "with --column id=NAME --column amount=NAME");
     }
 
     private static BookedRows? Read(string text, string separator, BookColumns columns)
@@ -91,8 +91,8 @@ public static class BooksFile
         catch (MaxFieldSizeException)
         {
             throw new FormatException(
-                $"line {rows.RawRow} has a text of more than {FieldMax} characters; is a quote "
-                + "left open there?");
+                $"line {rows.RawRow} has a field of more than {FieldMax} characters; check for an "
+                + "unclosed quote");
         }
 
         return null;
@@ -111,7 +111,7 @@ public static class BooksFile
                 found.Add(found.Count < RowsMax
                     ? new BookedRow(rows.RawRow, id, amount, Field(places.Currency))
                     : throw new FormatException(
-                        $"it has more than the {RowsMax} rows allowed; take one period alone"));
+                        $"the file has more than {RowsMax} rows; export only one period"));
             }
             else if (amount.Length > 0)
             {

@@ -77,7 +77,7 @@ public sealed class Statement
             if (Read(page.GetProperty("period"), Period.Codec).Until != Period.Until)
             {
                 throw UserException.Failed(
-                    $"period {Period.Number} was closed meanwhile; ask again");
+                    $"period {Period.Number} was closed during the export; run the command again");
             }
         }
     }
@@ -97,10 +97,10 @@ public sealed class Statement
             if (lines != ledger)
             {
                 throw UserException.Failed(
-                    $"this node knows lines for {lines} of period {Period.Number}, and the "
-                    + $"ledger's position is {ledger}: a part of its past is missing here, or of "
-                    + "an open period there is more than one closing takes. Ask a member that "
-                    + $"keeps everything for --company {Company}, or again later");
+                    $"the lines of period {Period.Number} add up to {lines}, but the ledger's "
+                    + $"position is {ledger}. Either this node has pruned some of them, or the "
+                    + "open period has more than one closing can net. Try again later, or ask a "
+                    + $"member that keeps all blocks to export it with --company {Company}");
             }
         }
     }
@@ -123,5 +123,6 @@ public sealed class Statement
     private static T Read<T>(JsonElement json, Codec<T> codec) =>
         codec.TryReadJson(json, out T? value, out string? why)
             ? value
-            : throw UserException.Failed($"the node is of another version: {why}");
+            : throw UserException.Failed(
+                $"cannot read the node's response ({why}); use the same version as the node");
 }

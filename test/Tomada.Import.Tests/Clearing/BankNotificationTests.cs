@@ -97,7 +97,7 @@ public class BankNotificationTests
     }
 
     [Theory]
-    [InlineData("<a/>", "it is no camt.054")]
+    [InlineData("<a/>", "not a camt.054 file")]
     [InlineData("no xml", "line 1")]
     [InlineData("<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>", "DTD")]
     public void Another_file_is_refused(string text, string why)
@@ -108,8 +108,8 @@ public class BankNotificationTests
     }
 
     [Theory]
-    [InlineData("1.234,00", "is no amount of BRL")]
-    [InlineData("0.005", "is no amount of BRL")]
+    [InlineData("1.234,00", "is not an amount in BRL")]
+    [InlineData("0.005", "is not an amount in BRL")]
     public void A_file_with_a_wrong_amount_adds_nothing(string amount, string why)
     {
         BankNotifications bank = new();

@@ -76,7 +76,7 @@ public class CreditTransferTests
     }
 
     [Theory]
-    [InlineData("DE89370400440532013000", "DE89370400440532013001", "is a digit wrong?")]
+    [InlineData("DE89370400440532013000", "DE89370400440532013001", "check its digits")]
     [InlineData("\"number\": \"12\"", "\"bic\": \"BRASBRRJ\"", "needs either an iban or a number")]
     [InlineData("\"number\": \"12\"", "\"numbr\": \"12\"", "numbr")]
     [InlineData("\"accounts\"", "accounts", "accounts.json: ")]
@@ -93,7 +93,7 @@ public class CreditTransferTests
     {
         UserException refused = Assert.Throws<UserException>(
             () => Load(Accounts).Of(CompanyId.Parse("br-zzz"), Currency.Brl));
-        Assert.Contains("none of br-zzz for BRL", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("no account of br-zzz for BRL", refused.Message, StringComparison.Ordinal);
     }
 
     private static CreditTransfer Transfer(int number, string to, Money amount) => new(

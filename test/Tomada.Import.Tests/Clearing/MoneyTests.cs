@@ -1,5 +1,8 @@
 using System.Text.Json;
 using Tomada.Cli.Clearing;
+using Tomada.Cli.Publish;
+using Tomada.Common;
+using Tomada.Primitives;
 
 namespace Tomada.Import.Tests.Clearing;
 
@@ -37,14 +40,20 @@ public class MoneyTests
         string[] lines = Lines(Released + Newer);
         Assert.Equal(
             [
-                "forecast for the period's end at 2026-12-31T00:00:00.000Z, with that and with the "
-                + "cars that charge now:",
-                "  br-aaa owes 7.00 BRL",
+                "Forecast, including unaccepted CDRs and sessions in progress:",
+                "  Aratu (br-aaa) owes 7.00 BRL",
                 "  br-bbb is owed 7.00 BRL",
-                "period 3, payment 1: br-aaa pays br-bbb 12.00 BRL; not paid yet; OVERDUE since "
-                + "2026-12-04T00:00:00.000Z",
+                "",
+                "Open payments:",
+                "  TOMADA-0123abcd-3-1: Aratu (br-aaa) pays br-bbb 12.00 BRL",
+                "    Not reported as paid yet.",
+                $"    OVERDUE since {s_due}.",
             ],
-            lines[^4..]);
+            lines[^8..]);
+        Assert.Contains(
+            $"ends at {Display.Time(Timestamp.Parse("2026-12-31T00:00:00.000Z"))}",
+            lines[0],
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,16 +66,21 @@ public class MoneyTests
             """);
         Assert.Equal(
             [
-                $"dispute about {Session}: br-aaa admits 3.00 BRL of 12.00 BRL; br-bbb answers "
-                + "until 2026-12-04T00:00:00.000Z, or credits it by its silence",
-                "br-aaa owes br-bbb 4200.50 BRL, holds included; it may owe 5000.00 BRL",
+                "  aaaaaaaaaaaa/1/1: Aratu (br-aaa) admits 3.00 BRL of 12.00 BRL",
+                "    Reason: less-energy.",
+                $"    br-bbb must credit or uphold the charge by {s_due}.",
+                "",
+                "Credit limits (amounts include reservations):",
+                "  Aratu (br-aaa) owes br-bbb 4200.50 BRL of at most 5000.00 BRL",
             ],
-            lines[^2..]);
-        Assert.EndsWith(
-            "the other members vote until 2026-12-04T00:00:00.000Z, or the charge stands",
-            Lines(Released + Open("AWAITS_VOTES"))[^1],
-            StringComparison.Ordinal);
+            lines[^6..]);
+        Assert.Equal(
+            $"    The other members can vote until {s_due}. Without a decision, the charge stands.",
+            Lines(Released + Open("AWAITS_VOTES"))[^1]);
     }
+
+    private static readonly string s_due =
+        Display.Time(Timestamp.Parse("2026-12-04T00:00:00.000Z"));
 
     private static readonly string Session = $"{new string('a', 64)}/1/1";
 
@@ -81,10 +95,12 @@ public class MoneyTests
         """;
 
     [Fact]
-    public void A_node_of_an_earlier_release_is_understood() => Assert.EndsWith(
-        "br-aaa pays br-bbb 12.00 BRL; not paid yet",
-        Lines(Released)[^1],
-        StringComparison.Ordinal);
+    public void A_node_of_an_earlier_release_is_understood() => Assert.Equal(
+        [
+            "  TOMADA-0123abcd-3-1: Aratu (br-aaa) pays br-bbb 12.00 BRL",
+            "    Not reported as paid yet.",
+        ],
+        Lines(Released)[^2..]);
 
     [Fact]
     public void A_payment_that_was_found_unpaid_shows_the_denial_and_the_votes()
@@ -98,16 +114,19 @@ public class MoneyTests
               "votes": [{"company": "br-ccc", "isPaid": false}]} }]
             """;
 
-        Assert.EndsWith(
-            "br-aaa reported it, but it was found unpaid and counts as overdue; the creditor "
-                + "denies that it was paid; br-ccc voted not paid",
-            Lines(found + open)[^1],
-            StringComparison.Ordinal);
+        Assert.Equal(
+            [
+                "    Reported as paid, but found unpaid. It counts as overdue.",
+                "    br-bbb denies that it was paid.",
+                "    br-ccc voted unpaid.",
+            ],
+            Lines(found + open)[^3..]);
     }
 
     private static string[] Lines(string fields)
     {
         using JsonDocument money = JsonDocument.Parse($"{{{fields}}}");
-        return [.. MoneyCommand.Lines(money.RootElement)];
+        CompanyNames names = new(new Dictionary<string, string> { ["br-aaa"] = "Aratu" });
+        return [.. MoneyCommand.Lines(new MoneyView(money.RootElement), "0123abcd", names)];
     }
 }

@@ -87,14 +87,14 @@ public class ReconcileTests
         string text = string.Join(
             '\n', ReconcileCommand.Lines(found, "books.csv", new BookedRows([], [])));
         Assert.Contains(
-            "books.csv has 38.25 BRL + missing 5.40 - not on the ledger 7.25 + other amounts -1.00"
+            "books.csv has 38.25 BRL + missing 5.40 - not on the ledger 7.25 + differences -1.00"
             + " - booked twice 5.00 = 30.40 BRL on the ledger",
             text,
             StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("1,234", null, "may be a thousand or a fraction")]
+    [InlineData("1,234", null, "a decimal or a thousands separator")]
     [InlineData("1,234", DecimalMark.Point, "1234")]
     [InlineData("1.234,5", null, "1234.5")]
     [InlineData("1 234.5", null, "1234.5")]
@@ -102,9 +102,9 @@ public class ReconcileTests
     [InlineData("0,125", null, "0.125")]
     [InlineData("1.234.567", null, "1234567")]
     [InlineData("(12,50)", null, "-12.50")]
-    [InlineData("12.34.5", null, "is no amount")]
-    [InlineData("12a3", null, "is no amount")]
-    [InlineData("", null, "is no amount")]
+    [InlineData("12.34.5", null, "is not an amount")]
+    [InlineData("12a3", null, "is not an amount")]
+    [InlineData("", null, "is not an amount")]
     public void An_amount_is_read_or_refused_and_never_guessed(
         string typed, object? mark, string expected)
     {
@@ -126,11 +126,11 @@ public class ReconcileTests
 
     [Theory]
     [InlineData("session;total\nx;1,50\nx;1.50", "line 2 has '1,50' and line 3 '1.50'")]
-    [InlineData("a;b\n1;2", "none of the first 20 rows names a session")]
-    [InlineData("session;total\nx;1,50", "in which currency is '1,50'")]
-    [InlineData("session;total;currency\nx;1,50;JPY", "is no amount of JPY, which has 0 decimals")]
-    [InlineData("session;total;currency\nx;99999999999999999999,5;BRL", "is more than the")]
-    [InlineData("session;total;currency\nx;1,50;Real", "'Real' is no currency")]
+    [InlineData("a;b\n1;2", "none of the first 20 rows has an ID column")]
+    [InlineData("session;total\nx;1,50", "the currency of '1,50' is unknown")]
+    [InlineData("session;total;currency\nx;1,50;JPY", "has too many decimals; JPY has 0")]
+    [InlineData("session;total;currency\nx;99999999999999999999,5;BRL", "is above the limit")]
+    [InlineData("session;total;currency\nx;1,50;Real", "'Real' is not a currency")]
     public async Task A_file_that_cannot_be_read_says_where_and_why(string file, string why)
     {
         FormatException refused = await Assert.ThrowsAsync<FormatException>(

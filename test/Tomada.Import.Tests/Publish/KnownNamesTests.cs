@@ -15,6 +15,8 @@ public class KnownNamesTests
     [InlineData("Brasil/Recife", "did you mean America/Recife?")]
     [InlineData("Lisboa", "did you mean Europe/Lisbon?")]
     [InlineData("Mars/Olympus", "use a name such as America/Bahia")]
+    [InlineData("UTC-3", "use a name such as America/Bahia, or UTC-03:00 for a fixed offset")]
+    [InlineData("GMT+530", "use a name such as America/Bahia, or UTC+05:30 for a fixed offset")]
     [InlineData("/", "use a name such as America/Bahia")]
     public void An_unknown_zone_gets_a_suggestion(string zone, string advice) => Assert.Equal(
         $"file.json: timeZone: '{zone}' is not an IANA time zone; {advice}",
@@ -30,7 +32,10 @@ public class KnownNamesTests
 
     [Fact]
     public void Known_names_pass() => Assert.All<Body>(
-        [Location("America/Bahia"), Location("UTC"), Location("UTC+05:30"), Tariff("JPY")],
+        [
+            Location("America/Bahia"), Location("UTC"), Location("UTC+05:30"),
+            Location("UTC-03:00"), Tariff("JPY"),
+        ],
         each => Content.RequireKnownNames(each, "file.json"));
 
     private static string Rejection(Body body) => Assert.Throws<UserException>(

@@ -24,7 +24,7 @@ public class OcpiTariffContentTests
     }
 
     [Theory]
-    [InlineData("party_id", "BBB", "this is br-aaa")]
+    [InlineData("party_id", "BBB", "you are br-aaa")]
     [InlineData("end_date_time", "2099-01-01T00:00:00Z", "end_date_time")]
     [InlineData("start_date_time", "2099-01-01T00:00:00Z", "start_date_time")]
     [InlineData("type", "AD_HOC_PAYMENT", "AD_HOC_PAYMENT")]

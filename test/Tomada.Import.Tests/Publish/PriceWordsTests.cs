@@ -47,7 +47,7 @@ public class PriceWordsTests
             Simple("far", "EUR", 590_000),
         ];
         Assert.Equal(
-            "R$ 20.90 / kWh is far from what is usual in this network, R$ 2.09 / kWh",
+            "R$ 20.90 / kWh is far from the usual price in this network, R$ 2.09 / kWh",
             Doubt(20_900_000));
         Assert.NotNull(Doubt(209_000));
         Assert.Null(Doubt(20_890_000));

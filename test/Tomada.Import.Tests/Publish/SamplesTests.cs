@@ -16,7 +16,7 @@ public class SamplesTests
 
     private static readonly (string Kind, Func<byte[], string?> WhyNot)[] s_readers =
     [
-        ("site", content => WhyNot(content, PutLocation.Codec)),
+        ("location", content => WhyNot(content, PutLocation.Codec)),
         ("tariff", content => OcpiTariffContent.Read(
             content, "tariff.json", CompanyId.Parse("br-xyz")) is null ? "nothing" : null),
         ("stations", content => WhyNot(content, FleetConfig.Codec)),

@@ -40,4 +40,33 @@ public class ReasonTests
         Assert.Equal(
             "trecho 2: a tarifa de br-bbb/evse-1 é agora ab12", ReasonSentences.Portuguese(reason));
     }
+
+    [Fact]
+    public void Every_reason_has_a_display_message_that_uses_only_its_own_values() =>
+        Assert.All(Codes, code =>
+        {
+            string message = ReasonMessages.Template(code);
+            Assert.Empty(
+                Reason.Names(message).Except(Reason.Names(ReasonSentences.FormOf(code).Text)));
+            Assert.EndsWith(".", message, StringComparison.Ordinal);
+        });
+
+    [Fact]
+    public void A_rejection_of_edition_1_has_the_same_display_message() => Assert.All(
+        FirstEdition.Forms.Keys, code =>
+        {
+            IEnumerable<string> names = Reason.Names(FirstEdition.Forms[code].Text);
+            Outcome outcome = Outcome.Refused(code, [.. names.Select(name => (ReasonValue)name)]);
+            Assert.Equal(ReasonMessages.Of(outcome), ReasonMessages.Of(outcome.InFirstWords()));
+        });
+
+    [Fact]
+    public void An_unknown_text_of_edition_1_is_shown_as_it_is() =>
+        Assert.Equal("odd", ReasonMessages.Of(Outcome.Refused(OutcomeCode.NotFound, "odd")));
+
+    [Fact]
+    public void A_display_message_shows_states_as_words() => Assert.StartsWith(
+        "The payment is written off, and this step needs a payment that is open.",
+        ReasonMessages.Of(Outcome.Refused(ReasonCode.PaymentInOtherState, "WrittenOff", "Open")),
+        StringComparison.Ordinal);
 }

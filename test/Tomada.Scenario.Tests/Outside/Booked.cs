@@ -16,8 +16,8 @@ internal static class Booked
             stop, "company", "cdrs", "--with", owner.Id, "--until", "2000-01-01", "--csv", "-");
         Assert.Single(one.Output.Trim().Split('\n'));
         Ended money = await home.RunAsync(stop, "company", "money");
-        Assert.Contains($"{home.Id} owes", money.Output, StringComparison.Ordinal);
-        Assert.Contains($"{home.Id} would pay", money.Output, StringComparison.Ordinal);
+        Assert.Contains($"({home.Id}) owes", money.Output, StringComparison.Ordinal);
+        Assert.Contains($"({home.Id}) would pay", money.Output, StringComparison.Ordinal);
         Ended journey = await home.RunAsync(stop, "trip", "journey", "scripted");
         Assert.Contains($"trip {trip}: COMPLETED", journey.Output, StringComparison.Ordinal);
         Assert.Contains("paid: ", journey.Output, StringComparison.Ordinal);

@@ -100,9 +100,9 @@ internal static class BrokenStop
         };
         await network.C.PublishAsync("DisputeCdr", dispute, stop);
         await network.SettledAsync(stop);
-        await FailedAsync(network.B, open, "not sealed for this company", stop);
+        await FailedAsync(network.B, open, "not sealed for your current", stop);
         Assert.Contains(
-            $"what {network.C.Id} named", await PassedAsync(network.A, open, stop),
+            $"that {network.C.Id} recorded", await PassedAsync(network.A, open, stop),
             StringComparison.Ordinal);
         Assert.Equal(shown, await File.ReadAllBytesAsync(read, stop));
 

@@ -22,7 +22,7 @@ internal static class ClosedBooks
             period["debts"]!.AsArray().Select(each => Words(each!)));
         string open = await PassedAsync(home, ["company", "payments", "1"], stop);
         Assert.All(payments, each => Assert.Contains(Sum(each), open, StringComparison.Ordinal));
-        Assert.Contains("open payments: 2", open, StringComparison.Ordinal);
+        Assert.Contains("2 open payments", open, StringComparison.Ordinal);
 
         string file = Path.Combine(network.NewFolder(), "statement.csv");
         await PassedAsync(home, ["company", "statement", "1", "--out", file], stop);
@@ -67,12 +67,14 @@ internal static class ClosedBooks
         string[] reconcile = ["company", "reconcile", "1", file];
         await File.WriteAllLinesAsync(file, books, stop);
         Assert.Contains(
-            "nothing differs", await PassedAsync(home, reconcile, stop), StringComparison.Ordinal);
+            "The books match",
+            await PassedAsync(home, reconcile, stop),
+            StringComparison.Ordinal);
 
         await File.WriteAllLinesAsync(file, books[..^1], stop);
         Ended lacking = await home.RunAsync(stop, reconcile);
         Assert.True(lacking.ExitCode == 1, lacking.ToString());
-        Assert.Matches($@"missing in statement.csv \(1\):\s+{owed[^1][1]}", lacking.Output);
+        Assert.Matches($@"Missing from statement.csv \(1\):\s+{owed[^1][1]}", lacking.Output);
     }
 
     private static async Task<string> PassedAsync(

@@ -1,0 +1,107 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Tomada.Cli.Publish;
+using Tomada.Ledger;
+
+namespace Tomada.Cli.Clearing;
+
+/// <summary>The option of <c>tomada company set-rules</c> for one network rule.</summary>
+/// <param name="Name">The option.</param>
+/// <param name="Field">The rule's name in JSON. Its ending gives the unit.</param>
+/// <param name="Range">The values that the ledger allows, for people.</param>
+/// <param name="Help">What the rule means.</param>
+internal sealed partial record RuleOption(string Name, string Field, string Range, string Help)
+{
+    private const string Off = "off";
+
+    /// <summary>Every rule except the version and the edition.</summary>
+    public static RuleOption[] All { get; } =
+    [
+        new("--period", "periodMs", "1m to 366d, or off",
+            "The length of a settlement period, after which it closes automatically"),
+        new("--payment-time", "paymentMs", "1m to 90d, or off",
+            "The time from the end of a period until its payments are overdue"),
+        new("--acceptance-time", "acceptanceMs", "1m to 90d",
+            "The time to accept a CDR, to respond to a dispute, and to vote on one"),
+        new("--credit-limit-minor", "creditLimit", "a whole number from 0 to 10^15",
+            "The most that a company can owe, in minor units (cents) of each currency"),
+        new("--break-penalty", "breakPenaltyPermille", "0.1% to 100%, or off",
+            "The penalty for failing to honor a reservation, as a share of its price"),
+        new("--idle-cap", "idleCapPermille", "0.1% to 1000%, or off",
+            "The most that staying after the window can cost, as a share of the price cap"),
+        new("--lead-time", "leadMs", "0s to 1d",
+            "How long before a reservation window the EVSE shows RESERVED"),
+        new("--grid", "gridMs", "1m to 1h",
+            "Reservation windows start and end on multiples of this time"),
+        new("--horizon", "horizonMs", "1d to 366d",
+            "How far ahead a reservation window can end"),
+        new("--decision-time", "decisionMaxMs", "1s to 1h",
+            "The longest time that a trip can give CPOs to accept its legs"),
+        new("--session-grace", "sessionGraceMs", "1m to 30d",
+            "How long after its window a session can still reach the ledger"),
+        new("--validity", "validityMaxMs", "1m to 1d",
+            "The longest time that a transaction can stay valid"),
+        new("--clock-factor", "clockFactor", "1 to 7200",
+            "The speed of the ledger clock in a simulated network"),
+    ];
+
+    private bool IsDuration => Field.EndsWith("Ms", StringComparison.Ordinal);
+
+    private bool IsShare => Field.EndsWith("Permille", StringComparison.Ordinal);
+
+    /// <summary>Returns the rule's value as it is typed.</summary>
+    public string Show(Rules rules) => (long?)JsonOf(rules)[Field] switch
+    {
+        null => Off,
+        { } ms when IsDuration => Typed.Duration(ms),
+        { } permille when IsShare =>
+            string.Create(CultureInfo.InvariantCulture, $"{permille / 10m:0.#}%"),
+        { } number => number.ToString(CultureInfo.InvariantCulture),
+    };
+
+    /// <summary>Returns the rules with this one changed. The ledger's codec checks the range.
+    /// </summary>
+    public Rules Apply(Rules rules, string text)
+    {
+        JsonObject json = JsonOf(rules);
+        json.Remove(Field);
+        if (text != Off)
+        {
+            json[Field] = Parse(text);
+        }
+
+        using JsonDocument changed = JsonDocument.Parse(json.ToJsonString());
+        return Rules.Codec.TryReadJson(changed.RootElement, out Rules? result, out _)
+            ? result
+            : throw NotAllowed(text);
+    }
+
+    private static JsonObject JsonOf(Rules rules) =>
+        JsonNode.Parse(Rules.Codec.EncodeJson(rules))!.AsObject();
+
+    private long Parse(string text)
+    {
+        if (IsDuration)
+        {
+            return Typed.Duration(Name, text);
+        }
+
+        if (IsShare && ShareForm().IsMatch(text))
+        {
+            return (long)(decimal.Parse(text.AsSpan()[..^1], CultureInfo.InvariantCulture) * 10);
+        }
+
+        return !IsShare
+            && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number)
+            ? number
+            : throw NotAllowed(text);
+    }
+
+    private Exception NotAllowed(string text) =>
+        Typed.Error($"{Name}: '{text}' is not allowed; use {Range}");
+
+    [GeneratedRegex(@"^[0-9]{1,4}(\.[0-9])?%\z")]
+    private static partial Regex ShareForm();
+}

@@ -1,0 +1,177 @@
+using System.CommandLine;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Cli.Publish;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Cli.Clearing;
+
+/// <summary><c>tomada company set-rules</c>: shows the network rules and votes on them.</summary>
+internal static class RulesCommand
+{
+    private const string Help =
+        """
+        Show the network rules, or vote to change them.
+
+        Without options, it shows the current rules and the open votes. With options, it votes for
+        the current rules with those changes. They take effect when a quorum of members has voted
+        for exactly the same rules. Each member has one vote, so a new vote replaces your earlier
+        one. To raise the edition, use 'tomada network upgrade'.
+
+        A duration is a whole number with the unit s, m, h or d. A rule that you omit keeps its
+        current value.
+
+        Examples:
+          tomada company set-rules --data aratu
+          tomada company set-rules --period 1d --payment-time 5d --data aratu
+        """;
+
+    public static Command Create()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Argument<string?> file = new("file")
+        {
+            Description = "A JSON file with all rules, instead of options; - reads standard input.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        Command command = new("set-rules", Help) { file, data };
+        foreach (RuleOption rule in RuleOption.All)
+        {
+            command.Add(new Option<string?>(rule.Name)
+            {
+                Description = $"{rule.Help}: {rule.Range}.",
+                HelpName = "value",
+            });
+        }
+
+        command.SetAction((parsed, stop) =>
+            RunAsync(parsed, parsed.GetValue(file), parsed.GetRequiredValue(data).FullName, stop));
+        return command;
+    }
+
+    private static async Task<int> RunAsync(
+        ParseResult parsed, string? file, string folder, CancellationToken stop)
+    {
+        RuleOption[] given =
+            [.. RuleOption.All.Where(each => parsed.GetValue<string?>(each.Name) is not null)];
+        if (file is not null && given.Length > 0)
+        {
+            throw Typed.Error($"use either the file '{file}' or options such as {given[0].Name}");
+        }
+
+        SetRules? vote = file is null
+            ? null
+            : Content.Read(file, content => Content.Read(content, file, SetRules.Codec));
+        using ControlClient control = ControlClient.Open(folder);
+        CompanyNode node = await CompanyNode.ReadAsync(control, stop);
+        if (vote is null)
+        {
+            Poll poll = await Poll.ReadAsync(node);
+            if (given.Length == 0)
+            {
+                Screen.Write(string.Join('\n', Show(poll, node.Names)));
+                return ExitCodes.Passed;
+            }
+
+            Rules asked = given.Aggregate(
+                poll.Current,
+                (rules, each) => each.Apply(rules, parsed.GetValue<string>(each.Name)!));
+            // A vote for unchanged rules is how a member withdraws its earlier vote.
+            if (asked == poll.Current && !poll.Open.Any(each => each.Voters.Contains(node.Self)))
+            {
+                Console.WriteLine("The rules already have these values, so no vote is needed.");
+                return ExitCodes.Passed;
+            }
+
+            vote = new SetRules(asked with { Version = asked.Version + 1, Edition = null });
+        }
+
+        return await Content.SubmitAsync(
+            control, vote, () => DescribeAsync(vote.Rules, node), stop);
+    }
+
+    private static IEnumerable<string> Show(Poll poll, CompanyNames names)
+    {
+        yield return
+            $"Network rules, version {poll.Current.Version} ({Edition.Of(poll.Current)}):";
+        int width = RuleOption.All.Max(each => each.Name.Length);
+        foreach (RuleOption rule in RuleOption.All)
+        {
+            yield return $"  {rule.Name.PadRight(width)}  {rule.Show(poll.Current)}";
+        }
+
+        yield return "";
+        Proposal[] open = [.. poll.Open.Where(each => Changes(poll.Current, each.Rules) != "")];
+        yield return open.Length == 0 ? "There are no open votes." : "Open votes:";
+        foreach ((Rules rules, CompanyId[] voters) in open)
+        {
+            yield return $"  {names.List(voters)} voted for {Changes(poll.Current, rules)}.";
+            yield return $"    {HowToAgree(poll, rules, voters.Length)}"
+                .Replace("\n", "\n    ", StringComparison.Ordinal);
+        }
+    }
+
+    private static async Task<string> DescribeAsync(Rules asked, CompanyNode node)
+    {
+        Poll poll = await Poll.ReadAsync(node);
+        if (poll.Open.FirstOrDefault(each => each.Voters.Contains(node.Self)) is not { } own)
+        {
+            return $"Your vote completed the quorum. Version {asked.Version} of the rules is now "
+                + "in force.";
+        }
+
+        string changes = Changes(poll.Current, own.Rules);
+        return changes == ""
+            ? "You voted to keep the current rules. This replaces your earlier vote."
+            : $"You voted for {changes}.\n{HowToAgree(poll, own.Rules, own.Voters.Length)}";
+    }
+
+    private static string Changes(Rules current, Rules asked) => string.Join(", ", [
+        .. Edition.Of(asked) == Edition.Of(current) ? [] : (string[])[$"{Edition.Of(asked)}"],
+        .. from rule in Changed(current, asked)
+           select $"{rule.Name[2..]} {rule.Show(asked)} (now {rule.Show(current)})",
+    ]);
+
+    private static string HowToAgree(Poll poll, Rules asked, int votes)
+    {
+        string missing = VoteOptions.MoreNeeded(poll.VotesNeeded - votes);
+        string options = string.Join(
+            ' ', Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)}"));
+        if (Edition.Of(asked) == Edition.Of(poll.Current))
+        {
+            return $"{missing} To cast the same vote, run:\n"
+                + $"  tomada company set-rules {options} --data DIR";
+        }
+
+        return options == ""
+            ? $"{missing} To cast the same vote, run:\n  tomada network upgrade --data DIR"
+            : $"{missing} To cast the same vote, submit the same JSON file.";
+    }
+
+    private static IEnumerable<RuleOption> Changed(Rules current, Rules asked) =>
+        RuleOption.All.Where(each => each.Show(asked) != each.Show(current));
+
+    private sealed record Proposal(Rules Rules, CompanyId[] Voters);
+
+    private sealed record Poll(Rules Current, int VotesNeeded, Proposal[] Open)
+    {
+        public static async Task<Poll> ReadAsync(CompanyNode node)
+        {
+            JsonElement json = await node.Control.RulesAsync(node.Stop);
+            return new Poll(
+                RulesOf(json),
+                json.GetProperty("votesNeeded").GetInt32(),
+                [
+                    .. from each in json.GetProperty("asked").EnumerateArray()
+                       let voters = each.GetProperty("votes").EnumerateArray()
+                           .Select(voter => CompanyNode.Read(voter, CompanyId.Codec))
+                       select new Proposal(RulesOf(each), [.. voters]),
+                ]);
+        }
+
+        private static Rules RulesOf(JsonElement json) =>
+            CompanyNode.Read(json.GetProperty("rules"), Rules.Codec);
+    }
+}
