@@ -8,7 +8,7 @@ public class SharedCodeTests
 {
     [Theory]
     // The listed files rename files that already exist: keys, databases and damaged files.
-    [InlineData("AtomicFile", @"File\.(Move|Replace)\(", "NodeKeys", "Salvage", "CarMemory")]
+    [InlineData("AtomicFile", @"\bFile\.(Move|Replace)\(", "NodeKeys", "Salvage", "CarMemory")]
     [InlineData("Csv", @"""\\""\\""""|\},\{.*\\r\\n")]
     [InlineData("TokenBucket", @"System\.Threading\.RateLimiting")]
     public void Only_the_shared_helper_does_its_job(
