@@ -15,6 +15,10 @@ public static class Display
     /// <inheritdoc cref="Time(Timestamp)"/>
     public static string Time(DateTimeOffset time) => Local(time, "yyyy-MM-dd HH:mm");
 
+    /// <summary>Formats a date and time with seconds, such as "2026-12-26 12:25:07".</summary>
+    public static string Second(Timestamp time) =>
+        Local(time.ToDateTimeOffset(), "yyyy-MM-dd HH:mm:ss");
+
     /// <summary>Formats a time of day, such as "12:25".</summary>
     public static string Clock(Timestamp time) => Local(time.ToDateTimeOffset(), "HH:mm");
 

@@ -9,6 +9,8 @@ public static class TextLayout
     /// <summary>The width of output that goes to a file or a pipe.</summary>
     public const int Columns = 100;
 
+    private const string Hanging = "   ";
+
     /// <summary>Returns the console. Redirected output has no width, so it gets one.</summary>
     public static IAnsiConsole OpenConsole()
     {
@@ -18,6 +20,18 @@ public static class TextLayout
         }
 
         return AnsiConsole.Console;
+    }
+
+    /// <summary>Prints a text, and indents the lines that continue it.</summary>
+    public static void WriteLine(string text)
+    {
+        string indent = text[..^text.TrimStart().Length];
+        string start = indent;
+        foreach (string line in Wrap(text.TrimStart(), Columns - indent.Length - Hanging.Length))
+        {
+            Console.Out.WriteLine(start + line);
+            start = indent + Hanging;
+        }
     }
 
     /// <summary>Breaks a text at spaces. A longer word, such as a path, stays whole.</summary>

@@ -125,7 +125,7 @@ public static class Texts
         catch (Exception unreadable) when (unreadable
             is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw UserException.Configuration($"{file}: {unreadable.Message}");
+            throw UserException.Configuration($"Cannot read {file}: {unreadable.Message}");
         }
     }
 }

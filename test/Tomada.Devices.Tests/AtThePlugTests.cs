@@ -71,7 +71,7 @@ public sealed class AtThePlugTests
     private static CarGrammar Commands(TripWorld world)
     {
         // With its energy named, a charge reads nothing of the car's file.
-        CarShell shell = new(null!, world.Car, new KeptVoice(), isScript: false);
+        CarShell shell = new(null!, world.Car, new RecordedOutput(), isScript: false);
         return new CarGrammar(() => shell, (_, _) => Task.FromResult<string?>(null));
     }
 }

@@ -80,7 +80,7 @@ public class ChargingTurnTests
         world.Advance(TimeSpan.FromMinutes(61) + late);
         DriveFailedException refused =
             await Assert.ThrowsAsync<DriveFailedException>(() => charging);
-        Assert.Contains("the window ended at", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("the reservation ended at", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -24,14 +24,14 @@ public sealed class ToldBeforeTests
         null,
         LocalClock.Version);
 
-    private readonly KeptVoice _voice = new();
+    private readonly RecordedOutput _output = new();
     private int _questions;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(false, "this costs up to", "nothing was taken back")]
-    [InlineData(true, "giving up what it replaces costs up to", "nothing was replaced")]
+    [InlineData(false, "Canceling costs up to", "Nothing was canceled.")]
+    [InlineData(true, "Canceling the replaced stops costs up to", "Nothing was replaced.")]
     public async Task A_late_change_names_its_fee_and_happens_only_after_a_yes(
         bool isInstead, string told, string declined)
     {
@@ -41,7 +41,7 @@ public sealed class ToldBeforeTests
 
         CarResult no = await RunAsync(world, isInstead, "no");
 
-        Assert.Equal($"{told} {new Money(300, Currency.Brl)}", Assert.Single(_voice.Shown));
+        Assert.Equal($"{told} {new Money(300, Currency.Brl)}.", Assert.Single(_output.Shown));
         Assert.Equal((false, declined), (no.Ok, no.Why));
         Leg kept = Assert.Single(Assert.Single(world.Ledger.State.Trips.Values).Legs);
         Assert.Equal((LegState.Confirmed, null), (kept.State, kept.GivenUpAt));
@@ -90,7 +90,7 @@ public sealed class ToldBeforeTests
     private Task<CarResult> RunAsync(TripWorld world, bool isInstead, string answer)
     {
         // These commands read nothing of the car's file.
-        CarShell shell = new(null!, world.Car, _voice, isScript: false);
+        CarShell shell = new(null!, world.Car, _output, isScript: false);
         CarGrammar grammar = new(() => shell, (_, _) =>
         {
             _questions++;

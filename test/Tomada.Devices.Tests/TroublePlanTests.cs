@@ -32,7 +32,7 @@ public class TroublePlanTests
     [InlineData("30 thunder posto-1 5")]
     [InlineData("30 fault posto-1 5 6")]
     public void What_is_no_line_of_a_script_is_told_what_one_is(string line) => Assert.Contains(
-        "SECONDS KIND STATION",
+        "START KIND STATION",
         Assert.Throws<FormatException>(() => ScriptedTrouble.ParseAll(["# a", line])).Message,
         StringComparison.Ordinal);
 

@@ -20,7 +20,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         ScriptEnded unknown = await car.ScriptAsync(["status", "", "plam a b", "status"], stop);
         Assert.Equal(1, unknown.Process.ExitCode);
         Assert.Contains(
-            "script.txt: 3: plam a b: USAGE: 'plam' is no command", unknown.Process.Errors,
+            "script.txt: 3: plam a b: USAGE: Unknown command 'plam'", unknown.Process.Errors,
             StringComparison.Ordinal);
         Assert.Equal(2, unknown.Results.Count);
         Assert.False(unknown.Json!["passed"]!.GetValue<bool>());
@@ -28,7 +28,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         ScriptEnded unexpected = await car.ScriptAsync(["expect OCCUPIED status"], stop);
         Assert.Equal(1, unexpected.Process.ExitCode);
         Assert.Contains(
-            "ended with OK, not OCCUPIED", unexpected.Process.Errors, StringComparison.Ordinal);
+            "expected OCCUPIED but got OK", unexpected.Process.Errors, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Waiting.TestMs)]
@@ -39,19 +39,19 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         DriverCar car = await DriverCar.EnrolAsync(_network, _network.A, "corrected", stop);
         (string Line, string Named)[] wrong =
         [
-            ("plan salvador", "to where?"),
+            ("plan salvador", "To where?"),
             ("plan salvador atlantis", "atlantis"),
-            ("plan salvador recife --reserve 120", "'120' is no percentage"),
-            ("plan salvador recife --price-max dear", "'dear'; allowed is 0 to 1000000"),
+            ("plan salvador recife --reserve 120", "'120' is not a percentage"),
+            ("plan salvador recife --price-max dear", "'dear' is not an amount"),
             ("plan salvador recife --avoid brasil", "avoidCompanies: 'brasil'; allowed are"),
-            ("reserve 1", "there is no plan"),
+            ("reserve 1", "There is no plan"),
             ("reserve --leg a,b", "EVSE,FROM,UNTIL,WH"),
             ("receipt 12", "64"),
-            ("expect speed = 9", "'speed' is no fact"),
-            ("expect soc ~ 9", "'~' compares nothing"),
+            ("expect speed = 9", "Unknown fact 'speed'"),
+            ("expect soc ~ 9", "Unknown operator '~'"),
             ("expect soc = 12", "soc is '90'"),
             ("wait receipts = 1 --within 0", "receipts is '0'"),
-            ("receipts verify", "whose signatures count?"),
+            ("receipts verify", "There is no trust policy"),
         ];
 
         // Only a script ends at the first of them.
@@ -89,7 +89,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         ScriptEnded ended = await car.ScriptAsync(
             ["receipts", "status", "history"], stop, "--patience", "2");
         Assert.Equal(4, ended.Process.ExitCode);
-        Assert.Contains("enrol it again", ended.Process.Errors, StringComparison.Ordinal);
+        Assert.Contains("Enroll the car again", ended.Process.Errors, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Waiting.TestMs)]
@@ -155,11 +155,11 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         await SeenAsync(screen, "help", stop);
         (string Typed, string Seen)[] talk =
         [
-            ("plam\n", "'plam' is no command"),
+            ("plam\n", "Unknown command 'plam'"),
             ("plan\nsalvador\nrecife\n", "arrives with"),
             ("plans 1\n", "br-ccc/messias-"),
             ("status\n", "ledger clock"),
-            ("receipts verify\n", "whose signatures count?"),
+            ("receipts verify\n", "There is no trust policy"),
         ];
         foreach ((string typed, string seen) in talk)
         {
@@ -167,8 +167,8 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
             await SeenAsync(screen, seen, stop);
         }
 
-        Assert.Contains("plan from where?", screen.Output, StringComparison.Ordinal);
-        Assert.Contains("to where?", screen.Output, StringComparison.Ordinal);
+        Assert.Contains("From where?", screen.Output, StringComparison.Ordinal);
+        Assert.Contains("To where?", screen.Output, StringComparison.Ordinal);
         await screen.WriteAsync("quit\n", stop);
         await Waiting.UntilAsync("the program to end", () => screen.HasExited, stop);
         Assert.Equal(0, (await screen.EndAsync(stop)).ExitCode);

@@ -96,7 +96,7 @@ public sealed class CarTests : IAsyncLifetime
             "history",
         ], stop);
         ended.Passed();
-        Assert.Contains("'take' reserves the plan", ended.Process.Output, StringComparison.Ordinal);
+        Assert.Contains("'take' to reserve", ended.Process.Output, StringComparison.Ordinal);
         JsonNode first = ended.Results[2]!["body"]!;
         JsonNode instead = ended.Results[4]!["body"]!["replan"]!;
         JsonNode taken = ended.Results[6]!["body"]!;

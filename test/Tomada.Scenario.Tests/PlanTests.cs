@@ -85,7 +85,7 @@ public sealed class PlanTests(OutsideNetwork network)
         Assert.True(ended.ExitCode == 0, ended.ToString());
         JsonNode plan = JsonNode.Parse(await File.ReadAllTextAsync(json, stop))!;
         JsonNode charged = plan["plans"]![0]!["stops"]!.AsArray().Single()!;
-        Assert.Contains("up 310 m and down 290 m", ended.Output, StringComparison.Ordinal);
+        Assert.Contains("310 m and descends 290 m", ended.Output, StringComparison.Ordinal);
         Assert.Equal("br-aaa/a-1", charged["evse"]!.GetValue<string>());
         Assert.Equal(60_000, charged["powerMaxW"]!.GetValue<int>());
         long wh = charged["energyWh"]!.GetValue<long>();

@@ -14,7 +14,7 @@ public sealed class PlayTests(OutsideNetwork network)
             "dotnet", [OutsideProcess.Today, "play"], ("TMPDIR", temporary));
         await SeenAsync("You are driving car-1");
         await play.WriteAsync("plan salvador recife --reserve 12%\nreserve 1\n", stop);
-        await SeenAsync("confirmed on all");
+        await SeenAsync("Reserved 3 stops");
 
         // Every other command works with the directories that it prints.
         string data = play.Output.Split("--data ")[1].Split('\n')[0].Trim();

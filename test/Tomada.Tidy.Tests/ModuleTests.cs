@@ -15,7 +15,7 @@ public partial class ModuleTests
     private static readonly Dictionary<string, string[]> s_modules = new()
     {
         ["Tomada.Cli"] =
-            ["Commands", "Audit", "Ocpp", "Trips", "Clearing", "Publish", "Import", Root],
+            ["Commands", "Audit", "Ocpp", "Clearing", "Publish", "Import", Root],
         ["Tomada.Node"] =
         [
             "Hosting", "Handlers", "PublicApi", "Control", "Chain", "Peers", "Devices", "Storage",
@@ -53,11 +53,11 @@ public partial class ModuleTests
     [InlineData("Node", "Storage", "using Tomada.Node.Peers;", "Peers")]
     [InlineData("Node", "Chain", "using Tomada.Node.Control.Inner;", "Control")]
     [InlineData("Node", "Storage", "    private Hosting.NodeHost? _host;", "Hosting")]
-    [InlineData("Cli", "", "using Tomada.Cli.Trips;", "Trips")]
+    [InlineData("Cli", "", "using Tomada.Cli.Audit;", "Audit")]
     [InlineData("Node", "Hosting", "using Tomada.Node.Peers;")]
     [InlineData("Node", "Storage", "using Tomada.Node.Storage.States;")]
     [InlineData("Node", "Storage", "    store.Chain.Keep(from); // Hosting.NodeHost")]
-    [InlineData("Cli", "Trips", "using Tomada.Node.Control;")]
+    [InlineData("Cli", "Audit", "using Tomada.Node.Control;")]
     public void A_reference_upwards_is_found(
         string project, string module, string line, params string[] above) =>
         Assert.Equal(above, Above("Tomada." + project, module, line));

@@ -39,7 +39,7 @@ async function plugIn(company: Company, evse: string, typed: string): Promise<st
         '--data', company.data, '--cables', company.data.replace(/[^/]+\/node$/, 'cables'),
       );
     } catch (refused) {
-      if (!String(refused).includes('the window begins at')) {
+      if (!String(refused).includes('the reservation starts at')) {
         throw refused;
       }
     }
@@ -223,7 +223,7 @@ test('a car charges now, and its driver checks the bill', async ({ page, compani
   const evse = await page.locator('.next > p .mono').innerText();
   const charged = plugIn(company, evse, typed);
   await expect(page.getByText('kWh so far')).toBeVisible();
-  expect(await charged).toContain('the plug is out');
+  expect(await charged).toContain('and unplugged');
   await expect(page.getByRole('heading', { name: 'This trip is over.' })).toBeVisible();
   await expect(page.getByText(/^15\.\d kWh, R\$/)).toBeVisible();
   await page.getByRole('link', { name: 'Check it yourself' }).first().click();

@@ -9,29 +9,31 @@ internal static class CarCommand
 {
     private static string Help =>
         $"""
-        A car as its driver has it: plans, reserves, drives by the ledger clock, charges over the
-        cable, and keeps receipts that need nobody to be believed. Commands, typed or in a script:
+        Drive a simulated car, interactively or from a script.
 
+        The car plans and reserves trips at its company, drives in ledger time, charges at simulated
+        stations, and saves receipts that anyone can verify. It stores its battery level, trips,
+        plug secrets and receipts in its folder. If the reply to a reservation is lost, the car
+        repeats the request with the same id at its next start.
+
+        Shell commands ('COMMAND --help' shows the options of each):
         {CarGrammar.Summary}
 
-        Examples:
-          tomada car --config car.json                      type commands; 'plan' alone asks
-          tomada car --config car.json --script trip.txt    stops at the first line that fails
-          echo 'receipts verify' | tomada car --config car.json --script -
-
-        A script, one command a line:
-          plan salvador recife --reserve 12%     # plans; the best is number 1
+        A script has one command per line, and stops at the first line that fails:
+          plan salvador recife --reserve 12%     # plan 1 is the best
           expect owners = 3
           reserve 1 --within 20                  # all stops or none
-          expect OCCUPIED reserve 1              # a second time the windows are taken
+          expect OCCUPIED reserve 1              # the stops are taken now
           wait receipts = 1
           drive
           wait state = COMPLETED --within 120
-          receipts trust http://127.0.0.1:8090   # whose signatures count; then offline:
-          receipts verify
+          receipts trust http://127.0.0.1:8090   # save the trust policy
+          receipts verify                        # works offline
 
-        The car keeps its battery, its trips with their secrets and its receipts in its folder. A
-        reservation whose answer was lost is asked for again at the next start, by the same id.
+        Examples:
+          tomada car --config car.json
+          tomada car --config car.json --script trip.txt
+          echo 'receipts verify' | tomada car --config car.json --script -
         """;
 
     public static Command Create()
@@ -39,40 +41,33 @@ internal static class CarCommand
         Option<FileInfo> config = new("--config")
         {
             Description =
-                "A JSON file: company, broker, id, secret, folder, cables, vehicle, "
-                + "startSocPermille.",
+                "The car's JSON file, with company, broker, id, secret, folder, cables, vehicle "
+                + "and startSocPermille.",
             Required = true,
         };
         Option<string?> script = new("--script")
         {
             Description =
-                "A file of commands, or - for standard input; ends with 1 at the first line "
-                + "that fails, with 4 when the company is not reached.",
+                "Run the commands in this file, or - for standard input. Exits with code 1 at the "
+                + "first line that fails, or 4 if it cannot connect.",
         };
         Option<bool> events = new("--events")
         {
-            Description = "Prints what happens as JSON lines, for programs.",
+            Description = "Print events and results as JSON lines.",
         };
         Option<FileInfo?> json = new("--json")
         {
-            Description = "Writes how each command ended to this file, for programs.",
+            Description = "Also write the result of each command to this file as JSON.",
         };
-        Option<int> patience = new("--patience")
+        Option<int> timeout = Ranges.Between(1, 3_600, new Option<int>("--timeout", "--patience")
         {
-            Description = "Seconds that a script waits for its company at the first command that "
-                + "needs it; 1 to 3,600.",
+            Description = "Seconds to wait for the connection with --script or --events; 1 to "
+                + "3,600.",
             DefaultValueFactory = _ => 60,
-        };
-        patience.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > 3_600)
-            {
-                result.AddError("--patience is 1 to 3,600.");
-            }
         });
         Command command = new("car", Help)
         {
-            config, script, events, json, patience,
+            config, script, events, json, timeout,
             CarLinkCommand.Create(), CarPlugCommand.Create(),
         };
         command.SetAction((parsed, stop) => new CarRun(new CarRunOptions(
@@ -80,7 +75,7 @@ internal static class CarCommand
             parsed.GetValue(script),
             parsed.GetValue(events),
             parsed.GetValue(json),
-            TimeSpan.FromSeconds(parsed.GetRequiredValue(patience)))).RunAsync(stop));
+            TimeSpan.FromSeconds(parsed.GetRequiredValue(timeout)))).RunAsync(stop));
         return command;
     }
 }

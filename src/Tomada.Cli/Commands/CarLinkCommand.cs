@@ -1,14 +1,11 @@
 using System.CommandLine;
-using Tomada.Api;
-using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
-using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada car link</c>: signs a driver in on his phone.</summary>
+/// <summary><c>tomada car link</c>: creates a sign-in link for the driver app.</summary>
 internal static class CarLinkCommand
 {
     private const string Kind = "car/";
@@ -18,20 +15,21 @@ internal static class CarLinkCommand
         Option<DirectoryInfo> data = Options.Data();
         Option<Uri?> page = new("--page")
         {
-            Description = "The node's public address as drivers reach it, as "
-                + "https://aratu.example; default: the page of tomada.json, or where the node "
-                + "listens on this machine.",
+            Description = "The node's public address as drivers reach it, such as "
+                + "https://aratu.example. Default: 'page' in tomada.json, or else the address on "
+                + "which the node listens.",
             CustomParser = Options.Address,
         };
         Argument<string> car = new("car")
         {
-            Description = "car/ and 1 to 40 characters of a-z, 0-9 and '-'.",
+            Description = "car/NAME, where NAME has 1 to 40 characters from a-z, 0-9 and '-'.",
             CustomParser = result => OptionValue.Parse(result, NameOf),
         };
         Command command = new("link", """
-            Prints a link, and its QR code, that signs a driver in on the page of his company. It is
-            good for a day and for one browser; what the car could show before is void then. Into a
-            file or a pipe only the link is written.
+            Print a link that signs a driver in to the driver app.
+
+            The link is valid for a day and for one browser. Opening it replaces the car's previous
+            credential. On a terminal, the command also prints the link as a QR code.
 
             Examples:
               tomada car link car/ana --data aratu
@@ -42,9 +40,11 @@ internal static class CarLinkCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            string directory = parsed.GetRequiredValue(data).FullName;
-            Uri node = parsed.GetValue(page) ?? AddressOf(directory);
-            Uri link = await MakeAsync(directory, parsed.GetRequiredValue(car), node, stop);
+            Uri link = await DriverLink.CreateAsync(
+                parsed.GetRequiredValue(data).FullName,
+                parsed.GetRequiredValue(car),
+                parsed.GetValue(page),
+                stop);
             Console.WriteLine(link);
             if (!Console.IsOutputRedirected)
             {
@@ -60,23 +60,6 @@ internal static class CarLinkCommand
         text.StartsWith(Kind, StringComparison.Ordinal) && IdRules.IsName(text[Kind.Length..])
             ? text[Kind.Length..]
             : throw new FormatException(
-                $"'{text}': allowed are car/ and 1 to 40 characters of a-z, 0-9 and '-'.");
-
-    private static Uri AddressOf(string directory) =>
-        NodeConfig.TryLoad(directory, out NodeConfig? config, out _) && config.Page is { } page
-            ? new Uri(page.ToString())
-        : NodeEndpoints.TryLoad(directory) is { Http: { } http }
-            ? PageAddress.Of(System.Net.IPEndPoint.Parse(http))
-            : throw UserException.Unreachable(
-                $"The node of {directory} has no page yet: it is not running, or its network is "
-                + $"not formed. See: tomada network status --data {ShellWord.Of(directory)}");
-
-    private static async Task<Uri> MakeAsync(
-        string directory, string car, Uri node, CancellationToken stop)
-    {
-        using ControlClient control = ControlClient.Open(directory);
-        StatusAnswer status = await control.StatusAsync(stop);
-        EnrolAnswer token = await control.TokenAsync("car", car, stop);
-        return DriverLink.Of(node, CompanyId.Parse(status.Company), car, token.Secret);
-    }
+                $"'{text}' is not a car. Use car/NAME, where NAME has 1 to 40 characters from a-z, "
+                + "0-9 and '-'.");
 }

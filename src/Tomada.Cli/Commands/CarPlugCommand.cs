@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
@@ -8,42 +7,43 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada car plug</c>: the car of a driver whose page has a code.</summary>
+/// <summary><c>tomada car plug</c>: charges with a code from the driver app.</summary>
 internal static class CarPlugCommand
 {
-    private const int UsualKwh = 10;
-    private const int UsualSocPermille = 300;
+    private const int DefaultKwh = 10;
 
     public static Command Create()
     {
         Argument<EvseId> evse = new("evse")
         {
-            Description = "The simulated charging point, as br-bbb/porto-1.",
+            Description = "The simulated EVSE, such as br-bbb/porto-1.",
             CustomParser = result => OptionValue.Parse(result, EvseId.Parse),
         };
         Argument<string> code = new("code")
         {
-            Description = "The 20 letters and digits that the driver's page shows for it.",
+            Description = "The code of 20 letters and digits that the driver app shows.",
             CustomParser = result => OptionValue.Parse(result, ReadCode),
         };
         Option<DirectoryInfo> data = new("--data")
         {
-            Description = "A company's data directory: its node says what time it is.",
+            Description = "The data directory of any running node, for the ledger clock.",
             Required = true,
         };
         Option<DirectoryInfo> cables = new("--cables")
         {
-            Description = "Where this machine's simulated stations have their sockets.",
+            Description = "The directory with the cable sockets of the simulated stations.",
             Required = true,
         };
         Option<int> energy = new("--kwh")
         {
-            Description = "How much the driver wants.",
-            DefaultValueFactory = _ => UsualKwh,
+            Description = "Energy to charge, in kWh.",
+            DefaultValueFactory = _ => DefaultKwh,
         };
         Command command = new("plug", """
-            Plugs a simulated car in at a simulated station, for a driver who reserved on his page,
-            and charges. 'tomada play' prints the folders.
+            Charge a simulated car with a code from the driver app.
+
+            Use this after you reserve a simulated charging station in the driver app.
+            'tomada play' prints the values for --data and --cables.
 
             Example: tomada car plug br-bbb/p-1 0123456789ABCDEFGHJK --data aratu --cables cables
             """)
@@ -52,37 +52,22 @@ internal static class CarPlugCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            TypedPlug plug = new(
+            await CodePlug.ChargeAsync(
+                parsed.GetRequiredValue(data).FullName,
                 parsed.GetRequiredValue(cables).FullName,
-                await ClockAsync(parsed.GetRequiredValue(data).FullName, stop),
-                new Progress());
-            try
-            {
-                await plug.ChargeAsync(
-                    parsed.GetRequiredValue(evse), parsed.GetRequiredValue(code),
-                    CarLibrary.All[0], UsualSocPermille, parsed.GetValue(energy) * 1_000L, stop);
-                return ExitCodes.Passed;
-            }
-            catch (DriveFailedException refused)
-            {
-                throw UserException.Failed(refused.Message);
-            }
+                (parsed.GetRequiredValue(evse), parsed.GetRequiredValue(code)),
+                parsed.GetValue(energy) * 1_000L,
+                new Progress(),
+                stop);
+            return ExitCodes.Passed;
         });
         return command;
     }
 
     private static string ReadCode(string text) => PlugCode.TryParse(text, out string? code)
         ? code
-        : throw new FormatException($"'{text}' is no code of 20 letters and digits.");
-
-    private static async Task<LedgerClock> ClockAsync(string directory, CancellationToken stop)
-    {
-        using ControlClient control = ControlClient.Open(directory);
-        StatusAnswer status = await control.StatusAsync(stop);
-        LedgerClock clock = new(TimeProvider.System);
-        clock.Set(Timestamp.Parse(status.LedgerNow), clock.WallNow, status.ClockFactor);
-        return clock;
-    }
+        : throw new FormatException(
+            $"'{text}' is not a plug code. Copy the 20 letters and digits from the driver app.");
 
     private sealed class Progress : IProgress<CarEvent>
     {
@@ -95,7 +80,7 @@ internal static class CarPlugCommand
             }
             else if (value is CarEvent.Charged charged)
             {
-                Console.WriteLine($"charged {CarText.Energy(charged.EnergyWh)}; the plug is out");
+                Console.WriteLine($"Charged {CarText.Energy(charged.EnergyWh)} and unplugged.");
             }
         }
     }

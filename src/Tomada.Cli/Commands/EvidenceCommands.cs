@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Api.Public;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Publish;
-using Tomada.Cli.Trips;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;

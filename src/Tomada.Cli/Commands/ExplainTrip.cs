@@ -3,16 +3,17 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Cli.Audit;
-using Tomada.Cli.Trips;
 using Tomada.Common;
 using Tomada.Demo;
+using Tomada.Demo.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada trip explain</c>: a trip as its driver would tell it.</summary>
+/// <summary><c>tomada trip explain</c>: summarizes a trip in a few sentences.</summary>
 internal static class ExplainTrip
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
@@ -32,23 +33,24 @@ internal static class ExplainTrip
         Argument<TripId> trip = TripCommand.Trip();
         Option<DirectoryInfo?> data = new("--data")
         {
-            Description = "The data directory of a company whose node runs on this machine.",
+            Description = "Query the running node in this data directory.",
         };
         Option<Uri?> node = new("--node")
         {
-            Description = "The public address of any company's node, as http://127.0.0.1:8080.",
+            Description = "Query the node at this URL instead, such as http://127.0.0.1:8080.",
             CustomParser = Options.Address,
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = new("--json")
         {
-            Description = "Also writes the facts and the sums to this file, for programs.",
+            Description = "Also write the facts and totals to this file as JSON.",
         };
         Command command = new("explain", """
-            Tells a trip in a few sentences: what the driver asked for, what was promised, what
-            happened at each stop, what took the place of what, and what it comes to in money.
-            It needs the trip's id and the public address of one node, of any member; nothing of it
-            is secret.
+            Summarize a trip and its cost in a few sentences.
+
+            The summary covers the request, each stop, any replacement trips, and the settlement.
+            It uses only public data, so any member's node can answer.
+
             Examples:
               tomada trip explain TRIP --data aratu
               tomada trip explain TRIP --node http://127.0.0.1:8080 --lang pt
@@ -60,13 +62,13 @@ internal static class ExplainTrip
         {
             if (given.GetResult(data) is null == given.GetResult(node) is null)
             {
-                given.AddError("Give --data DIR or --node URL: the node that is asked.");
+                given.AddError("Give exactly one of --data DIR and --node URL.");
             }
         });
         command.SetAction((parsed, stop) => RunAsync(
             parsed.GetRequiredValue(trip),
             parsed.GetValue(node)
-                ?? PublicNode.Of(parsed.GetValue(data)!.FullName, "; --node URL asks another"),
+                ?? PublicNode.Of(parsed.GetValue(data)!.FullName, " Or use --node URL."),
             parsed.GetRequiredValue(language),
             parsed.GetValue(json),
             stop));
@@ -82,7 +84,7 @@ internal static class ExplainTrip
         TripStory story = TripStory.Tell(trips, spoken);
         foreach (string line in story.Lines)
         {
-            Console.Out.WriteLine(line);
+            TextLayout.WriteLine(line);
         }
 
         if (json is not null)

@@ -4,14 +4,16 @@ using Tomada.Ledger;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada fleet</c>: very many simulated devices against one node.</summary>
+/// <summary><c>tomada fleet</c>: a load test with simulated devices.</summary>
 internal static class FleetCommand
 {
     private const string Help = $"""
-        Runs simulated stations, and cars that reserve and charge at them, against a running node of
-        this machine: publishes an EVSE for each station, enrols them all, and shows what happens
-        until Ctrl-C, or until --charges or --for. Then it waits for every session to reach the
-        ledger and holds the ledger against the stations' own journals.
+        Load-test a running node with simulated stations and cars.
+
+        Publishes one EVSE for each station at a node on this machine, and enrolls all devices. The
+        cars then reserve and charge until --charges or --for is reached. The command waits for
+        every session to reach the ledger, and compares the ledger with the stations' journals. It
+        exits with code 1 if they differ. Ctrl-C stops it without that check.
 
         {TroubleOptions.Help}
 
@@ -24,28 +26,27 @@ internal static class FleetCommand
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Option<int> stations = Bounded("--stations", "How many stations", 10, 1);
-        Option<int> cars = Bounded("--cars", "How many cars", 2, 0);
+        Option<int> stations = Bounded("--stations", "Number of stations", 10, 1);
+        Option<int> cars = Bounded("--cars", "Number of cars", 2, 0);
         Option<int?> charges = new("--charges")
         {
-            Description = "No more trips once so many cars have charged.",
+            Description = "Start no new trips after this many charges. Default: no limit.",
         };
-        Option<int?> seconds = new("--for")
+        Option<int?> seconds = Ranges.Between(1, SecondsMax, new Option<int?>("--for")
         {
-            Description = $"No more trips after so many seconds; 1 to {SecondsMax}.",
-        };
-        seconds.Validators.Add(result => Check(result, "--for", 1, SecondsMax));
-        Option<int?> factor = new("--clock-factor")
-        {
-            Description = "How fast the ledger clock runs meanwhile, where the network is "
-                + "simulated and has this one member; at the end as fast as it can, until every "
-                + "reservation has its end.",
-        };
-        factor.Validators.Add(
-            result => Check(result, "--clock-factor", 1, LedgerLimits.ClockFactorMax));
+            Description = $"Start no new trips after this many seconds; 1 to {SecondsMax}. "
+                + "Default: no limit.",
+        });
+        Option<int?> factor = Ranges.Between(
+            1, LedgerLimits.ClockFactorMax, new Option<int?>("--clock-factor")
+            {
+                Description = "Set the ledger clock to this multiple of real time; 1 to 7,200. At "
+                    + "the end it runs at top speed until every reservation has ended. Needs a "
+                    + "simulated network with one member. Default: leave the clock unchanged.",
+            });
         Option<DirectoryInfo?> folder = new("--folder")
         {
-            Description = "Where the devices keep their keys and journals; default: a new one.",
+            Description = "Directory for the devices' files. Default: a new temporary one.",
         };
         Option<FileInfo?> json =
             new("--json") { Description = "Also write the results to this file as JSON." };
@@ -76,25 +77,10 @@ internal static class FleetCommand
         return command;
     }
 
-    private static Option<int> Bounded(string name, string what, int otherwise, int min)
-    {
-        Option<int> option = new(name)
+    private static Option<int> Bounded(string name, string what, int otherwise, int min) =>
+        Ranges.Between(min, FleetOptions.DevicesMax, new Option<int>(name)
         {
             Description = $"{what}; {min} to {FleetOptions.DevicesMax}.",
             DefaultValueFactory = _ => otherwise,
-        };
-        option.Validators.Add(result => Check(result, name, min, FleetOptions.DevicesMax));
-        return option;
-    }
-
-    private static void Check(
-        System.CommandLine.Parsing.OptionResult result, string name, int min, int max)
-    {
-        // What is no number is refused by the parser itself.
-        if (result.Tokens is [{ } token] && int.TryParse(token.Value, out int given)
-            && (given < min || given > max))
-        {
-            result.AddError($"{name} is {min} to {max}.");
-        }
-    }
+        });
 }

@@ -46,7 +46,7 @@ internal static class PlanCommand
             + "Default: the demo's stations.",
     };
 
-    private static readonly Option<decimal?> s_price = PlanWishes.Decimal(
+    private static readonly Option<decimal?> s_price = PlanOptions.Decimal(
         "--price", "The price per kWh for EVSEs without a tariff. Without it, they are skipped.");
 
     private static readonly Option<string> s_car = new("--car")
@@ -55,10 +55,10 @@ internal static class PlanCommand
         DefaultValueFactory = _ => "byd-dolphin",
     };
 
-    private static readonly PlanWishes s_wishes = new();
+    private static readonly PlanOptions s_wishes = new();
 
     private static readonly Option<int?> s_start =
-        PlanWishes.Percent("--start", "The state of charge at the start, in percent. Default: 90.");
+        PlanOptions.Percent("--start", "State of charge at the start, in percent. Default: 90.");
 
     private static readonly Option<FileInfo?> s_json =
         new("--json") { Description = "Also write the plans to this file as JSON." };

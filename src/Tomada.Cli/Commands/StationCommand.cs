@@ -9,11 +9,15 @@ namespace Tomada.Cli.Commands;
 internal static class StationCommand
 {
     private const string Help = $"""
-        Runs simulated stations until Ctrl-C; prints what happens as JSON lines. A station keeps its
-        key, its meters and every signed reading in its folder, and delivers in their order what
-        happened while it had no network.
+        Run simulated charging stations from a file.
+
+        The stations connect to their company's MQTT broker, print events as JSON lines, and run
+        until you press Ctrl-C. Each stores its key, meters and signed readings in its folder. After
+        an outage it delivers the missed messages in order.
 
         {TroubleOptions.Help}
+
+        Example: tomada station --config stations.json
         """;
 
     public static Command Create()
@@ -21,21 +25,14 @@ internal static class StationCommand
         Option<FileInfo> config = new("--config")
         {
             Description =
-                "A JSON file: company, broker, cables (a folder), "
+                "The stations' JSON file, with company, broker, cables and "
                 + "stations [{id, secret, folder, evses [{id, powerMaxW}]}].",
             Required = true,
         };
-        Option<int> meterSeconds = new("--meter-seconds")
+        Option<int> meterSeconds = Ranges.Between(1, 86_400, new Option<int>("--meter-seconds")
         {
-            Description = "Ledger time between two signed readings of a session; 1 to 86400.",
+            Description = "Seconds of ledger time between two meter readings; 1 to 86,400.",
             DefaultValueFactory = _ => 300,
-        };
-        meterSeconds.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > 86_400)
-            {
-                result.AddError("--meter-seconds is 1 to 86400.");
-            }
         });
         TroubleOptions trouble = new();
         Command command = new("station", Help) { config, meterSeconds };
@@ -64,7 +61,7 @@ internal static class StationCommand
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
-                // Being stopped is how stations end.
+                // Ctrl-C is the normal way to end it.
             }
 
             return ExitCodes.Passed;

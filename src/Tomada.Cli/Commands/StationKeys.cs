@@ -4,24 +4,27 @@ using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada station key</c>: what the ledger must know of a station.</summary>
+/// <summary><c>tomada station key</c>: prints the public keys of stations.</summary>
 internal static class StationKeys
 {
     public static Command Create()
     {
         Option<FileInfo> config = new("--config")
         {
-            Description = "The file that 'tomada station' runs.",
+            Description = "The stations' JSON file, as for 'tomada station'.",
             Required = true,
         };
         Argument<string?> station = new("station")
         {
-            Description = "Shows the key of this one alone; default: all, each after its name.",
+            Description = "Print only this station's key. Default: every station's id and key.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         Command command = new("key", """
-            Shows the public keys of stations: 'stationKey' of their EVSEs. A station that has none
-            yet gets one.
+            Print the public keys of simulated charging stations.
+
+            Publish a station's key as 'stationKey' of its EVSEs. If a station has no key yet, this
+            command creates one.
+
             Example: tomada station key --config stations.json posto-1
             """)
         {
@@ -44,7 +47,7 @@ internal static class StationKeys
             Console.WriteLine(KeyOf(fleet.Stations.FirstOrDefault(each => each.Id == named)
                 ?? throw new UserException(
                     ExitCodes.Usage,
-                    $"station: '{named}' is not in {file}; there are "
+                    $"There is no station '{named}' in {file}. Use one of: "
                     + string.Join(", ", fleet.Stations.Select(each => each.Id)))));
             return ExitCodes.Passed;
         });

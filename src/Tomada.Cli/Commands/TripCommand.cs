@@ -5,29 +5,29 @@ using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Audit;
 using Tomada.Cli.Audit;
-using Tomada.Cli.Trips;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Demo.Cars;
-using Tomada.Ledger;
+using Tomada.Demo.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada trip</c>: what a company knows of its trips.</summary>
+/// <summary><c>tomada trip</c>: shows what happened to a trip.</summary>
 internal static class TripCommand
 {
     private static readonly JsonSerializerOptions s_indented =
         new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     public static Command Create() => new(
-        "trip", "What became of a trip, as its driver or its company wants to know it.")
+        "trip", "Show what happened to a trip and what it cost.")
     {
         ExplainTrip.Create(), Timeline(), JourneyCommand.Create(),
     };
 
     public static Argument<TripId> Trip() => new("trip")
     {
-        Description = "The trip's id.",
+        Description = "The trip's id: 64 hexadecimal digits.",
         CustomParser = result => OptionValue.Parse(result, text => new TripId(Digest.Parse(text))),
     };
 
@@ -38,12 +38,17 @@ internal static class TripCommand
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = new("--json")
         {
-            Description = "Writes the events to this file, for programs.",
+            Description = "Also write the events to this file as JSON.",
         };
-        Command command = new(
-            "timeline",
-            "Tells a trip on one time line: the ledger, the company's own devices, and what the "
-            + "company did between, in the order in which its running node saw it.")
+        Command command = new("timeline", """
+            List every event of a trip as this company's node saw it.
+
+            The list combines ledger entries, messages from the company's own devices, and the
+            node's steps in between, in local time. It never contains a plug secret. The node must
+            be running.
+
+            Example: tomada trip timeline --data aratu TRIP
+            """)
         {
             trip, data, language, json,
         };
@@ -54,17 +59,19 @@ internal static class TripCommand
             TripId id = parsed.GetRequiredValue(trip);
             TimelineAnswer answer = await control.TimelineAsync(id, stop);
             Language spoken = AuditOptions.LanguageOf(parsed.GetRequiredValue(language));
-            string[] sentences = [.. answer.Events.Select(each => Sentence(id, each, spoken))];
+            string[] sentences =
+                [.. answer.Events.Select(each => TimelineTexts.Describe(id, each, spoken))];
             for (int i = 0; i < sentences.Length; i++)
             {
                 TimelineEvent each = answer.Events[i];
                 string who = each.Source == "LEDGER"
                     ? string.Create(CultureInfo.InvariantCulture, $"entry {each.Index}")
-                    : each.Device ?? "";
-                Console.Out.WriteLine($"{each.At}  {who,-20} {sentences[i]}");
+                    : each.Device ?? answer.Company;
+                TextLayout.WriteLine(
+                    $"{Display.Second(Timestamp.Parse(each.At))}  {who}: {sentences[i]}");
             }
 
-            Console.Out.WriteLine(TimelineTexts.End(answer, spoken));
+            TextLayout.WriteLine(TimelineTexts.End(answer, spoken));
             if (parsed.GetValue(json) is { } file)
             {
                 await File.WriteAllTextAsync(file.FullName, Write(answer, sentences), stop);
@@ -73,23 +80,6 @@ internal static class TripCommand
             return ExitCodes.Passed;
         });
         return command;
-    }
-
-    private static string Sentence(TripId trip, TimelineEvent each, Language language)
-    {
-        if (each.Entry is null)
-        {
-            return TimelineTexts.Say(each, language);
-        }
-
-        Entry entry = Entry.Codec.Decode(Convert.FromBase64String(each.Entry));
-        SignedTransaction? transaction = null;
-        if (entry is TransactionEntry said)
-        {
-            SignedTransaction.TryDecode(said.Transaction, out transaction, out _);
-        }
-
-        return Explainer.Explain(entry, transaction, language, trip);
     }
 
     private static string Write(TimelineAnswer answer, string[] sentences)

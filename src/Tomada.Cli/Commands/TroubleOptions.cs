@@ -6,17 +6,17 @@ using Tomada.Devices;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>What goes wrong at simulated stations: options of station and fleet.</summary>
+/// <summary>The fault injection options of <c>station</c> and <c>fleet</c>.</summary>
 internal sealed class TroubleOptions
 {
     /// <summary>For --help.</summary>
     public const string Help = """
-        What can go wrong, by chance (--trouble) or at its time (--script):
-          fault      an EVSE shows OUTOFORDER; a running session ends
-          offline    no network and no goodbye; sessions start, run on and are delivered later
-          reboot     a goodbye and a new start (bs + 1); a running session ends
-          power-cut  off in the middle of anything; the next start ends what was running
-          suspend    power is held back from a running session (SUSPENDED_EVSE)
+        Kinds of simulated trouble, at random (--trouble) or at set times (--script):
+          fault      an EVSE shows OUTOFORDER, which ends a running session
+          offline    the network drops; sessions continue and are delivered later
+          reboot     the station shuts down cleanly and restarts, which ends a running session
+          power-cut  the station stops abruptly; after the restart it ends the open session
+          suspend    the station pauses a running session (SUSPENDED_EVSE)
         """;
 
     private const int OffsetMsMax = 3_600_000;
@@ -24,29 +24,29 @@ internal sealed class TroubleOptions
 
     public Option<TroubleRate[]> Rates { get; } = new("--trouble")
     {
-        Description = $"Trouble by chance: {TroubleRate.Allowed}. May be given several times.",
+        Description = $"Cause trouble at random: {TroubleRate.Allowed}. Repeatable.",
         CustomParser = result => [.. result.Tokens.Select(
             each => OptionValue.Parse(result, TroubleRate.Parse, each.Value)!)],
     };
 
     public Option<FileInfo?> Script { get; } = new("--script")
     {
-        Description = $"A file with trouble at its time, one a line: {ScriptedTrouble.Allowed}. "
-            + "A station in it has no other trouble.",
+        Description = $"A file with one trouble per line: {ScriptedTrouble.Allowed}. "
+            + "--trouble does not apply to the stations in it.",
     };
 
     public Option<int> Seed { get; } = new("--seed")
     {
-        Description = "Of everything that comes by chance; the same seed makes the same.",
+        Description = "The random seed. The same seed gives the same random choices.",
         DefaultValueFactory = _ => 1,
     };
 
     public Option<int> ClockOffsetMs { get; } = Bounded(
-        "--clock-offset-ms", "How far ahead the stations' clocks are, in ms; behind when "
-            + "negative.", OffsetMsMax);
+        "--clock-offset-ms", "Offset of the stations' clocks in ms; negative is behind.",
+        OffsetMsMax);
 
     public Option<int> DriftPpm { get; } = Bounded(
-        "--drift-ppm", "How much too fast they run, in millionths; too slow when negative.",
+        "--drift-ppm", "Drift of the stations' clocks in parts per million; negative is slow.",
         PpmMax);
 
     public void AddTo(Command command)
@@ -71,7 +71,8 @@ internal sealed class TroubleOptions
             catch (Exception unreadable) when (unreadable
                 is IOException or UnauthorizedAccessException or FormatException)
             {
-                throw UserException.Configuration($"{file}: {unreadable.Message}");
+                throw UserException.Configuration(
+                    $"Cannot read the trouble script {file}: {unreadable.Message}");
             }
         }
 
@@ -82,16 +83,8 @@ internal sealed class TroubleOptions
     public TimeSpan OffsetOf(ParseResult parsed) =>
         TimeSpan.FromMilliseconds(parsed.GetValue(ClockOffsetMs), 0);
 
-    private static Option<int> Bounded(string name, string what, int max)
-    {
-        Option<int> option = new(name) { Description = $"{what} Up to {max}; default 0." };
-        option.Validators.Add(result =>
-        {
-            if (Math.Abs((long)result.GetValueOrDefault<int>()) > max)
-            {
-                result.AddError($"{name} is -{max} to {max}.");
-            }
-        });
-        return option;
-    }
+    private static Option<int> Bounded(string name, string what, int max) => Ranges.Between(
+        -max,
+        max,
+        new Option<int>(name) { Description = $"{what} At most {max} either way. Default: 0." });
 }

@@ -53,7 +53,7 @@ internal static class PublishCommand
             + "public keys of real stations in hexadecimal.",
     };
 
-    private static readonly Option<decimal?> s_price = PlanWishes.Decimal(
+    private static readonly Option<decimal?> s_price = PlanOptions.Decimal(
         "--price", "The price per kWh for EVSEs without a tariff. Without it, they are skipped.");
 
     private static readonly Option<Currency> s_currency = new("--currency")
@@ -97,7 +97,7 @@ internal static class PublishCommand
         using ControlClient control = ControlClient.Open(data);
         Currency currency = parsed.GetValue(s_currency);
         Money? price = parsed.GetValue(s_price) is { } amount
-            ? new Money(PlanWishes.Minor(amount, currency), currency)
+            ? new Money(PlanOptions.Minor(amount, currency), currency)
             : null;
         TimeSpan? offer = parsed.GetValue(s_offer) is { } days ? TimeSpan.FromDays(days) : null;
         FolderStations folder = await FolderStations.ReadAsync(

@@ -3,19 +3,18 @@ using Tomada.Devices;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>Waits for what a company answers its car.</summary>
+/// <summary>Waits for the company's reply to a request.</summary>
 internal static class CarAnswers
 {
-    /// <summary>How long an answer is waited for, in wall time; a request stays open.</summary>
-    private static readonly TimeSpan s_answerWait = TimeSpan.FromMinutes(2);
+    /// <summary>The reply timeout in wall time. The request stays open after it.</summary>
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>The answer, or why there is none; the link asks again by the same id meanwhile.
-    /// </summary>
-    /// <param name="car">Which asks.</param>
-    /// <param name="ask">How.</param>
-    /// <param name="more">How much longer than others this answer may take.</param>
+    /// <summary>Returns the reply. The link retries with the same id meanwhile.</summary>
+    /// <param name="car">The car.</param>
+    /// <param name="ask">Sends the request.</param>
+    /// <param name="more">Extra time for this reply.</param>
     /// <param name="stop">Stops waiting.</param>
-    /// <exception cref="CarRefusedException">None came.</exception>
+    /// <exception cref="CarRefusedException">The request timed out.</exception>
     public static async Task<Reply> GetAsync(
         CarClient car,
         Func<CancellationToken, Task<Reply>> ask,
@@ -23,17 +22,17 @@ internal static class CarAnswers
         CancellationToken stop)
     {
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_answerWait + more);
+        limit.CancelAfter(s_replyTimeout + more);
         try
         {
             return await ask(limit.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            string how = car.IsConnected ? "connected, but no answer" : "no connection";
+            string how = car.IsConnected ? "The company did not reply" : "The car did not connect";
             throw new CarRefusedException(CarResult.Fail(
-                $"{how} within {(s_answerWait + more).TotalSeconds:F0} s; a reservation stays "
-                + "open: 'reserve again' asks for the same one"));
+                $"{how} within {(s_replyTimeout + more).TotalSeconds:F0} s. Try again. For a "
+                + "reservation, use 'reserve again', which repeats the same request."));
         }
     }
 }

@@ -5,15 +5,14 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>What a driver changes of a reserved trip; he is told before what it costs.</summary>
+/// <summary>Changes a reserved trip, after showing the driver what that costs.</summary>
 public sealed class CarChanges(CarShell shell)
 {
     private CarClient Car => shell.Car;
 
-    /// <summary>Takes back the trip, or one stop of it.</summary>
-    /// <param name="leg">Its number; null for all that is left.</param>
-    /// <param name="ask">Asks the driver whether he wants what costs something; a script is asked
-    /// nothing.</param>
+    /// <summary>Cancels the trip, or one of its stops.</summary>
+    /// <param name="leg">The stop's number; null for all remaining stops.</param>
+    /// <param name="ask">Asks the driver to confirm a fee. A script is never asked.</param>
     /// <param name="stop">Stops it.</param>
     public async Task<CarResult> CancelAsync(
         int? leg, Func<string, string?, Task<string?>> ask, CancellationToken stop)
@@ -32,17 +31,17 @@ public sealed class CarChanges(CarShell shell)
         }
 
         if (Fees(costs, leg) is { Length: > 0 } fees
-            && !await AgreesAsync($"this costs up to {string.Join(" and ", fees)}", ask))
+            && !await AgreesAsync($"Canceling costs up to {string.Join(" and ", fees)}.", ask))
         {
-            return CarResult.Fail("nothing was taken back");
+            return CarResult.Fail("Nothing was canceled.");
         }
 
         return await ChangeAsync(
-            limit => Car.CancelAsync(trip, leg, limit, () => shell.Voice.Pending("cancel")), stop);
+            limit => Car.CancelAsync(trip, leg, limit, () => shell.Output.Pending("cancel")), stop);
     }
 
-    /// <summary>What is replaced is taken back, which may cost what a cancel does.</summary>
-    /// <param name="leg">Its number; null for all that is left.</param>
+    /// <summary>Confirms the cancellation fee for the stops that are replaced.</summary>
+    /// <param name="leg">The stop's number; null for all remaining stops.</param>
     /// <param name="ask">As for a cancel.</param>
     /// <param name="stop">Stops it.</param>
     public async Task<bool> AgreesToReplaceAsync(
@@ -56,19 +55,19 @@ public sealed class CarChanges(CarShell shell)
         (KeptTrip kept, leg) = shell.RequireStop(leg);
         (CostsReply? costs, _) = await CostsAsync(kept.Trip, stop);
         return costs is null || Fees(costs, leg) is not { Length: > 0 } fees || await AgreesAsync(
-            $"giving up what it replaces costs up to {string.Join(" and ", fees)}", ask);
+            $"Canceling the replaced stops costs up to {string.Join(" and ", fees)}.", ask);
     }
 
-    /// <summary>The trip on the waiting list takes nothing for a while.</summary>
+    /// <summary>Pauses the trip on the waiting list.</summary>
     public async Task<CarResult> SnoozeAsync(int minutes, CancellationToken stop) =>
         await WaitingAsync(stop) is { } trip
             ? await ChangeAsync(limit => Car.SnoozeAsync(trip, minutes * 60_000L, limit), stop)
-            : throw CarShell.Refused("no trip of this car waits: 'reserve --wait' lets one");
+            : throw CarShell.Refused("No trip is on the waiting list. Use 'reserve --wait'.");
 
-    /// <summary>A longer stop.</summary>
+    /// <summary>Extends a stop.</summary>
     /// <param name="more">How much longer.</param>
-    /// <param name="number">Which; default: the one that is next.</param>
-    /// <param name="energyWh">All that shall flow; default: in proportion.</param>
+    /// <param name="number">The stop; default: the next one.</param>
+    /// <param name="energyWh">The total energy; default: in proportion to the time.</param>
     /// <param name="ask">As for a cancel.</param>
     /// <param name="stop">Stops it.</param>
     public async Task<CarResult> ExtendAsync(
@@ -80,15 +79,15 @@ public sealed class CarChanges(CarShell shell)
     {
         (KeptTrip trip, number) = shell.RequireStop(number ?? NextStop());
         ReservedLegBody leg = trip.Legs.FirstOrDefault(each => each.Leg.Number == number)
-            ?? throw CarShell.Refused($"the trip has no stop {number}");
+            ?? throw CarShell.Refused($"The trip has no stop {number}. Use 'costs' to list them.");
         Timestamp until = leg.Window.Until.Plus(more);
         (CostsReply? costs, _) = await CostsAsync(trip.Trip, stop);
         MoreBody? offer = costs?.Legs.FirstOrDefault(each => each.Leg == leg.Leg)?.More
             .FirstOrDefault(each => each.Until >= until);
         if (offer is not null && energyWh is null
-            && !await AgreesAsync($"this stop can cost up to {offer.AtMost} more then", ask))
+            && !await AgreesAsync($"Extending the stop costs up to {offer.AtMost} more.", ask))
         {
-            return CarResult.Fail("the stop is as it was");
+            return CarResult.Fail("The stop was not extended.");
         }
 
         Reply reply = await CarAnswers.GetAsync(
@@ -98,19 +97,19 @@ public sealed class CarChanges(CarShell shell)
             stop);
         if (reply.Ok && Car.FindTrip(trip.Trip) is { } longer)
         {
-            shell.Voice.Show(CarTables.Legs(longer.Legs));
+            shell.Output.Show(CarTables.Legs(longer.Legs));
         }
 
         return CarResult.Of(reply);
     }
 
-    /// <summary>What can still be done, and what each thing costs.</summary>
+    /// <summary>Shows the changes that are still possible, and their costs.</summary>
     public async Task<CarResult> ShowCostsAsync(CancellationToken stop)
     {
         (CostsReply? costs, CarResult asked) = await CostsAsync(shell.RequireTrip().Trip, stop);
         if (costs is not null)
         {
-            shell.Voice.Show(CarTables.Costs(costs));
+            shell.Output.Show(CarTables.Costs(costs));
         }
 
         return asked;
@@ -123,7 +122,7 @@ public sealed class CarChanges(CarShell shell)
             each => trip.StepsUntil(each.Leg.Number) > trip.StepsDone)?.Leg.Number;
     }
 
-    /// <summary>Null when the company did not say it; then why.</summary>
+    /// <summary>Fetches the costs. They are null if the request failed.</summary>
     private async Task<(CostsReply? Costs, CarResult Asked)> CostsAsync(
         TripId trip, CancellationToken stop)
     {
@@ -132,14 +131,14 @@ public sealed class CarChanges(CarShell shell)
         return (reply.TryRead(out CostsReply? costs, out _) ? costs : null, CarResult.Of(reply));
     }
 
-    /// <summary>Says what it costs; a script agrees to what it asked for.</summary>
+    /// <summary>Shows a cost and asks for confirmation. A script always agrees.</summary>
     private async Task<bool> AgreesAsync(string what, Func<string, string?, Task<string?>> ask)
     {
-        shell.Voice.Show(new Text($"{what}\n"));
-        return await ask("'yes' to go on", "yes") == "yes";
+        shell.Output.Show(new Text($"{what}\n"));
+        return await ask("Type 'yes' to continue:", "yes") == "yes";
     }
 
-    /// <summary>What canceling costs now, by currency; nothing where it is free.</summary>
+    /// <summary>Adds up the current cancellation fees for each currency.</summary>
     private static Money[] Fees(CostsReply costs, int? leg) =>
     [
         .. costs.Legs.Where(each => leg is null || each.Leg.Number == leg)
@@ -155,14 +154,14 @@ public sealed class CarChanges(CarShell shell)
         Reply reply = await CarAnswers.GetAsync(Car, ask, TimeSpan.Zero, stop);
         if (reply.Ok && reply.TryRead(out ReservationBody? left, out _))
         {
-            shell.Trips.Take(left);
-            shell.Voice.Show(CarTables.Trips([left]));
+            shell.Trips.Update(left);
+            shell.Output.Show(CarTables.Trips([left]));
         }
 
         return CarResult.Of(reply);
     }
 
-    /// <summary>The trip that waits; asked for where an earlier program let it wait.</summary>
+    /// <summary>Finds the trip on the waiting list, also one from an earlier run.</summary>
     private async Task<TripId?> WaitingAsync(CancellationToken stop)
     {
         if (shell.Trips.Waiting is null && Car.Open is not null)

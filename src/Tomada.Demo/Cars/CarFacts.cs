@@ -4,7 +4,7 @@ using Tomada.DeviceApi;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>What <c>expect</c> and <c>wait</c> look at.</summary>
+/// <summary>The facts that <c>expect</c> and <c>wait</c> compare.</summary>
 internal sealed class CarFacts(CarShell shell)
 {
     public const string Operators = "=, !=, <, <=, >, >=";
@@ -14,12 +14,12 @@ internal sealed class CarFacts(CarShell shell)
     private static readonly (string Name, string What, Func<CarShell, string> Look)[] s_facts =
     [
         ("online", "yes or no", shell => shell.Car.IsConnected ? "yes" : "no"),
-        ("soc", "charge in percent", shell => Number(shell.Car.SocPermille / 10m)),
+        ("soc", "battery level in percent", shell => Number(shell.Car.SocPermille / 10m)),
         ("place", "where the last drive ended", shell => shell.Car.Place ?? ""),
-        ("plans", "plans of the last answer", shell => Number(shell.Plans.Length)),
-        ("stops", "stops of the best of them", shell => Number(
+        ("plans", "number of plans last received", shell => Number(shell.Plans.Length)),
+        ("stops", "number of stops in the best plan", shell => Number(
             shell.Plans.IsEmpty ? 0 : shell.Plans[0].Stops.Length)),
-        ("owners", "companies of those stops", shell => Number(
+        ("owners", "number of operators in the best plan", shell => Number(
             shell.Plans.IsEmpty
                 ? 0
                 : shell.Plans[0].Stops.Select(stop => stop.Evse.Company).Distinct().Count())),
@@ -27,38 +27,38 @@ internal sealed class CarFacts(CarShell shell)
             shell.Instead is null && shell.Trips.Broken is not { Alternatives.IsEmpty: false }
                 ? "no"
                 : "yes"),
-        ("state", "of the trip, as CONFIRMED or COMPLETED", StateOf),
-        ("fulfilled", "legs of the trip that were charged", shell => Number(
+        ("state", "state of the trip, such as CONFIRMED", StateOf),
+        ("fulfilled", "number of stops at which the car charged", shell => Number(
             LegsOf(shell).Count(leg => leg == "FULFILLED"))),
-        ("receipts", "receipts in the car's folder", shell => Number(
+        ("receipts", "number of saved receipts", shell => Number(
             shell.Car.Receipts.Files().Count)),
     ];
 
-    /// <summary>Each fact with what it is, for the help.</summary>
+    /// <summary>Describes the facts for the help.</summary>
     public static string Summary =>
         string.Join("; ", s_facts.Select(each => $"{each.Name} ({each.What})"));
 
     /// <summary>Facts that only the company knows.</summary>
-    public static bool IsTold(string name) => name is "state" or "fulfilled";
+    public static bool IsRemote(string name) => name is "state" or "fulfilled";
 
-    /// <summary>Null when it is so; otherwise what is there instead.</summary>
+    /// <summary>Returns null if the comparison holds, and otherwise the actual value.</summary>
     /// <exception cref="FormatException">There is no such fact or operator.</exception>
     public string? WhyNot(string name, string comparison, string value)
     {
         Func<CarShell, string> look =
             Array.Find(s_facts, each => each.Name == name).Look
             ?? throw new FormatException(
-                $"'{name}' is no fact; there are "
-                + string.Join(", ", s_facts.Select(each => each.Name)));
+                $"Unknown fact '{name}'. Use one of: "
+                + $"{string.Join(", ", s_facts.Select(each => each.Name))}.");
         if (!s_operators.Contains(comparison))
         {
-            throw new FormatException($"'{comparison}' compares nothing; allowed are {Operators}");
+            throw new FormatException($"Unknown operator '{comparison}'. Use one of: {Operators}");
         }
 
         string seen = look(shell);
         return Holds(seen, comparison, value.TrimEnd('%'))
             ? null
-            : $"{name} is '{seen}', not {comparison} {value}";
+            : $"{name} is '{seen}', expected {comparison} {value}";
     }
 
     private static bool Holds(string seen, string comparison, string value)

@@ -7,20 +7,20 @@ using Tomada.Primitives;
 namespace Tomada.Demo.Cars;
 
 /// <summary>
-/// The commands of a car: one grammar for people and scripts, and the help of both.
+/// Defines the commands of the car shell, for people and for scripts.
 /// </summary>
 public sealed class CarGrammar
 {
     private const string About =
-        "Commands of a car. 'COMMAND --help' says more of one; # begins a comment.";
+        "Car shell commands. Type 'COMMAND --help' for details. # starts a comment.";
 
     private readonly Command _root = new("car", About) { new HelpOption() };
     private readonly Func<CarShell> _shell;
     private readonly Func<string, string?, Task<string?>> _ask;
 
     /// <param name="shell">What carries them out.</param>
-    /// <param name="ask">Asks for what a command lacks: question and default; null when nobody
-    /// can be asked.</param>
+    /// <param name="ask">Prompts for a missing value, given a question and a default. It returns
+    /// the default if there is no one to ask.</param>
     public CarGrammar(Func<CarShell> shell, Func<string, string?, Task<string?>> ask)
     {
         _shell = shell;
@@ -30,33 +30,33 @@ public sealed class CarGrammar
         _root.Add(Reserve());
         _root.Add(Cancel());
         _root.Add(Extend());
-        _root.Add(Simple("costs", "What can still be done with the trip, and what that costs.",
+        _root.Add(Simple("costs", "Show what it costs to cancel or extend each stop.",
             (_, stop) => Shell.Changes.ShowCostsAsync(stop)));
         _root.Add(Snooze());
-        _root.Add(Simple("take", "Reserves what was offered for a refusal or a broken stop.",
+        _root.Add(Simple("take", "Reserve the alternative to a rejected or failed stop.",
             (_, stop) => Shell.TakeAsync(stop)));
         _root.Add(Drive());
         _root.Add(Charge());
-        _root.Add(Simple("history", "This car's trips, the newest first.",
+        _root.Add(Simple("history", "List this car's trips, newest first.",
             (_, stop) => Shell.HistoryAsync(true, stop)));
         _root.Add(Receipt());
-        _root.Add(ReceiptGrammar.Make(With, () => new(Shell.Car, Shell.Voice)));
-        _root.Add(Simple("status", "Car, connection, clock, battery, trip.",
+        _root.Add(ReceiptGrammar.Make(With, () => new(Shell.Car, Shell.Output)));
+        _root.Add(Simple("status", "Show the connection, clock, battery and trip.",
             (_, _) => Task.FromResult(Shell.Status())));
         _root.Add(Soc());
         _root.Add(Expect());
         _root.Add(Wait());
-        _root.Add(Simple("help", "This text.", (_, _) => Task.FromResult(Help())));
-        _root.Add(Simple("quit", "Ends; a trip that is reserved stays reserved.",
+        _root.Add(Simple("help", "List the commands.", (_, _) => Task.FromResult(Help())));
+        _root.Add(Simple("quit", "Exit. A reserved trip stays reserved.",
             (_, _) => Task.FromResult(Quit())));
     }
 
-    /// <summary>How the last command ended.</summary>
+    /// <summary>The result of the last command.</summary>
     public CarResult Result { get; private set; } = CarResult.Done;
 
     public bool IsQuit { get; private set; }
 
-    /// <summary>Each command in a line, for the help of the program.</summary>
+    /// <summary>Lists the commands for <c>tomada car --help</c>.</summary>
     public static string Summary
     {
         get
@@ -81,7 +81,7 @@ public sealed class CarGrammar
         {
             string known = string.Join(", ", _root.Subcommands.Select(each => each.Name));
             return CarResult.Misused(parsed.CommandResult.Command == _root
-                ? $"'{words[0]}' is no command; there are {known}"
+                ? $"Unknown command '{words[0]}'. Use one of: {known}."
                 : $"{parsed.Errors[0].Message} See '{parsed.CommandResult.Command.Name} --help'.");
         }
 
@@ -110,7 +110,7 @@ public sealed class CarGrammar
 
         if (help.ToString() is { Length: > 0 } text)
         {
-            Shell.Voice.Help(text);
+            Shell.Output.Help(text);
         }
 
         return Result;
@@ -133,19 +133,19 @@ public sealed class CarGrammar
 
     private Command Plan()
     {
-        Argument<string?> from = Word("from", "A place of the company's road map.");
-        Argument<string?> to = Word("to", "Another.");
-        PlanWishes wishes = new();
-        Command command = new("plan", "Asks the company for plans from one place to another.")
+        Argument<string?> from = Word("from", "The start: a place on the company's road map.");
+        Argument<string?> to = Word("to", "The destination.");
+        PlanOptions options = new();
+        Command command = new("plan", "Plan a trip with its charging stops.")
         {
             from, to,
         };
-        wishes.AddTo(command);
+        options.AddTo(command);
         return With(command, async (parsed, stop) => await Shell.PlanAsync(
-            wishes.Read(
+            options.Read(
                 parsed,
-                await NeedAsync("plan from where?", parsed.GetValue(from), Shell.Car.Place),
-                await NeedAsync("to where?", parsed.GetValue(to), null),
+                await NeedAsync("From where?", parsed.GetValue(from), Shell.Car.Place),
+                await NeedAsync("To where?", parsed.GetValue(to), null),
                 Shell.Car.SocPermille,
                 Shell.Config.Vehicle,
                 Shell.Currency,
@@ -157,35 +157,36 @@ public sealed class CarGrammar
     {
         Argument<int?> number = new("number")
         {
-            Description = "Shows the stops of this plan; without it all plans side by side.",
+            Description = "Show the stops of this plan. Default: compare all plans.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        return With(new Command("plans", "Compares the plans of the last answer.") { number },
+        return With(new Command("plans", "Compare the plans, or show the stops of one.") { number },
             (parsed, _) => Task.FromResult(Shell.ShowPlans(parsed.GetValue(number))));
     }
 
     private Command Reserve()
     {
         Argument<string?> which = Word(
-            "plan", "Number of a plan; default 1, the best. 'again' asks once more, by the same "
-            + "id, for what was not answered.");
-        ReserveWishes wishes = new();
-        Command command = new("reserve", "Reserves every stop of a plan: all or none.")
+            "plan", "The number of a plan (default: 1, the best), or 'again' to repeat a request "
+            + "that was not answered.");
+        ReserveOptions options = new();
+        Command command = new("reserve", "Reserve all stops of a plan, or none.")
         {
-            which, wishes.Legs,
+            which, options.Legs,
         };
-        wishes.AddTo(command);
+        options.AddTo(command);
         return With(command, async (parsed, stop) =>
         {
-            ReserveWish wish = wishes.Read(parsed, each => Shell.PlanOf(each));
-            if (wish.IsInstead && !await Shell.Changes.AgreesToReplaceAsync(wish.Stop, _ask, stop))
+            ReservePreferences prefs = options.Read(parsed, each => Shell.PlanOf(each));
+            if (prefs.IsInstead
+                && !await Shell.Changes.AgreesToReplaceAsync(prefs.Stop, _ask, stop))
             {
-                return CarResult.Fail("nothing was replaced");
+                return CarResult.Fail("Nothing was replaced.");
             }
 
-            if (parsed.GetValue(wishes.Legs) is { Length: > 0 } wanted)
+            if (parsed.GetValue(options.Legs) is { Length: > 0 } wanted)
             {
-                return await Shell.ReserveAsync([.. wanted], wish, stop);
+                return await Shell.ReserveAsync([.. wanted], prefs, stop);
             }
 
             string? given = parsed.GetValue(which);
@@ -194,10 +195,10 @@ public sealed class CarGrammar
                 return await Shell.ReserveAgainAsync(stop);
             }
 
-            given ??= Shell.Plans.Length > 1 ? await _ask("reserve which plan?", "1") : null;
+            given ??= Shell.Plans.Length > 1 ? await _ask("Which plan?", "1") : null;
             return int.TryParse(given ?? "1", CultureInfo.InvariantCulture, out int number)
-                ? await Shell.ReserveAsync(number, wish, stop)
-                : CarResult.Misused($"'{given}' is no number of a plan, nor 'again'");
+                ? await Shell.ReserveAsync(number, prefs, stop)
+                : CarResult.Misused($"'{given}' is not a plan. Use a plan number or 'again'.");
         });
     }
 
@@ -205,13 +206,10 @@ public sealed class CarGrammar
     {
         Option<int?> leg = new("--leg")
         {
-            Description = "Only this stop, by its number; default: all that still can be.",
+            Description = "Cancel only the stop with this number. Default: all remaining stops.",
         };
         return With(
-            new Command(
-                "cancel",
-                "Takes back the trip that waits or the reserved one; from 15 min before a stop on "
-                + "that can cost something, which is said before.")
+            new Command("cancel", "Cancel the trip. A late cancellation shows its fee first.")
             {
                 leg,
             },
@@ -220,14 +218,14 @@ public sealed class CarGrammar
 
     private Command Extend()
     {
-        Argument<int> minutes = new("minutes") { Description = "How much longer." };
-        Option<int?> leg = new("--leg") { Description = "Which stop; default: the next one." };
+        Argument<int> minutes = new("minutes") { Description = "Extra time in minutes." };
+        Option<int?> leg = new("--leg") { Description = "The stop. Default: the next one." };
         Option<int?> energy = new("--kwh")
         {
-            Description = "All that shall flow; default: as much more as the longer time gives.",
+            Description = "Total energy in kWh. Default: in proportion to the longer time.",
         };
         return With(
-            new Command("extend", "Stays longer at a stop, if nobody else has the time.")
+            new Command("extend", "Stay longer at a stop, if the extra time is free.")
             {
                 minutes, leg, energy,
             },
@@ -241,10 +239,9 @@ public sealed class CarGrammar
 
     private Command Snooze()
     {
-        Argument<int> minutes = new("minutes") { Description = "By the ledger clock; 0 ends it." };
+        Argument<int> minutes = new("minutes") { Description = "Ledger minutes; 0 resumes." };
         return With(
-            new Command(
-                "snooze", "The trip that waits takes nothing for a while, and keeps its place.")
+            new Command("snooze", "Pause a trip on the waiting list. It keeps its place.")
             {
                 minutes,
             },
@@ -253,14 +250,14 @@ public sealed class CarGrammar
 
     private Command Drive()
     {
-        Argument<string?> how = Word("next", "'next' drives to the next stop only.");
+        Argument<string?> how = Word("next", "Add 'next' to drive only to the next stop.");
         how.AcceptOnlyFromAmong("next");
         Option<bool> skip = new("--skip-charge")
         {
-            Description = "Leaves out the charge that is next.",
+            Description = "Do not charge at the current stop.",
         };
         Command command = new(
-            "drive", "Drives the reserved trip by the ledger clock, charging at each stop.")
+            "drive", "Drive the reserved trip in ledger time, and charge at each stop.")
         {
             how, skip,
         };
@@ -272,11 +269,11 @@ public sealed class CarGrammar
     {
         Argument<int> charge = new("charge")
         {
-            Description = "In percent, as 80 or 80%.",
+            Description = "In percent, such as 80 or 80%.",
             CustomParser = result => OptionValue.Parse(result, CarText.Permille),
         };
         return With(
-            new Command("soc", "Takes what the car's display says, as after a night at home.")
+            new Command("soc", "Set the battery level, for example after charging at home.")
             {
                 charge,
             },
@@ -287,21 +284,21 @@ public sealed class CarGrammar
     {
         Argument<EvseId?> evse = new("evse")
         {
-            Description = "Without a reservation: the plug where the car stands, of any company, "
-                + "as br-bbb/porto-1.",
+            Description = "Charge at this EVSE of any company without a reservation, such as "
+                + "br-bbb/porto-1. Default: the next reserved stop.",
             Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => OptionValue.Parse<EvseId?>(result, text => EvseId.Parse(text)),
         };
         Option<int?> energy = new("--kwh")
         {
-            Description = "How much, without a reservation; default: until the battery is full.",
+            Description = "Energy in kWh, without a reservation. Default: a full battery.",
         };
         Option<int?> plug = new("--plug")
         {
-            Description = "Its number, without a reservation, where plugs differ in price.",
+            Description = "Connector number, without a reservation. Default: any.",
         };
         Command command = new(
-            "charge", "Charges over the cable: where it is reserved, or at EVSE from now on.")
+            "charge", "Charge at the reserved stop, or at any EVSE right now.")
         {
             evse, energy, plug,
         };
@@ -315,24 +312,22 @@ public sealed class CarGrammar
     {
         Argument<TripId?> trip = new("trip")
         {
-            Description = "Default: the trip reserved last.",
+            Description = "The trip id. Default: the last reserved trip.",
             Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => OptionValue.Parse<TripId?>(
                 result, text => new TripId(Digest.Parse(text))),
         };
-        return With(new Command("receipt", "Asks for the proof of a trip, and keeps it.") { trip },
+        return With(new Command("receipt", "Fetch and save the receipt of a trip.") { trip },
             (parsed, stop) => Shell.ReceiptAsync(parsed.GetValue(trip), stop));
     }
 
-    /// <summary>The form with a code and a command is taken apart before the parser.</summary>
+    /// <summary><see cref="CarRun"/> handles the form <c>expect CODE COMMAND</c>.</summary>
     private Command Expect()
     {
         (Argument<string> fact, Argument<string> comparison, Argument<string> value) = Fact();
         return With(
             new Command(
-                "expect",
-                "'expect FACT = VALUE' fails unless it is so; 'expect CODE COMMAND' unless the "
-                + "command ends with that code, as OCCUPIED.")
+                "expect", "Check a fact (expect FACT = VALUE) or a result (expect CODE COMMAND).")
             {
                 fact, comparison, value,
             },
@@ -350,11 +345,11 @@ public sealed class CarGrammar
         (Argument<string> fact, Argument<string> comparison, Argument<string> value) = Fact();
         Option<int> within = new("--within")
         {
-            Description = "Seconds of wall time; default 60.",
+            Description = "Timeout in seconds of real time.",
             DefaultValueFactory = _ => 60,
         };
         return With(
-            new Command("wait", "Waits until FACT = VALUE; fails when it does not come.")
+            new Command("wait", "Wait until a fact has a value (wait FACT = VALUE).")
             {
                 fact, comparison, value, within,
             },
@@ -370,7 +365,7 @@ public sealed class CarGrammar
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
         _root.Parse(["--help"]).Invoke(new InvocationConfiguration { Output = text });
-        Shell.Voice.Help(text.ToString());
+        Shell.Output.Help(text.ToString());
         return CarResult.Done;
     }
 
@@ -382,7 +377,7 @@ public sealed class CarGrammar
 
     private async Task<string> NeedAsync(string question, string? given, string? known) =>
         given ?? await _ask(question, known) ?? throw new CarRefusedException(
-            CarResult.Misused($"{question} Nobody can be asked: say it on the line."));
+            CarResult.Misused($"{question} Give both places: plan FROM TO."));
 
     private static Argument<string?> Word(string name, string what) => new(name)
     {
@@ -393,5 +388,5 @@ public sealed class CarGrammar
     private static (Argument<string>, Argument<string>, Argument<string>) Fact() => (
         new("fact") { Description = CarFacts.Summary },
         new("comparison") { Description = CarFacts.Operators },
-        new("value") { Description = "What it is compared with." });
+        new("value") { Description = "The value to compare with." });
 }

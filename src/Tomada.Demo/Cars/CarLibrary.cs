@@ -6,8 +6,7 @@ using Tomada.Routing;
 namespace Tomada.Demo.Cars;
 
 /// <summary>
-/// The car models that the program knows, each with the source of its figures, and those that a
-/// person has in files.
+/// The built-in car models, each with the source of its figures, and models from files.
 /// </summary>
 public static class CarLibrary
 {
@@ -20,14 +19,14 @@ public static class CarLibrary
 
     public static ImmutableArray<VehicleModel> All => s_all.Value;
 
-    /// <summary>A file with a model, or one of the library by its id.</summary>
-    /// <param name="option">Where it was named, for the refusal.</param>
+    /// <summary>Reads a model from a file, or finds a built-in one by its id.</summary>
+    /// <param name="option">The option, for the error message.</param>
     /// <param name="named">The path or id.</param>
     /// <exception cref="UserException">There is none.</exception>
     public static VehicleModel Find(string option, string named) => File.Exists(named)
         ? Texts.Read(named, VehicleModel.Codec)
         : All.FirstOrDefault(each => each.Id == named) ?? throw new UserException(
             ExitCodes.Usage,
-            $"{option}: '{named}'; allowed are a file with a car model, or "
+            $"{option}: '{named}' is not a car model. Use a model file, or one of: "
             + string.Join(", ", All.Select(each => each.Id)));
 }

@@ -3,13 +3,13 @@ using System.Text.Json;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>How a line of a script went.</summary>
-/// <param name="Number">Of the line, from 1.</param>
+/// <summary>The result of one line of input.</summary>
+/// <param name="Number">The line number, from 1.</param>
 /// <param name="Line">The line.</param>
 /// <param name="Command">Its command.</param>
-/// <param name="Result">How that ended.</param>
-/// <param name="Expected">The code that the line wants; null wants success.</param>
-/// <param name="Took">In wall time.</param>
+/// <param name="Result">The command's result.</param>
+/// <param name="Expected">The expected code; null if the command must succeed.</param>
+/// <param name="Took">The duration in wall time.</param>
 internal sealed record CarLineResult(
     int Number, string Line, string Command, CarResult Result, string? Expected, TimeSpan Took)
 {
@@ -18,9 +18,9 @@ internal sealed record CarLineResult(
     /// <summary>Why the line failed.</summary>
     public string Why => Expected is null
         ? $"{Result.Code}: {Result.Why}"
-        : $"ended with {Result.Code}, not {Expected}{(Result.Why is { } why ? $": {why}" : "")}";
+        : $"expected {Expected} but got {Result.Code}{(Result.Why is { } why ? $": {why}" : "")}";
 
-    /// <summary>The file for programs, as every command writes it.</summary>
+    /// <summary>Writes the results in the JSON format that all commands share.</summary>
     public static void Write(
         FileInfo? file, bool passed, IReadOnlyList<CarLineResult> results)
     {

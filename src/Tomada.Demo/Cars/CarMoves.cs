@@ -5,29 +5,29 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>The commands by which a car drives and charges.</summary>
-/// <param name="shell">Its other commands.</param>
-/// <param name="isScript">Whether its driver goes on at once after each drive and charge.</param>
+/// <summary>Implements the <c>drive</c> and <c>charge</c> commands.</summary>
+/// <param name="shell">The shell.</param>
+/// <param name="isScript">Whether each step begins exactly when the previous one ended.</param>
 public sealed class CarMoves(CarShell shell, bool isScript)
 {
-    /// <summary>How long a drive waits to hear what was charged elsewhere, in wall time.</summary>
-    private static readonly TimeSpan s_newsWait = TimeSpan.FromSeconds(5);
+    /// <summary>How long a drive waits for the trip's latest state, in wall time.</summary>
+    private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Who comes to his plug so much before his window waits for it.</summary>
+    /// <summary>A driver who is at most this early waits for the reserved window.</summary>
     private static readonly TimeSpan s_earlyMax = TimeSpan.FromMinutes(15);
 
-    // When the last drive or charge of a script ended. The next one begins then: where the clock
-    // is fast, the moment that a busy machine takes between two lines would be an hour.
-    private Timestamp? _goesOnFrom;
+    // When the last drive or charge of a script ended. The next one begins then, because on a
+    // fast clock a busy machine's pause between two lines would be an hour.
+    private Timestamp? _resumeAt;
 
     private CarClient Car => shell.Car;
 
-    private Timestamp Now => _goesOnFrom ?? Car.Clock.Now;
+    private Timestamp Now => _resumeAt ?? Car.Clock.Now;
 
-    /// <summary>The whole rest of the trip, or only its next drive.</summary>
+    /// <summary>Drives the rest of the trip, or only to the next stop.</summary>
     public async Task<CarResult> DriveAsync(bool isOne, bool skipCharge, CancellationToken stop)
     {
-        await HearNewsAsync(stop);
+        await RefreshAsync(stop);
         KeptTrip trip = shell.RequireTrip();
         KeptTrip journey = Car.Journey ?? trip;
         if (trip.NextCharge is { } due)
@@ -43,7 +43,8 @@ public sealed class CarMoves(CarShell shell, bool isScript)
             else if (isOne || (journey.Plan ?? trip.Plan) is null)
             {
                 throw CarShell.Refused(
-                    $"a charge at {due.Evse} is next: 'charge', or drive --skip-charge");
+                    $"The next step is to charge at {due.Evse}. Use 'charge' or "
+                    + "'drive --skip-charge'.");
             }
         }
 
@@ -54,32 +55,32 @@ public sealed class CarMoves(CarShell shell, bool isScript)
         }
 
         return await MoveAsync(
-            isOne ? "driving" : "driving and charging",
+            isOne ? "Driving" : "Driving and charging",
             async from => isOne
                 ? (await Car.StepAsync(trip, stop, from)).At
                 : await Car.DriveAsync(trip, stop, from));
     }
 
-    /// <summary>The charge that is next.</summary>
+    /// <summary>Charges at the next reserved stop.</summary>
     public async Task<CarResult> ChargeAsync(CancellationToken stop)
     {
-        await HearNewsAsync(stop);
+        await RefreshAsync(stop);
         KeptTrip trip = shell.RequireTrip();
         ReservedLegBody leg = trip.NextCharge ?? throw CarShell.Refused(
-            $"a drive to {trip.NextDrive!.To} is next: the car is not at a reserved plug");
+            $"The car is not at a reserved stop. Use 'drive' to go to {trip.NextDrive!.To}.");
         CarResult charged = await MoveAsync(
-            $"charging at {leg.Evse}", async from => (await Car.StepAsync(trip, stop, from)).At);
+            $"Charging at {leg.Evse}", async from => (await Car.StepAsync(trip, stop, from)).At);
         return charged.Ok || Now < leg.Window.Until ? charged : charged with
         {
-            Advice = $"Its time is over. 'charge {leg.Evse}' asks for the plug anew; "
-                + "drive --skip-charge leaves the stop out.",
+            Advice = $"The reservation has ended. Use 'charge {leg.Evse}' to charge anyway, or "
+                + "'drive --skip-charge' to skip the stop.",
         };
     }
 
-    /// <summary>Charges at the plug where the car stands, reserved for it or not.</summary>
-    /// <param name="evse">Of any company.</param>
+    /// <summary>Charges at an EVSE now, with or without a reservation.</summary>
+    /// <param name="evse">An EVSE of any company.</param>
     /// <param name="energyWh">Default: until the battery is full.</param>
-    /// <param name="plug">Its number, where plugs differ in price; default: any.</param>
+    /// <param name="plug">The connector number, if prices differ; default: any.</param>
     /// <param name="stop">Stops it.</param>
     public async Task<CarResult> ChargeNowAsync(
         EvseId evse, long? energyWh, int? plug, CancellationToken stop)
@@ -105,19 +106,19 @@ public sealed class CarMoves(CarShell shell, bool isScript)
             return asked;
         }
 
-        // It stands at the plug, whatever it did before.
-        _goesOnFrom = null;
+        // The car is at the EVSE now, whatever it did before.
+        _resumeAt = null;
         return await ChargeAsync(stop);
     }
 
-    /// <summary>The driver stands and waits: what he does next begins when he does it.</summary>
-    public void Linger() => _goesOnFrom = null;
+    /// <summary>Lets time pass: the next step begins when its command is given.</summary>
+    public void Linger() => _resumeAt = null;
 
     /// <summary>
-    /// A stop that was charged by its code, or after the car was switched off, is behind it. Who is
-    /// not connected goes on with what he knows.
+    /// Fetches the trip's state, to skip stops that were charged without this shell. An offline
+    /// car continues with the state that it has.
     /// </summary>
-    private async Task HearNewsAsync(CancellationToken stop)
+    private async Task RefreshAsync(CancellationToken stop)
     {
         if (Car.Trip is null || !Car.IsConnected)
         {
@@ -125,14 +126,14 @@ public sealed class CarMoves(CarShell shell, bool isScript)
         }
 
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_newsWait);
+        limit.CancelAfter(s_refreshTimeout);
         try
         {
             await Car.HistoryAsync(limit.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            // The plug says no where a stop is used up.
+            // The station rejects a stop that is already used.
         }
     }
 
@@ -140,8 +141,8 @@ public sealed class CarMoves(CarShell shell, bool isScript)
     {
         try
         {
-            Timestamp ended = await shell.Voice.WorkingAsync(what, () => move(_goesOnFrom));
-            _goesOnFrom = isScript ? ended : null;
+            Timestamp ended = await shell.Output.WorkingAsync(what, () => move(_resumeAt));
+            _resumeAt = isScript ? ended : null;
             return CarResult.Done with
             {
                 Body = JsonSerializer.SerializeToElement(new Dictionary<string, object?>

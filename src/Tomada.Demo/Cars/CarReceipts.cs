@@ -1,16 +1,16 @@
 using System.Text.Json;
 using Spectre.Console;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Primitives;
 using Tomada.Transparency;
 using Table = Spectre.Console.Table;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>The receipts in a car's folder, and whether they prove what they say.</summary>
-internal sealed class CarReceipts(CarClient car, ICarVoice voice)
+/// <summary>Lists and verifies the receipts in a car's folder.</summary>
+internal sealed class CarReceipts(CarClient car, ICarOutput output)
 {
     /// <summary>Largest policy that is fetched, in bytes.</summary>
     private const int PolicyBytesMax = 64 * 1024;
@@ -20,23 +20,20 @@ internal sealed class CarReceipts(CarClient car, ICarVoice voice)
     public CarResult List()
     {
         IReadOnlyList<string> files = car.Receipts.Files();
-        Table table = new Table().Border(TableBorder.None).AddColumns("trip", "kept", "file");
+        Table table = CarTables.New("trip", "saved");
         foreach (string file in files)
         {
-            table.AddRow(
-                TripOf(file),
-                CarText.Time(new Timestamp(
-                    new DateTimeOffset(File.GetLastWriteTimeUtc(file)).ToUnixTimeMilliseconds())),
-                Markup.Escape(Path.GetFileName(file)));
+            table.AddRow(TripOf(file), Display.Time(File.GetLastWriteTimeUtc(file)));
         }
 
-        voice.Show(table);
+        output.Show(table);
+        output.Show(new Text($"{Display.Count(files.Count, "receipt")} in {car.Receipts.Path}\n"));
         return Body("receipts", files.Select(TripOf));
     }
 
     /// <summary>
-    /// Keeps whose signatures make a receipt good: from a file, or from any company's node. It is
-    /// compared with another company's, as nothing else in a receipt rests on anybody's word.
+    /// Saves the trust policy from a file or a node, or compares it with the saved one. The policy
+    /// is the only thing that verification takes on trust.
     /// </summary>
     public async Task<CarResult> TrustAsync(string source, CancellationToken stop)
     {
@@ -50,27 +47,27 @@ internal sealed class CarReceipts(CarClient car, ICarVoice voice)
         catch (Exception missing) when (missing is IOException or UnauthorizedAccessException
             or HttpRequestException or UriFormatException)
         {
-            return CarResult.Fail($"{source}: {missing.Message}");
+            return CarResult.Fail($"Cannot read the trust policy from {source}: {missing.Message}");
         }
 
         if (WhyNoPolicy(bytes) is { } why)
         {
-            return CarResult.Fail($"{source} is no policy: {why}");
+            return CarResult.Fail($"{source} is not a trust policy: {why}");
         }
 
         if (File.Exists(PolicyFile)
             && !Enumerable.SequenceEqual(bytes, await File.ReadAllBytesAsync(PolicyFile, stop)))
         {
             return CarResult.Fail(
-                $"{source} says other members than {PolicyFile}: ask why, and remove the file "
-                + "to trust anew");
+                $"The trust policy at {source} differs from {PolicyFile}. Find out why. To accept "
+                + "the new policy, delete that file and try again.");
         }
 
         Directory.CreateDirectory(car.Receipts.Path);
         await File.WriteAllBytesAsync(PolicyFile, bytes, stop);
-        voice.Show(new Markup(
-            $"kept {Markup.Escape(PolicyFile)}; 'receipts trust' of another company's node "
-            + "compares it\n"));
+        output.Show(new Markup(
+            "Saved the trust policy. To check it, run 'receipts trust' with another company's "
+            + "node.\n"));
         return CarResult.Done;
     }
 
@@ -81,13 +78,13 @@ internal sealed class CarReceipts(CarClient car, ICarVoice voice)
         if (!File.Exists(from))
         {
             return CarResult.Fail(
-                $"whose signatures count? {from} is missing: 'receipts trust FILE|URL' first, "
-                + "or --policy FILE");
+                $"There is no trust policy at {from}. Run 'receipts trust FILE|URL' first, or use "
+                + "--policy FILE.");
         }
 
         if (!TlogPolicy.TryParse(File.ReadAllBytes(from), out TlogPolicy? policy, out string? why))
         {
-            return CarResult.Fail($"{from}: {why}");
+            return CarResult.Fail($"{from} is not a trust policy: {why}");
         }
 
         List<string> good = [];
@@ -97,29 +94,32 @@ internal sealed class CarReceipts(CarClient car, ICarVoice voice)
             if (WhyNot(file, policy, out ProvenReceipt? proven) is { } wrong)
             {
                 bad.Add($"{Path.GetFileName(file)}: {wrong}");
-                voice.Show(new Markup($"[red]✗[/] {Markup.Escape(bad[^1])}\n"));
+                output.Show(new Markup($"[red]✗[/] {Markup.Escape(bad[^1])}\n"));
             }
             else
             {
                 good.Add(TripOf(file));
-                voice.Show(new Markup(
-                    $"[green]✓[/] {Markup.Escape(good[^1])}: entry {proven!.Index} of "
+                output.Show(new Markup(
+                    $"[green]✓[/] Trip {Markup.Escape(good[^1][..12])}…: entry {proven!.Index} of "
                     + $"{proven.Head.Size}, cosigned by "
                     + $"{Markup.Escape(string.Join(", ", proven.Cosigners))}\n"));
             }
         }
 
-        return bad.Count > 0
-            ? CarResult.Fail(string.Join("; ", bad))
-            : good.Count == 0
-                ? CarResult.Fail($"there is no receipt in {car.Receipts.Path}")
-                : Body("verified", good);
+        if (bad.Count > 0)
+        {
+            return CarResult.Fail(string.Join("; ", bad));
+        }
+
+        return good.Count == 0
+            ? CarResult.Fail($"There are no receipts in {car.Receipts.Path}. Reserve a trip first.")
+            : Body("verified", good);
     }
 
     private static string? WhyNoPolicy(byte[] bytes) =>
         TlogPolicy.TryParse(bytes, out _, out string? why) ? null : why;
 
-    /// <summary>A sound proof of another trip proves nothing of this one.</summary>
+    /// <summary>A valid proof for another trip does not count.</summary>
     private static string? WhyNot(string file, TlogPolicy policy, out ProvenReceipt? proven)
     {
         AuditReport report = ReceiptCheck.Run(File.ReadAllBytes(file), policy, out proven);
@@ -131,7 +131,7 @@ internal sealed class CarReceipts(CarClient car, ICarVoice voice)
         return proven!.Entry is TransactionEntry { Effects: var effects }
             && effects.OfType<TripConfirmed>().Any(each => each.Trip.ToString() == TripOf(file))
             ? null
-            : "it proves an entry that does not confirm this trip";
+            : "the proof is valid, but its entry does not confirm this trip";
     }
 
     private static async Task<byte[]> FetchAsync(string address, CancellationToken stop)

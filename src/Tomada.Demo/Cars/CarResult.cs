@@ -4,11 +4,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>How a command of a car ended.</summary>
-/// <param name="Ok">Whether it was done.</param>
+/// <summary>The result of a car shell command.</summary>
+/// <param name="Ok">Whether it succeeded.</param>
 /// <param name="Code">OK, the company's reply code, FAILED, or USAGE.</param>
-/// <param name="Why">For people, when it was not done.</param>
-/// <param name="Body">What came of it, for programs.</param>
+/// <param name="Why">The reason for a failure, for people.</param>
+/// <param name="Body">The data for programs.</param>
 public sealed record CarResult(bool Ok, string Code, string? Why = null, JsonElement? Body = null)
 {
     public const string Failed = "FAILED";
@@ -23,7 +23,7 @@ public sealed record CarResult(bool Ok, string Code, string? Why = null, JsonEle
 
     public static CarResult Misused(string why) => new(false, Usage, why);
 
-    /// <summary>What a driver can do about it; null when the reason says it all.</summary>
+    /// <summary>What the driver can do next; null if the reason already includes it.</summary>
     public string? Advice
     {
         get => field ?? General;
@@ -32,16 +32,17 @@ public sealed record CarResult(bool Ok, string Code, string? Why = null, JsonEle
 
     private string? General => Code switch
     {
-        "OCCUPIED" => "Somebody has that time. Plan again: the new plan goes around it.",
-        "EXPIRED" => "Nothing is held. Reserve again, or plan with --avoid around who is silent.",
-        "UNAVAILABLE" => "Nothing is held. Plan again, or ask later.",
-        "BUSY" => "Ask again in a moment; the same request is never carried out twice.",
-        "UNAUTHORIZED" => "The company does not take this car's credential: enrol it again.",
+        "OCCUPIED" => "That time is already reserved. Run 'plan' again to avoid it.",
+        "EXPIRED" => "Nothing is reserved. Try again, or use 'plan --avoid' to skip the operator "
+            + "that did not respond.",
+        "UNAVAILABLE" => "Nothing is reserved. Run 'plan' again, or try later.",
+        "BUSY" => "Try again in a moment. A repeated request is never carried out twice.",
+        "UNAUTHORIZED" => "The company rejected this car's credential. Enroll the car again.",
         _ => null,
     };
 }
 
-/// <summary>A command that cannot be done as things are.</summary>
+/// <summary>Ends a command that is not possible in the car's current state.</summary>
 public sealed class CarRefusedException(CarResult result) : Exception(result.Why)
 {
     public CarResult Result => result;

@@ -8,20 +8,19 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>How a car is run.</summary>
+/// <summary>The options of the car shell.</summary>
 /// <param name="Config">The car.</param>
-/// <param name="Script">Where its commands come from; null: a person or a program types them.
-/// </param>
-/// <param name="IsEvents">Whether it speaks JSON lines.</param>
-/// <param name="Json">Where the results go; null for nowhere.</param>
-/// <param name="Patience">How long a script waits for its company, in wall time.</param>
+/// <param name="Script">A file of commands, or "-"; null for interactive input.</param>
+/// <param name="IsEvents">Whether it prints JSON lines.</param>
+/// <param name="Json">The file for the results, if any.</param>
+/// <param name="Timeout">How long a script waits to connect, in wall time.</param>
 public sealed record CarRunOptions(
-    CarConfig Config, string? Script, bool IsEvents, FileInfo? Json, TimeSpan Patience);
+    CarConfig Config, string? Script, bool IsEvents, FileInfo? Json, TimeSpan Timeout);
 
-/// <summary>Reads commands a line at a time and has them carried out.</summary>
+/// <summary>Reads commands line by line, and runs them.</summary>
 public sealed class CarRun
 {
-    /// <summary>Commands that need nobody.</summary>
+    /// <summary>Commands that work without a connection.</summary>
     private static readonly string[] s_offline =
         ["receipts", "status", "soc", "help", "quit", "expect"];
 
@@ -33,43 +32,36 @@ public sealed class CarRun
     ];
 
     private readonly CarRunOptions _options;
-    private readonly ICarVoice _voice;
+    private readonly ICarOutput _output;
     private readonly bool _isTerminal;
     private readonly List<CarLineResult> _results = [];
     private readonly CarGrammar _grammar;
     private CarShell _shell = null!;
     private TextReader _lines = Console.In;
-    private string _offline = "no answer";
+    private string _offline = "no response";
     private CancellationToken _stop;
     private int _number;
-    private bool _isHeard;
+    private bool _hasConnected;
 
     public CarRun(CarRunOptions options)
     {
         _options = options;
         _isTerminal = options.Script is null && !options.IsEvents
             && !Console.IsInputRedirected && !Console.IsOutputRedirected;
-        _voice = options.IsEvents
-            ? new CarEventVoice()
-            : new CarScreen(AnsiConsole.Console, _isTerminal);
-        if (!_isTerminal)
-        {
-            // A file has no edge at which a table would have to be folded.
-            AnsiConsole.Profile.Width = 200;
-        }
-
+        _output = options.IsEvents
+            ? new CarEventOutput()
+            : new CarScreen(TextLayout.OpenConsole(), _isTerminal);
         _grammar = new CarGrammar(() => _shell, AskAsync);
     }
 
-    /// <summary>Whether it was ended by its driver's word, not by the end of what he typed.
-    /// </summary>
+    /// <summary>Whether it ended with <c>quit</c> rather than at the end of input.</summary>
     public bool IsQuit => _grammar.IsQuit;
 
     private bool IsScript => _options.Script is not null;
 
     private bool CanAsk => !IsScript && !_options.IsEvents;
 
-    /// <summary>The exit code.</summary>
+    /// <summary>Runs the shell, and returns the exit code.</summary>
     public async Task<int> RunAsync(CancellationToken stop)
     {
         // Standard input is never disposed: that would wait for a read that may never end.
@@ -77,7 +69,7 @@ public sealed class CarRun
         _lines = script ?? Console.In;
         _stop = stop;
         await using CarClient car = SwitchOn();
-        _shell = new CarShell(_options.Config, car, _voice, IsScript);
+        _shell = new CarShell(_options.Config, car, _output, IsScript);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task running = car.RunAsync(ending.Token);
@@ -99,16 +91,19 @@ public sealed class CarRun
     {
         try
         {
-            return new CarClient(_options.Config.ToOptions(), new Ears(this));
+            return new CarClient(_options.Config.ToOptions(), new EventSink(this));
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             throw UserException.Configuration(
-                $"folder: the car cannot keep its battery and trips there: {refused.Message}");
+                $"Cannot use the car's folder {_options.Config.Folder}: {refused.Message} Set "
+                + "'folder' in the car's file to a writable directory.");
         }
-        catch (FormatException wrong)
+        catch (FormatException)
         {
-            throw UserException.Configuration($"broker: {wrong.Message}");
+            throw UserException.Configuration(
+                $"broker: '{_options.Config.Broker}' is not an address. Use IP:PORT, such as "
+                + "127.0.0.1:1883.");
         }
     }
 
@@ -120,11 +115,11 @@ public sealed class CarRun
         }
         catch (Exception missing) when (missing is IOException or UnauthorizedAccessException)
         {
-            throw UserException.Configuration(missing.Message);
+            throw UserException.Configuration($"Cannot read the script: {missing.Message}");
         }
     }
 
-    /// <summary>A program hears Ready when the company was heard; a person need not wait.</summary>
+    /// <summary>Reports Ready: to a program once connected, and to a person at once.</summary>
     private async Task BeginAsync(CancellationToken stop)
     {
         if (_options.IsEvents)
@@ -134,27 +129,27 @@ public sealed class CarRun
 
         if (!IsScript)
         {
-            _voice.Ready(_options.Config.Id);
+            _output.Ready(_options.Config.Id);
         }
 
         if (CanAsk && _shell.Car.Open is not null)
         {
             AnsiConsole.WriteLine(
-                "A reservation was asked for and its answer is not known: 'reserve again'.");
+                "The last reservation request has no reply yet. Type 'reserve again' to get it.");
         }
     }
 
-    /// <summary>Waits for the company, and for the answer that was open at the last end.</summary>
+    /// <summary>Connects, and repeats a request that the last run left unanswered.</summary>
     private async Task ConnectAsync(CancellationToken stop)
     {
-        if (_isHeard)
+        if (_hasConnected)
         {
             return;
         }
 
         using CancellationTokenSource limit =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(_options.Patience);
+        limit.CancelAfter(_options.Timeout);
         try
         {
             await _shell.Car.WaitForNetworkAsync(limit.Token);
@@ -162,19 +157,20 @@ public sealed class CarRun
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw UserException.Unreachable(
-                $"the broker at {_options.Config.Broker} was not reached within "
-                + $"{_options.Patience.TotalSeconds:F0} s: {CarText.Offline(_offline)}");
+                $"Cannot connect to the broker at {_options.Config.Broker} within "
+                + $"{_options.Timeout.TotalSeconds:F0} s: {CarText.Offline(_offline).TrimEnd('.')}"
+                + ". Check that the node is running, and 'broker' in the car's file.");
         }
 
-        _isHeard = true;
+        _hasConnected = true;
         if (_shell.Car.Open is not null)
         {
             string[] again = ["reserve", "again"];
-            _voice.Answer("reserve", await _grammar.RunAsync(again, stop));
+            _output.Answer("reserve", await _grammar.RunAsync(again, stop));
         }
     }
 
-    /// <summary>Whether every line of a script passed; what a person tries fails nothing.</summary>
+    /// <summary>Runs the input. Only a script stops and fails at a failed line.</summary>
     private async Task<bool> WorkAsync(CancellationToken stop)
     {
         while (!_grammar.IsQuit && await NextLineAsync(stop) is { } line)
@@ -216,7 +212,7 @@ public sealed class CarRun
         long began = TimeProvider.System.GetTimestamp();
         CarResult result = await _grammar.RunAsync(command, stop);
         bool isKnown = result.Code != CarResult.Usage || expected == CarResult.Usage;
-        _voice.Answer(isKnown ? command[0] : "", result);
+        _output.Answer(isKnown ? command[0] : "", result);
         return new CarLineResult(
             _number,
             line,
@@ -226,7 +222,7 @@ public sealed class CarRun
             TimeProvider.System.GetElapsedTime(began));
     }
 
-    /// <summary>What a command can end with.</summary>
+    /// <summary>Whether a word is a result code.</summary>
     private static bool IsCode(string text) => s_codes.Contains(text.ToUpperInvariant());
 
     private static string WithoutComment(string line)
@@ -279,8 +275,8 @@ public sealed class CarRun
         return string.IsNullOrWhiteSpace(line) ? known : line.Trim();
     }
 
-    /// <summary>Hears what happens to the car.</summary>
-    private sealed class Ears(CarRun run) : IProgress<CarEvent>
+    /// <summary>Receives the car's events.</summary>
+    private sealed class EventSink(CarRun run) : IProgress<CarEvent>
     {
         public void Report(CarEvent value)
         {
@@ -290,14 +286,14 @@ public sealed class CarRun
                     run._offline = offline.Why;
                     break;
                 case CarEvent.ReservationChanged changed:
-                    run._shell.Trips.Take(changed.Reservation);
+                    run._shell.Trips.Update(changed.Reservation);
                     break;
                 case CarEvent.LegBroken broken:
                     run._shell.Trips.Broken = broken.Broken;
                     break;
             }
 
-            run._voice.Report(value);
+            run._output.Report(value);
         }
     }
 }

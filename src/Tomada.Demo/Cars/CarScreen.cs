@@ -1,13 +1,14 @@
 using System.Globalization;
 using Spectre.Console;
 using Spectre.Console.Rendering;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>For people: on a terminal with colours and moving lines, elsewhere plain.</summary>
-internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoice
+/// <summary>Prints for people: with colors and a status line on a terminal, else plain.</summary>
+internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOutput
 {
     private readonly Lock _gate = new();
     private StatusContext? _status;
@@ -29,7 +30,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoi
     }
 
     public void Ready(string car) => console.MarkupLine(
-        $"[bold]{Markup.Escape(car)}[/]: type [bold]help[/] for the commands, quit to end.");
+        "Type [bold]help[/] for a list of commands, or [bold]quit[/] to exit.");
 
     public void Answer(string command, CarResult result)
     {
@@ -55,13 +56,13 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoi
     public void Help(string text) => console.WriteLine(text.TrimEnd());
 
     public void Pending(string command) => console.MarkupLine(
-        $"[grey]{Markup.Escape(command)}: taken; the answer follows …[/]");
+        $"[grey]The company has received the {Markup.Escape(command)} request…[/]");
 
     public async Task<T> WorkingAsync<T>(string what, Func<Task<T>> work)
     {
         if (!isTerminal)
         {
-            console.WriteLine($"{what} …");
+            console.WriteLine($"{what}…");
             return await work();
         }
 
@@ -79,7 +80,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoi
         });
     }
 
-    /// <summary>What changes all the time stays in one line; only a terminal has it.</summary>
+    /// <summary>Updates the status line, which only a terminal has.</summary>
     private void Move(CarEvent value)
     {
         if (_status is { } status)
@@ -104,78 +105,73 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarVoi
         switch (value)
         {
             case CarEvent.Online:
-                string again = _isOffline ? "again" : "to its company";
+                string connected = _isOffline ? "Reconnected" : "Connected";
                 _isOffline = false;
-                return $"[green]connected {again}[/]";
+                return $"[green]{connected} to the company.[/]";
             case CarEvent.Offline each when !_isOffline:
                 _isOffline = true;
-                return $"[yellow]no connection: {Markup.Escape(CarText.Offline(each.Why))}; "
-                    + "trying again[/]";
-            case CarEvent.Offline:
-                return null;
+                return $"[yellow]Not connected: {Sentence(CarText.Offline(each.Why))} Retrying…[/]";
             case CarEvent.Waiting each:
-                return $"[grey]{Markup.Escape(each.Why)}; asking again[/]";
+                return $"[grey]{Sentence(each.Why)} Retrying…[/]";
             case CarEvent.Awaited each:
                 return $"[yellow]{Markup.Escape(each.Why)}[/]";
-            case CarEvent.ReservationChanged each:
-                return $"trip {CarText.Short(each.Reservation.Trip)}: [bold]"
-                    + $"{CarText.State(each.Reservation.State)}[/] "
-                    + $"({Markup.Escape(string.Join(", ", each.Reservation.Legs))})";
+            case CarEvent.ReservationChanged { Reservation: var each }:
+                return $"Trip {CarText.Short(each.Trip)} is [bold]{CarText.State(each.State)}[/] "
+                    + $"(stops: {Markup.Escape(string.Join(", ", each.Legs))}).";
             case CarEvent.ReceiptKept each:
-                return $"receipt of trip {CarText.Short(each.Trip)} kept: "
-                    + Markup.Escape(each.File);
-            case CarEvent.Priced or CarEvent.Advised or CarEvent.LegBroken or CarEvent.ToldToLeave:
-            case CarEvent.ChargedElsewhere or CarEvent.CutOff or CarEvent.FileDamaged:
-                return DescribeNews(value);
-            case CarEvent.Departed each:
-                return $"{CarText.Time(each.At)}  {Markup.Escape(each.From)} → "
-                    + Markup.Escape(each.To);
-            case CarEvent.Arrived each:
-                return $"{CarText.Time(each.At)}  arrived at {Markup.Escape(each.Place)} with "
-                    + $"[bold]{CarText.Percent(each.SocPermille)}[/]";
-            case CarEvent.Limited each:
-                return $"{CarText.Time(each.At)}  {Markup.Escape(each.Evse.ToString())} "
-                    + (each.PowerMaxW == 0 ? "holds power back" : "lets power flow");
-            case CarEvent.Charged each:
-                return $"{CarText.Time(each.At)}  charged {CarText.Energy(each.EnergyWh)} at "
-                    + $"{Markup.Escape(each.Evse.ToString())}: [bold]"
-                    + $"{CarText.Percent(each.SocPermille)}[/]";
+                return $"Saved the receipt for trip {CarText.Short(each.Trip)}";
             default:
-                return null;
+                return DescribeDrive(value) ?? DescribeNews(value);
         }
     }
+
+    private static string? DescribeDrive(CarEvent value) => value switch
+    {
+        CarEvent.Departed each =>
+            $"{Display.Time(each.At)}  Left {Markup.Escape(each.From)} for "
+                + Markup.Escape(each.To),
+        CarEvent.Arrived each =>
+            $"{Display.Time(each.At)}  Arrived in {Markup.Escape(each.Place)} with "
+                + $"[bold]{CarText.Percent(each.SocPermille)}[/]",
+        CarEvent.Limited each => $"{Display.Time(each.At)}  {each.Evse} "
+            + (each.PowerMaxW == 0 ? "suspended charging" : "is supplying power"),
+        CarEvent.Charged each =>
+            $"{Display.Time(each.At)}  Charged {CarText.Energy(each.EnergyWh)} at {each.Evse}, to "
+                + $"[bold]{CarText.Percent(each.SocPermille)}[/]",
+        _ => null,
+    };
 
     private static string? DescribeNews(CarEvent value) => value switch
     {
         CarEvent.Priced { Price: var each } =>
-            $"{CarText.Energy(each.EnergyWh)} at {Markup.Escape(each.Evse.ToString())} cost "
-                + $"[bold]{each.Price}[/]",
+            $"Billed [bold]{each.Price}[/] for {CarText.Energy(each.EnergyWh)} at {each.Evse}.",
         CarEvent.Advised { Advice: var each } =>
-            $"[yellow]{Markup.Escape(each.Evse.ToString())} does not work now[/] ({each.Reason}); "
-                + $"it stays reserved. Free near it: {Others(each.Alternatives)}",
+            $"[yellow]{each.Evse} is not working right now[/] ({each.Reason}). It stays reserved. "
+                + Nearby(each.Alternatives),
         CarEvent.LegBroken { Broken: var each } =>
-            $"[red]{Markup.Escape(each.Evse.ToString())} cannot be kept[/] ({each.Reason}). "
-                + $"Free near it: {Others(each.Alternatives)}"
-                + (each.Alternatives.IsEmpty ? "" : "; 'take' reserves the first in its place"),
+            $"[red]The operator cannot honor your reservation at {each.Evse}[/] ({each.Reason}). "
+                + Nearby(each.Alternatives)
+                + (each.Alternatives.IsEmpty ? "" : " Type 'take' to reserve the first instead."),
         CarEvent.ChargedElsewhere each =>
-            $"charged {CarText.Energy(each.EnergyWh)} at "
-                + $"{Markup.Escape(each.Evse.ToString())} without this program: [bold]"
-                + $"{CarText.Percent(each.SocPermille)}[/]. 'soc' takes what the display says",
+            $"The car charged {CarText.Energy(each.EnergyWh)} at {each.Evse} without this shell, "
+                + $"to about [bold]{CarText.Percent(each.SocPermille)}[/]. Use 'soc' to correct "
+                + "the battery level.",
         CarEvent.CutOff each =>
-            $"[yellow]the charge at {Markup.Escape(each.Evse.ToString())} was cut off[/] at [bold]"
-                + $"{CarText.Percent(each.SocPermille)}[/]. What flowed is paid, and this "
-                + "stop is used up. Start the car again: 'drive' goes on, 'plan' looks for another "
-                + "stop",
+            $"[yellow]Charging at {each.Evse} was interrupted[/] at [bold]"
+                + $"{CarText.Percent(each.SocPermille)}[/]. You pay for the energy delivered, and "
+                + "this stop is used up. After a restart, 'drive' continues and 'plan' finds "
+                + "another stop.",
         CarEvent.FileDamaged each =>
-            $"[yellow]a file of the car could not be read[/] ({Markup.Escape(each.Why)}) and lies "
-                + $"in {Markup.Escape(each.File)}; 'history' shows the trips that its company has",
+            $"[yellow]Cannot read one of the car's files[/] ({Markup.Escape(each.Why)}). It was "
+                + $"moved to {Markup.Escape(each.File)}. Type 'history' to list the car's trips.",
         CarEvent.ToldToLeave each =>
-            $"{Markup.Escape(each.Evse.ToString())} is reserved: leave by "
-                + $"[bold]{CarText.Time(each.By)}[/]",
+            $"Someone has reserved {each.Evse}. Leave by [bold]{Display.Time(each.By)}[/].",
         _ => null,
     };
 
-    private static string Others(IReadOnlyList<AlternativeBody> others) => others.Count == 0
-        ? "nothing"
-        : Markup.Escape(string.Join(", ", others.Select(each => each.Evse.ToString())));
+    private static string Sentence(string text) => $"{Markup.Escape(text.TrimEnd('.'))}.";
+
+    private static string Nearby(IReadOnlyList<AlternativeBody> others) => others.Count == 0
+        ? "Nothing is free nearby."
+        : $"Free nearby: {string.Join(", ", others.Select(each => each.Evse))}.";
 }

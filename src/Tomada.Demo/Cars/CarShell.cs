@@ -1,43 +1,44 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Spectre.Console;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>What a car's commands do, one after the other.</summary>
+/// <summary>Carries out the commands of the car shell.</summary>
 /// <param name="config">The car's file.</param>
 /// <param name="car">The car.</param>
-/// <param name="voice">Who it speaks to.</param>
-/// <param name="isScript">Whether its driver goes on at once after each drive and charge.</param>
-public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, bool isScript)
+/// <param name="output">Where results are printed.</param>
+/// <param name="isScript">Whether each step begins exactly when the previous one ended.</param>
+public sealed class CarShell(CarConfig config, CarClient car, ICarOutput output, bool isScript)
 {
     public CarConfig Config => config;
 
     public CarClient Car => car;
 
-    public ICarVoice Voice => voice;
+    public ICarOutput Output => output;
 
-    /// <summary>The plans of the last answer, the best first.</summary>
+    /// <summary>The plans last received, best first.</summary>
     public ImmutableArray<PlanBody> Plans { get; private set; } = [];
 
-    /// <summary>What the driver's limits on prices are in, unless he says it.</summary>
+    /// <summary>The default currency for price limits.</summary>
     public Currency Currency { get; private set; } = Currency.Brl;
 
     /// <summary>
-    /// What the company made instead of the reservation that it refused last; null when nothing.
+    /// The plan that the company offered after the last rejected reservation, if any.
     /// </summary>
     public PlanBody? Instead { get; private set; }
 
     /// <summary>The trip that was reserved or asked about last.</summary>
     public TripId? Trip { get; private set; } = car.Trip?.Trip;
 
-    /// <summary>What the company said of each trip last.</summary>
-    public HeardTrips Trips { get; } = new();
+    /// <summary>The latest state of each trip.</summary>
+    public TripStates Trips { get; } = new();
 
-    /// <summary>Changes of what is reserved.</summary>
+    /// <summary>Changes to reserved trips.</summary>
     public CarChanges Changes => new(this);
 
     /// <summary>Drives and charges.</summary>
@@ -45,15 +46,15 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
 
     private JourneyBody? _journey;
     private JourneyBody? _journeyInstead;
-    private ReserveWish _wish = new();
+    private ReservePreferences _preferences = new();
     private ReplacedTrip? _replaces;
 
     public async Task<CarResult> PlanAsync(PlanRequest request, CancellationToken stop)
     {
         (Plans, Instead) = ([], null);
         _journey = new JourneyBody(request);
-        Reply reply = await voice.WorkingAsync(
-            $"planning {request.From} to {request.To}",
+        Reply reply = await output.WorkingAsync(
+            $"Planning {request.From} to {request.To}",
             () => CarAnswers.GetAsync(
                 car, limit => car.PlanAsync(request, limit), TimeSpan.Zero, stop));
         if (reply.Ok && reply.TryRead(out PlanReply? plans, out _))
@@ -66,74 +67,86 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
         return CarResult.Of(reply);
     }
 
-    /// <summary>The plans side by side, or the stops of one.</summary>
+    /// <summary>Shows all plans side by side, or the stops of one.</summary>
     public CarResult ShowPlans(int? number = null)
     {
         if (number is { } one)
         {
-            voice.Show(CarTables.Stops(PlanOf(one)));
+            output.Show(CarTables.Stops(PlanOf(one)));
         }
         else
         {
             RequirePlans();
-            voice.Show(CarTables.Plans(Plans));
+            output.Show(CarTables.Plans(Plans));
             if (Plans.Length == 1)
             {
-                voice.Show(CarTables.Stops(Plans[0]));
+                output.Show(CarTables.Stops(Plans[0]));
             }
         }
 
         return CarResult.Done;
     }
 
-    public Task<CarResult> ReserveAsync(int number, ReserveWish wish, CancellationToken stop)
+    public Task<CarResult> ReserveAsync(
+        int number, ReservePreferences prefs, CancellationToken stop)
     {
         PlanBody plan = PlanOf(number);
-        _replaces = ReplacedBy(wish);
+        _replaces = ReplacedBy(prefs);
         return plan.Stops.IsEmpty
-            ? throw Refused("the plan needs no stop: there is nothing to reserve")
-            : ReserveAsync(plan, _journey, wish, stop);
+            ? throw Refused("This plan needs no charging stop, so there is nothing to reserve.")
+            : ReserveAsync(plan, _journey, prefs, stop);
     }
 
     /// <summary>
-    /// Reserves what the company made instead of a refused reservation, or else the best that it
-    /// offered for a broken stop.
+    /// Reserves the plan that was offered after a rejection, or else the best alternative to a
+    /// stop that its operator failed to honor.
     /// </summary>
-    public Task<CarResult> TakeAsync(CancellationToken stop) => Instead is { } plan
-        ? plan.Stops.IsEmpty
-            ? throw Refused("the plan needs no stop any more: there is nothing to reserve")
-            : ReserveAsync(plan, _journeyInstead, _wish, stop)
-        : Trips.Broken is { Alternatives: [var best, ..] } broken
-        ? ReserveAsync(
+    public Task<CarResult> TakeAsync(CancellationToken stop)
+    {
+        if (Instead is { } plan)
+        {
+            return plan.Stops.IsEmpty
+                ? throw Refused("The new plan needs no stop, so there is nothing to reserve.")
+                : ReserveAsync(plan, _journeyInstead, _preferences, stop);
+        }
+
+        if (Trips.Broken is not { Alternatives: [var best, ..] } broken)
+        {
+            throw Refused("No alternative has been offered, so there is nothing to take.");
+        }
+
+        return ReserveAsync(
             limit => car.ReserveAsync(
                 new ReserveRequest([new LegBody(best.Evse, best.Window, best.EnergyWh)]),
                 limit, Pending, ReplacedTrip.Of(broken)),
-            new ReserveWish().Patience,
-            stop)
-        : throw Refused("there is nothing to take: no reservation was refused with another plan, "
-            + "and nothing was offered for a broken stop");
+            TimeSpan.Zero,
+            stop);
+    }
 
     /// <summary>Reserves without a plan.</summary>
     public Task<CarResult> ReserveAsync(
-        ImmutableArray<LegBody> legs, ReserveWish wish, CancellationToken stop) => ReserveAsync(
+        ImmutableArray<LegBody> legs,
+        ReservePreferences prefs,
+        CancellationToken stop) => ReserveAsync(
         limit => car.ReserveAsync(
-            wish.Of(new ReserveRequest(legs)), limit, Pending, ReplacedBy(wish)),
-        wish.Patience,
+            prefs.Apply(new ReserveRequest(legs)), limit, Pending, ReplacedBy(prefs)),
+        prefs.ExtraTime,
         stop);
 
-    /// <summary>Asks for the plug where the car stands, from now on.</summary>
+    /// <summary>Reserves an EVSE from now on.</summary>
     public Task<CarResult> ReserveNowAsync(
         EvseId evse, long energyWh, int? plug, CancellationToken stop) => ReserveAsync(
         limit => car.ChargeNowAsync(evse, energyWh, limit, Pending, plug), default, stop);
 
-    /// <summary>The request whose answer never came, by the same id.</summary>
+    /// <summary>Repeats the unanswered request with the same id.</summary>
     public Task<CarResult> ReserveAgainAsync(CancellationToken stop) =>
         car.Open is { } open
             ? ReserveAsync(
                 limit => car.ReserveAsync(open, limit, Pending),
-                new ReserveWish(open.Request.DecideWithinMs, Wait: open.Request.Wait).Patience,
+                new ReservePreferences(open.Request.DecideWithinMs, Wait: open.Request.Wait)
+                    .ExtraTime,
                 stop)
-            : throw Refused("no request is open: each one has its answer");
+            : throw Refused("There is no unanswered request to repeat. Use 'reserve'.");
 
     public async Task<CarResult> HistoryAsync(bool isShown, CancellationToken stop)
     {
@@ -142,12 +155,12 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
         {
             foreach (ReservationBody trip in history.Trips)
             {
-                Trips.Take(trip);
+                Trips.Update(trip);
             }
 
             if (isShown)
             {
-                voice.Show(CarTables.Trips(history.Trips));
+                output.Show(CarTables.Trips(history.Trips));
             }
         }
 
@@ -156,13 +169,13 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
 
     public async Task<CarResult> ReceiptAsync(TripId? of, CancellationToken stop)
     {
-        TripId trip = of ?? Trip ?? throw Refused("which trip? This car has reserved none yet");
+        TripId trip = of ?? Trip ?? throw Refused("No trip is reserved yet. Give a trip id.");
         Reply reply = await CarAnswers.GetAsync(
             car, limit => car.ReceiptAsync(trip, limit), TimeSpan.Zero, stop);
         return CarResult.Of(reply);
     }
 
-    /// <summary>What the car's display says counts, however it was charged.</summary>
+    /// <summary>Sets the battery level.</summary>
     public CarResult ShowCharge(int socPermille)
     {
         car.ShowCharge(socPermille);
@@ -171,7 +184,7 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
 
     public CarResult Status()
     {
-        voice.Show(CarTables.Status(config, car));
+        output.Show(CarTables.Status(config, car));
         return CarResult.Done with
         {
             Body = JsonSerializer.SerializeToElement(new Dictionary<string, object?>
@@ -191,7 +204,7 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
     {
         if (Plans.IsEmpty)
         {
-            throw Refused("there is no plan: 'plan FROM TO' first");
+            throw Refused("There is no plan yet. Run 'plan FROM TO' first.");
         }
     }
 
@@ -200,27 +213,27 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
         RequirePlans();
         return number >= 1 && number <= Plans.Length
             ? Plans[number - 1]
-            : throw Refused($"there is no plan {number}; allowed are 1 to {Plans.Length}");
+            : throw Refused($"There is no plan {number}. Choose from 1 to {Plans.Length}.");
     }
 
-    // A trip whose last stop broke is at its end, and still what the driver means.
-    private ReplacedTrip? ReplacedBy(ReserveWish wish)
+    // A trip whose last stop failed has ended, but it is still the one that the driver means.
+    private ReplacedTrip? ReplacedBy(ReservePreferences prefs)
     {
-        if (!wish.IsInstead)
+        if (!prefs.IsInstead)
         {
             return null;
         }
 
         if (car.Trip is null && Trips.Broken is { } broken)
         {
-            return new ReplacedTrip(broken.Leg.Trip, wish.Stop);
+            return new ReplacedTrip(broken.Leg.Trip, prefs.Stop);
         }
 
-        (KeptTrip trip, int? stop) = RequireStop(wish.Stop);
+        (KeptTrip trip, int? stop) = RequireStop(prefs.Stop);
         return new ReplacedTrip(trip.Trip, stop);
     }
 
-    /// <summary>A stop's number means what took its place; none, the trip that is next.</summary>
+    /// <summary>Resolves a stop number to its replacement; null means the next trip.</summary>
     public (KeptTrip Trip, int? Stop) RequireStop(int? number)
     {
         KeptTrip trip = (number is null ? null : car.Journey) ?? RequireTrip();
@@ -234,29 +247,29 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
     }
 
     public KeptTrip RequireTrip() => car.Trip
-        ?? throw Refused("no trip is reserved, or the last one is at its end: 'reserve' first");
+        ?? throw Refused("The car has no active trip. Run 'reserve' first.");
 
-    private void Pending() => voice.Pending("reserve");
+    private void Pending() => output.Pending("reserve");
 
     private async Task<CarResult> ReserveAsync(
-        PlanBody plan, JourneyBody? journey, ReserveWish wish, CancellationToken stop)
+        PlanBody plan, JourneyBody? journey, ReservePreferences prefs, CancellationToken stop)
     {
-        (Instead, _wish) = (null, wish);
+        (Instead, _preferences) = (null, prefs);
         Reply? last = null;
         CarResult result = await ReserveAsync(
             async limit => last = await car.ReserveAsync(
-                plan, limit, Pending, journey, _replaces, wish.Of),
-            wish.Patience,
+                plan, limit, Pending, journey, _replaces, prefs.Apply),
+            prefs.ExtraTime,
             stop);
         if (last is { Ok: false } && last.TryRead(out ReserveReply? refused, out _)
             && refused.Replan is { } replan && journey is not null)
         {
             Instead = replan.Plan;
             _journeyInstead = journey with { Replans = replan.Replans, Missed = replan.Missed };
-            voice.Show(CarTables.Stops(replan.Plan));
+            output.Show(CarTables.Stops(replan.Plan));
             return result with
             {
-                Advice = "Nothing is held. 'take' reserves the plan above instead: "
+                Advice = "Nothing is reserved. Type 'take' to reserve the plan above instead: "
                     + $"{CarText.Difference(plan, replan.Plan)}.",
             };
         }
@@ -265,19 +278,20 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarVoice voice, b
     }
 
     private async Task<CarResult> ReserveAsync(
-        Func<CancellationToken, Task<Reply>> ask, TimeSpan patience, CancellationToken stop)
+        Func<CancellationToken, Task<Reply>> ask, TimeSpan extraTime, CancellationToken stop)
     {
-        Reply reply = await voice.WorkingAsync(
-            "reserving at every owner", () => CarAnswers.GetAsync(car, ask, patience, stop));
+        Reply reply = await output.WorkingAsync(
+            "Reserving", () => CarAnswers.GetAsync(car, ask, extraTime, stop));
         if (reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
             && reserved is { Trip: { } trip, Legs: { } legs })
         {
             (Trip, Trips.Broken) = (trip, null);
-            Trips.Take(new ReservationBody(
+            Trips.Update(new ReservationBody(
                 trip, ReservationState.Confirmed, [.. legs.Select(_ => "CONFIRMED")]));
-            voice.Show(new Markup(
-                $"[green]confirmed on all {legs.Length} legs[/]: trip [bold]{trip}[/]\n"));
-            voice.Show(CarTables.Legs(legs));
+            output.Show(new Markup(
+                $"[green]Reserved {Display.Count(legs.Length, "stop")}[/]: "
+                + $"trip [bold]{trip}[/]\n"));
+            output.Show(CarTables.Legs(legs));
         }
 
         return CarResult.Of(reply);

@@ -2,22 +2,23 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Spectre.Console;
 using Spectre.Console.Rendering;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>What a driver compares and looks up.</summary>
+/// <summary>The tables of the car shell. Times are local.</summary>
 public static class CarTables
 {
     /// <summary>
-    /// Plans side by side, within the 80 columns of a terminal; the best of a column is marked.
+    /// Compares plans within 80 columns, and highlights the fastest and the cheapest.
     /// </summary>
     public static Table Plans(ImmutableArray<PlanBody> plans)
     {
         Table table = New(
-            "plan", "departs", "takes", "stops", "energy", "price", "left", "owners");
+            "plan", "leaves", "takes", "stops", "energy", "price", "left", "operators");
         long fastest = plans.Min(each => each.Arrival.UnixMs);
         long cheapest = plans.Min(each => each.Price.Amount);
         for (int i = 0; i < plans.Length; i++)
@@ -25,7 +26,7 @@ public static class CarTables
             PlanBody plan = plans[i];
             table.AddRow(
                 $"{i + 1}",
-                CarText.Time(plan.Departure),
+                Display.Clock(plan.Departure),
                 Mark(CarText.Span(plan.Departure, plan.Arrival), plan.Arrival.UnixMs == fastest),
                 $"{plan.Stops.Length}",
                 CarText.Energy(plan.Stops.Sum(stop => stop.EnergyWh)),
@@ -37,9 +38,13 @@ public static class CarTables
         return table;
     }
 
-    /// <summary>The stops of a plan, and below them what else a driver should know.</summary>
+    /// <summary>Lists the stops of a plan, with notes below them.</summary>
     public static IRenderable Stops(PlanBody plan) => new Rows(
-        [StopTable(plan), .. CarText.Notes(plan).Select(each => new Text(each))]);
+    [
+        StopTable(plan),
+        new Text($"Arrives at the destination on {Display.Time(plan.Arrival)}, local time."),
+        .. CarText.Notes(plan).Select(each => new Text(each)),
+    ]);
 
     private static Table StopTable(PlanBody plan)
     {
@@ -51,28 +56,25 @@ public static class CarTables
             table.AddRow(
                 $"{i + 1}",
                 Markup.Escape(stop.Evse.ToString()),
-                $"{CarText.Clock(stop.Arrival)} {CarText.Percent(stop.ArrivalSocPermille)}",
-                $"{CarText.Clock(stop.Departure)} {CarText.Percent(stop.DepartureSocPermille)}",
+                $"{Display.Clock(stop.Arrival)} {CarText.Percent(stop.ArrivalSocPermille)}",
+                $"{Display.Clock(stop.Departure)} {CarText.Percent(stop.DepartureSocPermille)}",
                 string.Create(CultureInfo.InvariantCulture, $"{stop.EnergyWh / 1000m:F1}"),
                 Markup.Escape(stop.Price.ToString()),
-                $"{CarText.Clock(stop.Window.From)}-{CarText.Clock(stop.Window.Until)}");
+                $"{Display.Clock(stop.Window.From)}-{Display.Clock(stop.Window.Until)}");
         }
 
-        table.Caption(
-            $"arrives {CarText.Time(plan.Arrival)}; times in UTC", new Style(Color.Grey));
         return table;
     }
 
     public static Table Legs(ImmutableArray<ReservedLegBody> legs)
     {
-        Table table = New("leg", "EVSE", "from", "until", "energy", "at the most");
+        Table table = New("stop", "EVSE", "reserved", "energy", "price cap");
         foreach (ReservedLegBody leg in legs)
         {
             table.AddRow(
                 $"{leg.Leg.Number}",
                 Markup.Escape(leg.Evse.ToString()),
-                CarText.Time(leg.Window.From),
-                CarText.Time(leg.Window.Until),
+                Display.Window(leg.Window),
                 CarText.Energy(leg.EnergyWh),
                 Markup.Escape(leg.PriceCap.ToString()));
         }
@@ -80,19 +82,19 @@ public static class CarTables
         return table;
     }
 
-    /// <summary>A line for each thing that can still be done with a stop.</summary>
+    /// <summary>Lists the changes that are still possible at each stop.</summary>
     public static Table Costs(CostsReply costs)
     {
-        Table table = New("leg", "you may", "until", "which costs");
+        Table table = New("stop", "option", "until", "cost");
         foreach (LegCostsBody leg in costs.Legs)
         {
             Add(leg, "cancel", leg.FreeUntil, leg.CancelNow);
-            Add(leg, "not come", null, leg.NotCome);
+            Add(leg, "do not show up", null, leg.NotCome);
             foreach (MoreBody more in leg.More)
             {
                 table.AddRow(
-                    $"{leg.Leg.Number}", $"have {CarText.Energy(more.EnergyWh)} in all",
-                    CarText.Time(more.Until), Markup.Escape($"at the most {more.AtMost} more"));
+                    $"{leg.Leg.Number}", $"extend to {CarText.Energy(more.EnergyWh)}",
+                    Display.Time(more.Until), Markup.Escape($"up to {more.AtMost} more"));
             }
         }
 
@@ -103,15 +105,16 @@ public static class CarTables
             if (cost is { } money)
             {
                 table.AddRow(
-                    $"{leg.Leg.Number}", what, until is { } at ? CarText.Time(at) : "",
-                    money.Amount == 0 ? "nothing" : Markup.Escape($"{money}"));
+                    $"{leg.Leg.Number}", what, until is { } at ? Display.Time(at) : "",
+                    money.Amount == 0 ? "free" : Markup.Escape($"{money}"));
             }
         }
     }
 
     public static Table Trips(ImmutableArray<ReservationBody> trips)
     {
-        Table table = New("trip", "state", "legs");
+        Table table = New("trip", "state", "stops");
+        table.Columns[0].NoWrap();
         foreach (ReservationBody trip in trips)
         {
             table.AddRow(
@@ -127,10 +130,11 @@ public static class CarTables
     {
         Table table = New("", "").HideHeaders();
         Add("car", $"{config.Id} of {config.Company}, {config.Vehicle.Name}");
-        Add("connection", car.IsConnected ? $"to {config.Broker}" : $"none to {config.Broker}");
+        Add("connection", car.IsConnected ? config.Broker : $"offline ({config.Broker})");
         Add("network", car.Network?.ToString() ?? "not known yet");
         Add("ledger clock", string.Create(
-            CultureInfo.InvariantCulture, $"{car.Clock.Now}, {car.Clock.Factor} times as fast"));
+            CultureInfo.InvariantCulture,
+            $"{Display.Time(car.Clock.Now)}, at {car.Clock.Factor} times real time"));
         Add("battery", $"{CarText.Percent(car.SocPermille)}, {CarText.Energy(car.EnergyWh)}");
         Add("place", car.Place ?? "not driven yet");
         Add("trip", car.Trip is { } trip
@@ -140,7 +144,7 @@ public static class CarTables
         if (car.Trip is { } reserved)
         {
             Add("next", reserved.NextCharge is { } charge
-                ? $"'charge' at {charge.Evse}, from {CarText.Time(charge.Window.From)}"
+                ? $"'charge' at {charge.Evse}, from {Display.Time(charge.Window.From)}"
                 : $"'drive' to {reserved.NextDrive?.To}");
         }
 

@@ -5,21 +5,19 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>Numbers, times and names as a driver reads and writes them.</summary>
+/// <summary>Formats and parses the values that a driver sees and types.</summary>
 public static class CarText
 {
     private const long MinuteMs = 60_000;
 
-    /// <summary>Below it somebody doubts that the stop can be had.</summary>
+    /// <summary>Below this confidence, the plan warns that a stop may not work.</summary>
     private const int SurePermille = 900;
-
-    private const string PercentAllowed = "0 to 100 with at most one decimal, as 12 or 12.5%";
 
     public static string Percent(int permille) => permille % 10 == 0
         ? string.Create(CultureInfo.InvariantCulture, $"{permille / 10} %")
         : string.Create(CultureInfo.InvariantCulture, $"{permille / 10m:F1} %");
 
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <exception cref="FormatException">The text is not a percentage.</exception>
     public static int Permille(string text) =>
         decimal.TryParse(
             text.TrimEnd('%').Trim(),
@@ -28,16 +26,12 @@ public static class CarText
             out decimal percent)
         && percent <= 100 && percent * 10 == Math.Floor(percent * 10)
             ? (int)(percent * 10)
-            : throw new FormatException($"'{text}' is no percentage; allowed is {PercentAllowed}.");
+            : throw new FormatException(
+                $"'{text}' is not a percentage. Use 0 to 100 with at most one decimal, such as 12 "
+                + "or 12.5%.");
 
     public static string Energy(long wh) =>
         string.Create(CultureInfo.InvariantCulture, $"{wh / 1000m:F1} kWh");
-
-    public static string Time(Timestamp time) =>
-        time.ToDateTimeOffset().ToString("MM-dd HH:mm'Z'", CultureInfo.InvariantCulture);
-
-    public static string Clock(Timestamp time) =>
-        time.ToDateTimeOffset().ToString("HH:mm", CultureInfo.InvariantCulture);
 
     public static string Span(Timestamp from, Timestamp to)
     {
@@ -46,29 +40,35 @@ public static class CarText
             CultureInfo.InvariantCulture, $"{(int)span.TotalHours} h {span.Minutes:00} min");
     }
 
-    /// <summary>What a plan takes and costs more than another, or less.</summary>
+    /// <summary>Compares the arrival time and price of two plans.</summary>
     public static string Difference(PlanBody before, PlanBody now)
     {
         TimeSpan later = now.Arrival.Since(before.Arrival);
         string minutes = string.Create(
             CultureInfo.InvariantCulture, $"{Math.Ceiling(later.Duration().TotalMinutes):F0} min");
-        string when = later == TimeSpan.Zero ? "it arrives at the same time"
-            : later > TimeSpan.Zero ? $"it arrives {minutes} later"
-            : $"it arrives {minutes} earlier";
+        string when = later.Ticks switch
+        {
+            0 => "it arrives at the same time",
+            > 0 => $"it arrives {minutes} later",
+            _ => $"it arrives {minutes} earlier",
+        };
         if (before.Price.Currency != now.Price.Currency)
         {
             return $"{when} and costs {now.Price}";
         }
 
-        long dearer = now.Price.Amount - before.Price.Amount;
-        Money difference = new(Math.Abs(dearer), now.Price.Currency);
-        return dearer == 0 ? $"{when} and costs the same"
-            : dearer > 0 ? $"{when} and costs {difference} more"
-            : $"{when} and costs {difference} less";
+        long extra = now.Price.Amount - before.Price.Amount;
+        Money difference = new(Math.Abs(extra), now.Price.Currency);
+        return extra switch
+        {
+            0 => $"{when} and costs the same",
+            > 0 => $"{when} and costs {difference} more",
+            _ => $"{when} and costs {difference} less",
+        };
     }
 
     /// <summary>
-    /// What the tables do not show: waits, doubts, what else would do, and special roads.
+    /// Lists what the tables omit: waits, uncertain stops, alternatives and special roads.
     /// </summary>
     public static IEnumerable<string> Notes(PlanBody plan)
     {
@@ -77,38 +77,39 @@ public static class CarText
             StopBody stop = plan.Stops[i];
             if (stop.WaitMs >= MinuteMs)
             {
-                yield return $"stop {i + 1}: waits {stop.WaitMs / MinuteMs} min for a free plug";
+                yield return $"Stop {i + 1}: wait {stop.WaitMs / MinuteMs} min for a free EVSE.";
             }
 
             if (stop.ConfidencePermille < SurePermille)
             {
-                yield return $"stop {i + 1}: nobody knows whether it works now";
+                yield return $"Stop {i + 1}: its current status is unknown, so it may not work.";
             }
 
             if (stop.Others is [var other, ..])
             {
-                yield return $"stop {i + 1}: {other.Evse} would do too, {other.Price}, "
+                yield return $"Stop {i + 1}: {other.Evse} is an alternative, for {other.Price} and "
                     + $"{Math.Abs(other.LaterMs) / MinuteMs} min "
-                    + (other.LaterMs < 0 ? "earlier" : "later");
+                    + (other.LaterMs < 0 ? "earlier." : "later.");
             }
         }
 
         EdgeBody[] roads = [.. plan.Drives.SelectMany(drive => drive.Edges)];
         if (roads.Any(each => each.Toll == true))
         {
-            yield return "a part of the way costs a toll, which is in no price here";
+            yield return "The route has tolls, which the prices do not include.";
         }
 
         if (roads.Any(each => each.Ferry == true))
         {
-            yield return "a ferry carries the car for a part of the way";
+            yield return "The route includes a ferry.";
         }
 
         int riseM = roads.Sum(each => each.RiseM ?? 0);
         int fallM = roads.Sum(each => each.FallM ?? 0);
         if (riseM + fallM > 0)
         {
-            yield return $"it goes up {riseM} m and down {fallM} m, where heights are known";
+            yield return $"The route climbs {riseM} m and descends {fallM} m, where elevation is "
+                + "known.";
         }
     }
 
@@ -116,14 +117,15 @@ public static class CarText
 
     public static string State(ReservationState state) => EnumNames.UpperSnake(state.ToString());
 
-    /// <summary>Why there is no connection, in words that say what to do.</summary>
+    /// <summary>Explains a connection failure.</summary>
     public static string Offline(string why) =>
         why.Contains("BadUserNameOrPassword", StringComparison.Ordinal)
         || why.Contains("NotAuthorized", StringComparison.Ordinal)
-            ? $"the company does not take this car's secret: enrol it again ({why})"
+            ? $"the company rejected this car's secret ({why}). Enroll the car again with "
+                + "'tomada device enrol'"
             : why;
 
-    /// <summary>EVSE,FROM,UNTIL,WH as a leg that is asked for.</summary>
+    /// <summary>Parses a requested leg in the form EVSE,FROM,UNTIL,WH.</summary>
     public static LegBody Leg(string text)
     {
         string[] parts = text.Split(',');
@@ -133,6 +135,6 @@ public static class CarText
                 EvseId.Parse(evse),
                 new TimeWindow(Timestamp.Parse(from), Timestamp.Parse(until)),
                 wh)
-            : throw new FormatException($"'{text}' is not EVSE,FROM,UNTIL,WH.");
+            : throw new FormatException($"'{text}' is not a stop. Use EVSE,FROM,UNTIL,WH.");
     }
 }

@@ -1,10 +1,10 @@
 namespace Tomada.Demo.Cars;
 
-/// <summary>Waits until something is so, as far as the car can know.</summary>
+/// <summary>Implements the <c>wait</c> command.</summary>
 internal static class CarWaiting
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_ask = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(1);
 
     /// <param name="shell">The car.</param>
     /// <param name="wanted">Fact, comparison and value.</param>
@@ -14,8 +14,8 @@ internal static class CarWaiting
         CarShell shell,
         (string Fact, string Comparison, string Value) wanted,
         TimeSpan within,
-        CancellationToken stop) => shell.Voice.WorkingAsync(
-        $"waiting for {wanted.Fact} {wanted.Comparison} {wanted.Value}",
+        CancellationToken stop) => shell.Output.WorkingAsync(
+        $"Waiting for {wanted.Fact} {wanted.Comparison} {wanted.Value}",
         async () =>
         {
             shell.Moves.Linger();
@@ -23,7 +23,7 @@ internal static class CarWaiting
             CarFacts facts = new(shell);
             long began = wall.GetTimestamp();
             long asked = 0;
-            using PeriodicTimer timer = new(s_look, wall);
+            using PeriodicTimer timer = new(s_checkInterval, wall);
             while (true)
             {
                 if (facts.WhyNot(wanted.Fact, wanted.Comparison, wanted.Value) is not { } why)
@@ -33,12 +33,12 @@ internal static class CarWaiting
 
                 if (wall.GetElapsedTime(began) >= within)
                 {
-                    return CarResult.Fail($"after {within.TotalSeconds:F0} s {why}");
+                    return CarResult.Fail($"Timed out after {within.TotalSeconds:F0} s: {why}");
                 }
 
-                // What the company says by itself is lost while there is no connection.
-                if (CarFacts.IsTold(wanted.Fact) && shell.Car.IsConnected
-                    && wall.GetElapsedTime(asked) >= s_ask)
+                // Notifications are lost while the car is offline, so also poll.
+                if (CarFacts.IsRemote(wanted.Fact) && shell.Car.IsConnected
+                    && wall.GetElapsedTime(asked) >= s_refreshInterval)
                 {
                     asked = wall.GetTimestamp();
                     await shell.HistoryAsync(false, stop);

@@ -1,22 +1,42 @@
+using System.Net;
 using QRCoder;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
 /// <summary>
-/// The link that signs a driver in on the page of his company: a browser that opens it makes the
-/// car's credential with the token, and keeps it.
+/// A sign-in link for the driver app. The browser that opens it exchanges its token for the car's
+/// credential.
 /// </summary>
 public static class DriverLink
 {
     private const string Page = "drive";
 
     /// <param name="node">The company's public address, as drivers reach it.</param>
-    /// <param name="company">Whose car it is.</param>
-    /// <param name="car">Its id there.</param>
-    /// <param name="token">Behind '#', which browsers send to nobody.</param>
+    /// <param name="company">The car's company.</param>
+    /// <param name="car">The car's id.</param>
+    /// <param name="token">Goes after '#', so that browsers do not send it.</param>
     public static Uri Of(Uri node, CompanyId company, string car, string token) =>
         new(node, $"{Page}#/link/{company}/{car}/{token}");
+
+    /// <summary>Asks a running node for a new link.</summary>
+    /// <param name="directory">The node's data directory.</param>
+    /// <param name="car">The car's id.</param>
+    /// <param name="page">The node's public address; null to look it up.</param>
+    /// <param name="stop">Stops waiting.</param>
+    public static async Task<Uri> CreateAsync(
+        string directory, string car, Uri? page, CancellationToken stop)
+    {
+        Uri node = page ?? AddressOf(directory);
+        using ControlClient control = ControlClient.Open(directory);
+        StatusAnswer status = await control.StatusAsync(stop);
+        EnrolAnswer token = await control.TokenAsync("car", car, stop);
+        return Of(node, CompanyId.Parse(status.Company), car, token.Secret);
+    }
 
     /// <summary>The link as a QR code of half blocks, for a terminal.</summary>
     public static string Draw(Uri link)
@@ -25,5 +45,19 @@ public static class DriverLink
             QRCodeGenerator.GenerateQrCode(link.AbsoluteUri, QRCodeGenerator.ECCLevel.L);
         using AsciiQRCode drawn = new(code);
         return drawn.GetGraphicSmall();
+    }
+
+    private static Uri AddressOf(string directory)
+    {
+        if (NodeConfig.TryLoad(directory, out NodeConfig? config, out _) && config.Page is { } page)
+        {
+            return new Uri(page.ToString());
+        }
+
+        return NodeEndpoints.TryLoad(directory) is { Http: { } http }
+            ? PageAddress.Of(IPEndPoint.Parse(http))
+            : throw UserException.Unreachable(
+                $"The node in {directory} is not running, or has not joined a network yet. Check "
+                + $"it with: tomada network status --data {ShellWord.Of(directory)}");
     }
 }

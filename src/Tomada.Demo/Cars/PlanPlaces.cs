@@ -6,7 +6,7 @@ using Tomada.Routing;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>Finds what a person calls a place: its id, its name, or LAT,LON near it.</summary>
+/// <summary>Finds a place by its id, its name, or LAT,LON near it.</summary>
 public sealed class PlanPlaces(RoadGraph roads)
 {
     private readonly RoadSnap _snap = new(roads);
@@ -23,7 +23,7 @@ public sealed class PlanPlaces(RoadGraph roads)
         if (parts.Length == 2 && TryReadPoint(parts[0], parts[1], out GeoPoint point))
         {
             return _snap.Nearest(point, TripPlanLimits.SiteDistanceMaxM)?.Id
-                ?? throw Usage(option, text, "no place of the roads lies within 60 km");
+                ?? throw Usage(option, text, "is more than 60 km from the road map");
         }
 
         Place[] named = [.. roads.StopPlaces.Where(
@@ -31,8 +31,8 @@ public sealed class PlanPlaces(RoadGraph roads)
         return named switch
         {
             [var one] => one.Id,
-            [] => throw Usage(option, text, "no such place"),
-            _ => throw Usage(option, text, "several places have this name"),
+            [] => throw Usage(option, text, "is not a place on the road map"),
+            _ => throw Usage(option, text, "is the name of several places"),
         };
     }
 
@@ -57,6 +57,6 @@ public sealed class PlanPlaces(RoadGraph roads)
 
     private static UserException Usage(string option, string text, string why) => new(
         ExitCodes.Usage,
-        $"{option}: '{text}': {why}; allowed are the id or the name of a place of the roads, or "
-        + "LAT,LON as -12.97,-38.50");
+        $"{option}: '{text}' {why}. Use the id or name of a place, or LAT,LON such as "
+        + "-12.97,-38.50.");
 }

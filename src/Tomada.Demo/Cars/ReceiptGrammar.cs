@@ -2,10 +2,10 @@ using System.CommandLine;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>The commands of what is in a car's folder of receipts.</summary>
+/// <summary>The <c>receipts</c> commands of the car shell.</summary>
 internal static class ReceiptGrammar
 {
-    /// <param name="with">Gives a command what it does.</param>
+    /// <param name="with">Sets a command's action.</param>
     /// <param name="kept">The car's receipts.</param>
     public static Command Make(
         Func<Command, Func<ParseResult, CancellationToken, Task<CarResult>>, Command> with,
@@ -13,23 +13,23 @@ internal static class ReceiptGrammar
     {
         Argument<string> source = new("source")
         {
-            Description = "A file, or the address of any company's node.",
+            Description = "A policy file, or the URL of any company's node.",
         };
         Option<string?> policy = new("--policy")
         {
-            Description = "Whose signatures count (C2SP tlog-policy); default the trusted one.",
+            Description = "A trust policy file (C2SP tlog-policy). Default: the saved policy.",
         };
         Command trust = with(
-            new Command("trust", "Keeps whose signatures make a receipt good, or compares it.")
+            new Command("trust", "Save the trust policy, or compare it with the saved one.")
             {
                 source,
             },
             (parsed, stop) => kept().TrustAsync(parsed.GetRequiredValue(source), stop));
         Command verify = with(
-            new Command("verify", "Checks each receipt offline.") { policy },
+            new Command("verify", "Verify every receipt offline.") { policy },
             (parsed, _) => Task.FromResult(kept().Verify(parsed.GetValue(policy))));
         return with(
-            new Command("receipts", "Lists the receipts in the car's folder; verify checks them.")
+            new Command("receipts", "List saved receipts. See also 'receipts verify'.")
             {
                 trust, verify,
             },

@@ -7,10 +7,12 @@ using Tomada.Devices;
 namespace Tomada.Demo.Fleet;
 
 /// <summary>
-/// What a fleet shows of itself: a live table, or a line now and then into a file.
+/// Shows a fleet's progress: a live table on a terminal, and otherwise periodic lines.
 /// </summary>
 internal sealed class FleetDisplay(IAnsiConsole console, FleetOptions options, FleetCounts counts)
 {
+    private const int CountsPerLine = 4;
+
     private static readonly TimeSpan s_frame = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_line = TimeSpan.FromSeconds(10);
 
@@ -24,7 +26,7 @@ internal sealed class FleetDisplay(IAnsiConsole console, FleetOptions options, F
         }
         else
         {
-            // Whoever reads a file has no width at which lines must be broken.
+            // Not through Spectre, which would break a long path.
             console.Profile.Out.Writer.WriteLine($"{Elapsed()}  {text}");
         }
     }
@@ -65,7 +67,10 @@ internal sealed class FleetDisplay(IAnsiConsole console, FleetOptions options, F
         while (!over.IsCancellationRequested)
         {
             await Pause(s_line, over);
-            Step(string.Join(", ", Rows().Select(each => $"{each.What} {each.Count}")));
+            foreach ((string What, string Count)[] half in Rows().Chunk(CountsPerLine))
+            {
+                Step(string.Join(", ", half.Select(each => $"{each.What} {each.Count}")));
+            }
         }
     }
 
@@ -90,7 +95,7 @@ internal sealed class FleetDisplay(IAnsiConsole console, FleetOptions options, F
         ("troubles", Number(counts.Troubles)),
         ("reservations", Of(counts.Confirmed, counts.Asked)),
         ("sessions ended", Of(counts.SessionsEnded, counts.SessionsStarted)),
-        ("plugs refused", Number(counts.PlugsRefused)),
+        ("cars rejected", Number(counts.PlugsRefused)),
         ("cars charged", Number(counts.Charged)),
         ("kWh", Number(counts.EnergyWh / 1_000)),
     ];

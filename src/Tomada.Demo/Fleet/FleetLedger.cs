@@ -50,8 +50,8 @@ internal sealed class FleetLedger : IDisposable
             || (await control.StatusAsync(stop)).ClockFactor != factor)
         {
             throw UserException.Failed(
-                $"--clock-factor: {answer.Explanation}; it needs a simulated network with this "
-                + "company as its only member");
+                $"Cannot set the ledger clock ({answer.Explanation}). --clock-factor needs a "
+                + "simulated network in which this company is the only member.");
         }
     }
 

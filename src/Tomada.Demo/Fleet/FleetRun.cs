@@ -9,20 +9,20 @@ using Tomada.Primitives;
 namespace Tomada.Demo.Fleet;
 
 /// <summary>
-/// A fleet from enrolment to the last session's end; then its journals are held against the ledger.
+/// Runs a fleet until its last session ends, then compares its journals with the ledger.
 /// </summary>
 public sealed class FleetRun(FleetOptions options)
 {
-    /// <summary>How long what is on its way may take to its end, in wall time.</summary>
+    /// <summary>How long open trips and sessions may take to finish, in wall time.</summary>
     private static readonly TimeSpan s_drainMax = TimeSpan.FromMinutes(10);
 
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_poll = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_window = TimeSpan.FromMinutes(15);
 
     private readonly FleetCounts _counts = new();
     private readonly List<Criterion> _criteria = [];
 
-    /// <summary>Until the work is done, or Ctrl-C where there is no end to it.</summary>
+    /// <summary>Runs until the requested work is done, or until Ctrl-C.</summary>
     public async Task<int> RunAsync(CancellationToken interrupted)
     {
         FleetDisplay display = new(TextLayout.OpenConsole(), options, _counts);
@@ -40,7 +40,7 @@ public sealed class FleetRun(FleetOptions options)
         }
         catch (OperationCanceledException) when (interrupted.IsCancellationRequested)
         {
-            display.Step("interrupted; every device has said goodbye");
+            display.Step("Interrupted. All devices have disconnected.");
             exit = isOpen ? ExitCodes.Passed : ExitCodes.Interrupted;
         }
 
@@ -58,22 +58,24 @@ public sealed class FleetRun(FleetOptions options)
         NodeEndpoints.TryLoad(options.Data) is { Mqtt: not null, Http: not null } node
             ? node
             : throw UserException.Unreachable(
-                $"{options.Data} has no running node of a founded network.");
+                $"The node in {options.Data} is not running, or has not joined a network yet. "
+                + $"Start it with: tomada node --data {ShellWord.Of(options.Data)}");
 
     private async Task<FleetDevices> SetUpAsync(
         FleetDisplay display, FleetLedger ledger, NodeEndpoints node, CancellationToken stop)
     {
         using ControlClient control = ControlClient.Open(options.Data);
         StatusAnswer status = await control.StatusAsync(stop);
-        display.Step($"publishing and enrolling for {status.Company}; files in {options.Folder}");
+        display.Step($"Publishing EVSEs and enrolling devices for {status.Company}…");
+        display.Step($"The devices' files are in {options.Folder}");
         FleetSetup setup = new(options, control, node, CompanyId.Parse(status.Company));
-        FleetDevices devices = await setup.RunAsync(new Every(display), stop);
+        FleetDevices devices = await setup.RunAsync(new EnrollmentProgress(display), stop);
         if (options.ClockFactor is { } factor)
         {
             await ledger.SetClockAsync(factor, stop);
         }
 
-        display.Step("published and enrolled");
+        display.Step("The fleet is running.");
         return devices;
     }
 
@@ -116,11 +118,11 @@ public sealed class FleetRun(FleetOptions options)
         await Task.WhenAll(stations);
     }
 
-    /// <summary>Until so much is done or so long it took; a device that fails ends it.</summary>
+    /// <summary>Waits for --charges or --for. A device that throws ends the run.</summary>
     private async Task EnoughAsync(List<Task> stations, CancellationToken stop)
     {
         long started = System.Diagnostics.Stopwatch.GetTimestamp();
-        using PeriodicTimer timer = new(s_look);
+        using PeriodicTimer timer = new(s_poll);
         while (await timer.WaitForNextTickAsync(stop))
         {
             if (stations.Find(each => each.IsFaulted) is { } failed)
@@ -149,30 +151,30 @@ public sealed class FleetRun(FleetOptions options)
         List<Task> cars,
         CancellationToken interrupted)
     {
-        display.Step("no more trips; waiting for what is on its way");
-        using CancellationTokenSource patience =
+        display.Step("Waiting for the open trips and sessions to finish…");
+        using CancellationTokenSource timeout =
             CancellationTokenSource.CreateLinkedTokenSource(interrupted);
-        patience.CancelAfter(s_drainMax);
+        timeout.CancelAfter(s_drainMax);
         FleetCheck check;
         IReadOnlyList<string> open;
         try
         {
-            await Task.WhenAll(cars).WaitAsync(patience.Token);
+            await Task.WhenAll(cars).WaitAsync(timeout.Token);
             check = await UntilAsync(
-                () => ledger.CheckAsync(devices, patience.Token), each => each.Lost == 0, patience);
+                () => ledger.CheckAsync(devices, timeout.Token), each => each.Lost == 0, timeout);
             if (options.ClockFactor is not null)
             {
-                await ledger.SetClockAsync(LedgerLimits.ClockFactorMax, patience.Token);
+                await ledger.SetClockAsync(LedgerLimits.ClockFactorMax, timeout.Token);
             }
 
             open = await UntilAsync(
-                () => ledger.OpenTripsAsync(patience.Token),
+                () => ledger.OpenTripsAsync(timeout.Token),
                 each => each.Count == 0 || options.ClockFactor is null,
-                patience);
+                timeout);
         }
         catch (OperationCanceledException) when (!interrupted.IsCancellationRequested)
         {
-            display.Step($"not at its end after {s_drainMax.TotalMinutes} minutes");
+            display.Step($"They did not finish within {s_drainMax.TotalMinutes} minutes.");
             check = await ledger.CheckAsync(devices, interrupted);
             open = await ledger.OpenTripsAsync(interrupted);
         }
@@ -181,42 +183,42 @@ public sealed class FleetRun(FleetOptions options)
     }
 
     private static async Task<T> UntilAsync<T>(
-        Func<Task<T>> look, Func<T, bool> isSo, CancellationTokenSource patience)
+        Func<Task<T>> look, Func<T, bool> isReady, CancellationTokenSource timeout)
     {
-        using PeriodicTimer timer = new(s_look);
+        using PeriodicTimer timer = new(s_poll);
         while (true)
         {
             try
             {
                 T seen = await look();
-                if (isSo(seen))
+                if (isReady(seen))
                 {
                     return seen;
                 }
             }
             catch (HttpRequestException)
             {
-                // The node may be between two lives, as any node.
+                // The node may be restarting.
             }
 
-            await timer.WaitForNextTickAsync(patience.Token);
+            await timer.WaitForNextTickAsync(timeout.Token);
         }
     }
 
     private void Judge(
         FleetCheck check, IReadOnlyList<string> open, int carsLeft, FleetLedger ledger)
     {
-        string seen = check.Example ?? $"of {check.Steps} steps in the journals";
+        string seen = check.Example ?? $"of {check.Steps} session messages in the journals";
         _criteria.Add(Criterion.Exactly("session-steps-lost", check.Lost, 0, "steps", seen));
         _criteria.Add(Criterion.Exactly("session-steps-doubled", check.Doubled, 0, "steps", seen));
         _criteria.Add(Criterion.Exactly("session-steps-altered", check.Altered, 0, "steps", seen));
         _criteria.Add(Criterion.Exactly(
-            "cars-without-an-answer", carsLeft, 0, "cars", "whose trip did not come to an end"));
+            "cars-without-an-answer", carsLeft, 0, "cars", "cars whose trip did not end"));
         if (options.ClockFactor is not null)
         {
             _criteria.Add(Criterion.Exactly(
                 "reservations-open", open.Count, 0, "trips",
-                open.Count == 0 ? "every one has an end" : open[0]));
+                open.Count == 0 ? "every reservation has ended" : open[0]));
         }
 
         Outcome[] refused =
@@ -227,25 +229,25 @@ public sealed class FleetRun(FleetOptions options)
         ];
         Count(
             "session-steps-refused", refused.Length, "steps",
-            refused is [.., { } newest] ? $"the newest: {newest.Detail}" : "of all");
+            refused is [.., { } newest] ? $"latest: {newest.Detail}" : "rejected by the ledger");
     }
 
     private void AddCounts()
     {
-        Count("troubles", _counts.Troubles, "times", "at stations, by plan");
-        Count("connections", _counts.Connections, "times", $"of {options.Stations} stations");
-        Count("reservations", _counts.Confirmed, "trips", $"of {_counts.Asked} asked for");
+        Count("troubles", _counts.Troubles, "times", "injected at stations");
+        Count("connections", _counts.Connections, "times", $"by {options.Stations} stations");
+        Count("reservations", _counts.Confirmed, "trips", $"of {_counts.Asked} requested");
         Count("sessions", _counts.SessionsEnded, "sessions", $"{_counts.EnergyWh / 1000} kWh");
-        Count("cars-charged", _counts.Charged, "times", $"{_counts.Unserved} went unserved");
-        Count("walk-ins", _counts.WalkIns, "times", "without a reservation");
-        Count("cars-away", _counts.StayedAway, "times", "reserved and did not come");
+        Count("cars-charged", _counts.Charged, "times", $"{_counts.Unserved} could not charge");
+        Count("walk-ins", _counts.WalkIns, "times", "charged without a reservation");
+        Count("cars-away", _counts.StayedAway, "times", "reserved but did not show up");
     }
 
     private void Count(string id, long count, string unit, string detail) =>
         _criteria.Add(new Criterion(id, count, null, unit, true, detail));
 
-    /// <summary>Says every so many devices.</summary>
-    private sealed class Every(FleetDisplay display) : IProgress<int>
+    /// <summary>Reports progress at intervals during enrollment.</summary>
+    private sealed class EnrollmentProgress(FleetDisplay display) : IProgress<int>
     {
         private const int Step = 250;
 
@@ -253,7 +255,7 @@ public sealed class FleetRun(FleetOptions options)
         {
             if (value % Step == 0)
             {
-                display.Step($"{value} devices");
+                display.Step($"Enrolled {value} devices.");
             }
         }
     }

@@ -26,7 +26,7 @@ internal sealed class LogTail(HttpClient http)
         string[] lines = note.Split('\n');
         if (lines.Length < 2 || !long.TryParse(lines[1], out long size))
         {
-            throw UserException.Failed("the node's checkpoint is no checkpoint");
+            throw UserException.Failed("The node's checkpoint is invalid. Run 'tomada doctor'.");
         }
 
         while (_size < size)

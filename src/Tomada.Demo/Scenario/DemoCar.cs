@@ -23,7 +23,7 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
     {
         (_, string file) = await ConfigureAsync(home, id, world.Data, world.Cables, stop);
         DemoCar car =
-            new(world, home.StartDevices("car", file, "--events", "--patience", ConnectTimeoutS));
+            new(world, home.StartDevices("car", file, "--events", "--timeout", ConnectTimeoutS));
         await car.WaitForAsync("a car to connect", ["Ready"], stop);
         return car;
     }

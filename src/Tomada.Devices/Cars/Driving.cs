@@ -27,7 +27,8 @@ internal sealed class Driving(
             remainingM -= edge.LengthM;
             if (!battery.TryDrive(edge))
             {
-                throw new DriveFailedException($"the battery ran out before {edge.To}");
+                throw new DriveFailedException(
+                    $"The battery ran out before {edge.To}. Set its level with 'soc' to continue.");
             }
 
             Place = edge.To;

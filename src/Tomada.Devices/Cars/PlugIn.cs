@@ -61,7 +61,7 @@ internal sealed class PlugIn(
         if (answer is not { Kind: CableKind.Started, MaxPowerW: { } powerW, AtMs: { } startMs })
         {
             throw new DriveFailedException(
-                $"{leg.Evse} refused the plug: {answer?.Why ?? "no answer"}");
+                $"Cannot charge at {leg.Evse}: {answer?.Why ?? "the station did not respond"}.");
         }
 
         Timestamp start = new(startMs);

@@ -32,7 +32,8 @@ public sealed class TypedPlug(string cableFolder, LedgerClock clock, IProgress<C
         if (CableFolder.Find(cableFolder, evse) is null)
         {
             throw new DriveFailedException(
-                $"no station that runs on this machine has {evse} in {cableFolder}");
+                $"No simulated station serves {evse} in {cableFolder}. Check the EVSE id and the "
+                + "cables directory.");
         }
 
         Timestamp now = clock.Now;

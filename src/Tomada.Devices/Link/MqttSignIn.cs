@@ -31,7 +31,7 @@ internal static class MqttSignIn
         if (subscribed.Items.Any(
             each => each.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2))
         {
-            throw new MqttCommunicationException($"{all.Topic} was refused");
+            throw new MqttCommunicationException($"the broker rejected the topic {all.Topic}");
         }
     }
 }

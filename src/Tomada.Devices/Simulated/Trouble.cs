@@ -9,13 +9,13 @@ public enum TroubleKind
     /// <summary>An EVSE fails: OUTOFORDER, and a running session ends.</summary>
     Fault = 1,
 
-    /// <summary>The network is gone without a goodbye; sessions start and run on.</summary>
+    /// <summary>The network drops without notice; sessions still start and continue.</summary>
     Offline = 2,
 
-    /// <summary>It stops with a goodbye and starts again: bs + 1.</summary>
+    /// <summary>It shuts down cleanly and restarts with the next boot counter.</summary>
     Reboot = 3,
 
-    /// <summary>It loses power in the middle of anything, and starts again: bs + 1.</summary>
+    /// <summary>It loses power abruptly and restarts with the next boot counter.</summary>
     PowerCut = 4,
 
     /// <summary>Power is held back from running sessions (OCPP SuspendedEVSE).</summary>
@@ -28,7 +28,7 @@ public enum TroubleKind
 /// <param name="Lasts">Wall time.</param>
 public sealed record Trouble(TimeSpan After, TroubleKind Kind, TimeSpan Lasts);
 
-/// <summary>How often a kind of trouble comes, by chance.</summary>
+/// <summary>How often a kind of trouble occurs at random.</summary>
 /// <param name="Kind">Which.</param>
 /// <param name="PerHour">Times in an hour of wall time, on average; above 0, up to 3,600.</param>
 /// <param name="Lasts">Wall time, 0 to an hour.</param>
@@ -36,11 +36,11 @@ public sealed record TroubleRate(TroubleKind Kind, double PerHour, TimeSpan Last
 {
     /// <summary>What <see cref="Parse"/> reads.</summary>
     public const string Allowed =
-        "KIND=PER_HOUR[:SECONDS], as offline=6:20; kinds are fault, offline, reboot, power-cut, "
-        + "suspend; 0 to 3600 times an hour; 0 to 3600 seconds, 10 when not said";
+        "KIND=PER_HOUR[:SECONDS], such as offline=6:20. KIND is fault, offline, reboot, power-cut "
+        + "or suspend. PER_HOUR is above 0 and at most 3600. SECONDS is 0 to 3600 (default: 10)";
 
     /// <summary>Reads KIND=PER_HOUR[:SECONDS].</summary>
-    /// <exception cref="FormatException">It is written otherwise.</exception>
+    /// <exception cref="FormatException">The text has another form.</exception>
     public static TroubleRate Parse(string text)
     {
         string[] parts = text.Split('=', ':');
@@ -54,7 +54,7 @@ public sealed record TroubleRate(TroubleKind Kind, double PerHour, TimeSpan Last
             && perHour is > 0 and <= 3_600
             && TroubleText.TrySeconds(parts.Length == 3 ? parts[2] : "10", out TimeSpan lasts)
             ? new TroubleRate(kind, perHour, lasts)
-            : throw new FormatException($"'{text}' is not {Allowed}.");
+            : throw new FormatException($"'{text}' is not a trouble rate. Use {Allowed}.");
     }
 }
 
@@ -68,11 +68,11 @@ public sealed record ScriptedTrouble(
 {
     /// <summary>What <see cref="Parse"/> reads.</summary>
     public const string Allowed =
-        "SECONDS KIND STATION [SECONDS], as '30 power-cut posto-1 5'; kinds are fault, offline, "
-        + "reboot, power-cut, suspend";
+        "START KIND STATION [SECONDS], such as '30 power-cut posto-1 5'. KIND is fault, offline, "
+        + "reboot, power-cut or suspend. Both times are 0 to 3600 seconds";
 
-    /// <summary>Reads SECONDS KIND STATION [SECONDS].</summary>
-    /// <exception cref="FormatException">It is written otherwise.</exception>
+    /// <summary>Reads START KIND STATION [SECONDS].</summary>
+    /// <exception cref="FormatException">The text has another form.</exception>
     public static ScriptedTrouble Parse(string line)
     {
         string[] words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -81,11 +81,11 @@ public sealed record ScriptedTrouble(
             && TroubleText.TryKind(words[1], out TroubleKind kind)
             && TroubleText.TrySeconds(words.Length == 4 ? words[3] : "10", out TimeSpan lasts)
             ? new ScriptedTrouble(at, kind, words[2], lasts)
-            : throw new FormatException($"'{line}' is not {Allowed}.");
+            : throw new FormatException($"'{line}' is not a valid line. Use {Allowed}.");
     }
 
-    /// <summary>Reads a script: one a line; empty lines and those with # say nothing.</summary>
-    /// <exception cref="FormatException">A line is written otherwise.</exception>
+    /// <summary>Reads a script, and skips empty lines and lines that start with #.</summary>
+    /// <exception cref="FormatException">A line is invalid.</exception>
     public static ImmutableArray<ScriptedTrouble> ParseAll(IEnumerable<string> lines) =>
         [.. lines.Select(line => line.Trim())
             .Where(line => line.Length > 0 && line[0] != '#').Select(Parse)];

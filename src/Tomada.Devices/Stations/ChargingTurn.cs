@@ -100,7 +100,7 @@ internal sealed class ChargingTurn
     {
         if ((until, energyWh) != (_turn.Window.Until, _turn.EnergyWh))
         {
-            Order(new PowerOrder(Clock.Now, _parts.Evse.PowerMaxW, "the driver has more of it")
+            Order(new PowerOrder(Clock.Now, _parts.Evse.PowerMaxW, "the stop was extended")
             {
                 Longer = (until, energyWh),
             });
@@ -170,7 +170,7 @@ internal sealed class ChargingTurn
 
             if (!read.IsCompleted && WindowEndAsync(stop.Token).IsCompleted)
             {
-                PowerOrder end = new(_turn.Window.Until, null, "the window has ended");
+                PowerOrder end = new(_turn.Window.Until, null, "the reservation has ended");
                 await SwitchOffAsync(
                     read, end, SessionEndReason.WindowEnded, stop.Token).ConfigureAwait(false);
                 break;
@@ -336,7 +336,7 @@ internal sealed class ChargingTurn
         {
             // A real meter is read now and then: what flowed too much by then has flowed.
             Order(new PowerOrder(
-                EndAt, null, "the promised energy has flowed", SessionEndReason.Complete));
+                EndAt, null, "the reserved energy was delivered", SessionEndReason.Complete));
         }
 
         int powerW = line.PowerW ?? 0;

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.DeviceApi.States;
 using Tomada.Ledger;
@@ -137,11 +138,9 @@ internal sealed class EvseMachine
     {
         Digest hash = LegRequest.HashSecret(secret);
         Reservation? mine = _reservations.Values.FirstOrDefault(each => each.SecretHash == hash);
-        why = mine is null ? "no reservation of this EVSE has this secret"
-            : (isPast ? null : WhyNotNow) ?? (now < mine.Window.From
-                ? $"the window begins at {mine.Window.From}; it is {now}"
-                : now >= mine.Window.Until ? $"the window ended at {mine.Window.Until}; it is {now}"
-                : null);
+        why = mine is null
+            ? "the code matches no reservation of this EVSE"
+            : (isPast ? null : WhyNotNow) ?? WhyOutside(mine.Window, now);
         return why is null ? mine : null;
     }
 
@@ -192,10 +191,10 @@ internal sealed class EvseMachine
         return why;
     }
 
-    /// <summary>Why nobody without a reservation can charge now; null when he can.</summary>
+    /// <summary>Why nobody without a reservation can charge now; null when they can.</summary>
     public string? WhyNoWalkIn(Timestamp now) => WhyNotNow
         ?? (LeaveBy(now) is { } leave && now.Plus(ClientLimits.WalkInMin) > leave
-            ? $"the EVSE is reserved from {leave} on"
+            ? $"the EVSE is reserved from {Display.Time(leave)}"
             : null);
 
     /// <summary>When a walk-in must have left; null while nothing is reserved.</summary>
@@ -237,11 +236,27 @@ internal sealed class EvseMachine
 
     private bool IsOff => _isOff || _word.IsOff;
 
-    private string? WhyNotNow => Fault
-        ?? (_charging is not null ? "a session is running"
-        : _hasWalkIn ? "another car stands here"
-        : IsOff ? "the EVSE is switched off"
-        : null);
+    private string? WhyNotNow => Fault ?? this switch
+    {
+        { _charging: not null } => "a session is already running",
+        { _hasWalkIn: true } => "another car is plugged in",
+        { IsOff: true } => "the EVSE is switched off",
+        _ => null,
+    };
+
+    private static string? WhyOutside(TimeWindow window, Timestamp now)
+    {
+        if (now < window.From)
+        {
+            return $"the reservation starts at {Display.Time(window.From)}; it is now "
+                + Display.Time(now);
+        }
+
+        return now >= window.Until
+            ? $"the reservation ended at {Display.Time(window.Until)}; it is now "
+                + Display.Time(now)
+            : null;
+    }
 
     /// <summary>What is shown at this ledger time.</summary>
     public EvseView View(Timestamp now)

@@ -191,7 +191,7 @@ public sealed class Station : IAsyncDisposable
     {
         if (envelope.Exp is { } exp && _link.Clock.WallNow >= exp)
         {
-            return Reply.Refused(envelope.Id, ReplyCode.Expired, "the command came too late");
+            return Reply.Refused(envelope.Id, ReplyCode.Expired, "the command has expired");
         }
 
         string? why;
@@ -226,9 +226,9 @@ public sealed class Station : IAsyncDisposable
                     && _journal.Resend(session, resend.FromTxSeq!.Value)
                     ? Reply.Done(envelope.Id)
                     : Reply.Refused(
-                        envelope.Id, ReplyCode.NotFound, $"no session {resend.Session}");
+                        envelope.Id, ReplyCode.NotFound, $"unknown session {resend.Session}");
             default:
-                why = "body: not of this command";
+                why = "body: does not match this command";
                 break;
         }
 
@@ -239,13 +239,13 @@ public sealed class Station : IAsyncDisposable
     {
         if (!_sockets.TryGetValue(evse, out StationSocket? socket))
         {
-            return Reply.Refused(re, ReplyCode.NotFound, $"evse: {evse} is not of this station");
+            return Reply.Refused(re, ReplyCode.NotFound, $"evse: this station has no {evse}");
         }
 
         ReplyCode code = obey(socket);
         return code == ReplyCode.Ok
             ? Reply.Done(re)
-            : Reply.Refused(re, code, $"{evse} answers {code}");
+            : Reply.Refused(re, code, $"{evse} returned {code}");
     }
 
     private static ReplyCode Done(Action act)

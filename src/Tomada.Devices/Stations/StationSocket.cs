@@ -133,7 +133,7 @@ internal sealed class StationSocket(SocketParts parts)
 
     /// <summary>Holds power back from a running session, or lets it flow again.</summary>
     public void HoldBack(bool isHeld) => _turn?.Order(new PowerOrder(
-        Clock.Now, isHeld ? 0 : parts.Evse.PowerMaxW, isHeld ? "power is held back" : "go on"));
+        Clock.Now, isHeld ? 0 : parts.Evse.PowerMaxW, isHeld ? "charging suspended" : "resumed"));
 
     /// <summary>Says the state again, as after a new connection.</summary>
     public Task<bool> SayStateAsync(CancellationToken ct) =>
@@ -291,7 +291,7 @@ internal sealed class StationSocket(SocketParts parts)
             if (secret is null)
             {
                 await RefuseAsync(
-                    plug, "secret: 64 hexadecimal digits are needed", ct).ConfigureAwait(false);
+                    plug, "secret: must be 64 hexadecimal digits", ct).ConfigureAwait(false);
                 return;
             }
 
@@ -299,7 +299,7 @@ internal sealed class StationSocket(SocketParts parts)
             {
                 await RefuseAsync(
                     plug,
-                    $"{ClientLimits.SessionQueueMax} session messages wait for the company",
+                    $"{ClientLimits.SessionQueueMax} session messages are still undelivered",
                     ct).ConfigureAwait(false);
                 return;
             }

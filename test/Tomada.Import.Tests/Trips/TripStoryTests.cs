@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using CsCheck;
 using Tomada.Audit;
-using Tomada.Cli.Trips;
+using Tomada.Demo.Trips;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -25,11 +25,12 @@ public sealed class TripStoryTests
             TripState.Completed,
             Stop(LegState.Fulfilled) with { Charge = Charged(3_410, s_paid) }));
         Assert.Equal(
-            "All times are those of America/Bahia.\n"
-            + $"{Asked}one stop. It was promised on 1 Dec 2026 09:01.\n"
+            "All times are local to America/Bahia.\n"
+            + $"{Asked}one stop. It was confirmed on 1 Dec 2026 09:01.\n"
             + "  1. Posto Caju, Salvador, 1 Dec 2026 11:00–11:30, 20.0 kWh: the car charged 18.2 "
             + "kWh (11:04–11:25) for 34.10 BRL.\n"
-            + "In all Aratu pays 34.10 BRL for the stops. This is settled and paid, in period 3.",
+            + "In total, Aratu pays 34.10 BRL for the stops. This was settled and paid in "
+            + "period 3.",
             story);
     }
 
@@ -44,19 +45,21 @@ public sealed class TripStoryTests
                 Break = new BreakFacts(BreakReason.Occupied, new Money(800, s_brl), null),
             }));
         Assert.Contains(
-            "Baoba could not keep it, because another car stood there, and owes 8.00 BRL for it.",
+            "Baoba could not honor it because another car was blocking it, and owes 8.00 BRL as a "
+            + "penalty.",
             story, StringComparison.Ordinal);
         Assert.EndsWith(
-            "In all Aratu pays 34.10 BRL for the stops and gets 8.00 BRL in penalties: 26.10 BRL "
-            + "are left to pay. A part is in settlement period 3, the rest is still open.",
+            "In total, Aratu pays 34.10 BRL for the stops and gets 8.00 BRL in penalties: "
+            + "26.10 BRL remains to be paid. Part of this was netted in period 3; the rest is not "
+            + "settled yet.",
             story, StringComparison.Ordinal);
     }
 
     [Fact]
     public void An_empty_plug_costs_what_its_price_list_asks() => Assert.EndsWith(
-        "nobody came, which costs 8.00 BRL by the price list.\n"
-        + "In all Aratu pays 8.00 BRL for the stops. This is still open: the next settlement "
-        + "period has it.",
+        "the driver did not show up, which costs 8.00 BRL.\n"
+        + "In total, Aratu pays 8.00 BRL for the stops. This will be settled when the "
+        + "current period closes.",
         Tell(Promised(TripState.Partial, Stop(LegState.Unused) with
         {
             Missed = new BreakFacts(BreakReason.NotUsed, new Money(800, s_brl), null),
@@ -65,15 +68,15 @@ public sealed class TripStoryTests
 
     [Fact]
     public void A_penalty_that_is_not_known_is_said_to_be_missing() => Assert.EndsWith(
-        "is not known to this node, and is missing here.",
+        "that was not honored, so the total omits it.",
         Tell(Promised(TripState.Partial, Stop(LegState.Broken))),
         StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(LegState.Confirmed, "promised, for at most 45.00 BRL.")]
-    [InlineData(LegState.Unused, "nobody came, at no cost.")]
-    [InlineData(LegState.Canceled, "taken back in time, at no cost.")]
-    [InlineData(LegState.Replaced, "a later trip took its place, at no cost.")]
+    [InlineData(LegState.Confirmed, "confirmed, for at most 45.00 BRL.")]
+    [InlineData(LegState.Unused, "the driver did not show up, at no cost.")]
+    [InlineData(LegState.Canceled, "canceled in time, at no cost.")]
+    [InlineData(LegState.Replaced, "replaced by a later trip, at no cost.")]
     public void A_stop_without_a_car_says_what_became_of_it(LegState state, string fate)
     {
         string story = Tell(Promised(TripState.Confirmed, Stop(state)));
@@ -83,7 +86,7 @@ public sealed class TripStoryTests
 
     [Fact]
     public void A_car_that_charges_now_has_no_price_yet() => Assert.Contains(
-        "the car charges since 11:04, 18.2 kWh so far.",
+        "the car has been charging since 11:04, 18.2 kWh so far.",
         Tell(Promised(TripState.Confirmed, Stop(LegState.Charging) with
         {
             Charge = Charged(0, null) with { Until = null, Price = null },
@@ -92,7 +95,7 @@ public sealed class TripStoryTests
 
     [Fact]
     public void A_stop_that_was_made_longer_says_until_when_it_was_asked_for() => Assert.Contains(
-        "11:00–11:30, 20.0 kWh (made longer; first until 11:15): promised",
+        "11:00–11:30, 20.0 kWh (extended; originally until 11:15): confirmed",
         Tell(Promised(
             TripState.Confirmed, Stop(LegState.Confirmed) with { FirstUntil = After(135) })),
         StringComparison.Ordinal);
@@ -108,16 +111,16 @@ public sealed class TripStoryTests
         TripFacts refused = held with { State = TripState.Refused };
         (TripFacts Trip, string Why)[] all =
         [
-            (held, "The owners of the stations are being asked, until 1 Dec 2026 09:05 at the"),
-            (held with { State = TripState.Expired }, "Not every owner of a station answered in"),
-            (held with { State = TripState.Canceled }, "It was taken back before it was promised"),
+            (held, "The operators have until 1 Dec 2026 09:05 to respond."),
+            (held with { State = TripState.Expired }, "An operator did not respond in time"),
+            (held with { State = TripState.Canceled }, "It was canceled before it was confirmed"),
             (refused with { Refusal = new RefusalFacts(2, RefusalReason.Occupied) },
-                "Nothing was reserved, because another car stands there (stop 2)."),
+                "Nothing was reserved, because another car is blocking the EVSE (stop 2)."),
             (refused with { Refusal = new RefusalFacts(1, null, ReasonCode.WindowTaken) },
-                "Nothing was reserved, because somebody else has that time (stop 1)."),
+                "Nothing was reserved, because that time is already reserved (stop 1)."),
             (refused with { Refusal = new RefusalFacts(null, null, null, "leg 1: odd") },
-                "Nothing was reserved, because the rules say no: leg 1: odd."),
-            (held with { IsInstead = true }, "The earlier trip that it was to replace is as it"),
+                "Nothing was reserved, because the ledger rejected it: leg 1: odd."),
+            (held with { IsInstead = true }, "The trip that it would have replaced is unchanged"),
         ];
         foreach ((TripFacts trip, string why) in all)
         {
@@ -137,7 +140,7 @@ public sealed class TripStoryTests
             WaitsUntil = After(60),
             DecideBy = After(60),
         };
-        const string Waited = "Somebody else had that time, so the trip waited. ";
+        const string Waited = "That time was taken, so the trip joined the waiting list. ";
         Assert.Contains(
             $"{Waited}It waits until 1 Dec 2026 10:00 at the latest.", Tell(waiting),
             StringComparison.Ordinal);
@@ -145,8 +148,8 @@ public sealed class TripStoryTests
             $"{Waited}It did not become free in time, so nothing was reserved.",
             Tell(waiting with { State = TripState.Expired }), StringComparison.Ordinal);
         Assert.Contains(
-            $"{Waited}It became free on 1 Dec 2026 09:20. The first choice was taken, so another "
-            + "one of the driver's holds. It was promised on 1 Dec 2026 09:21.",
+            $"{Waited}It became free on 1 Dec 2026 09:20. The first choice was taken, so the "
+            + "driver got one of their alternatives. It was confirmed on 1 Dec 2026 09:21.",
             Tell(waiting with
             {
                 State = TripState.Confirmed,
@@ -173,10 +176,10 @@ public sealed class TripStoryTests
         };
         string story = Tell(first, second);
         Assert.Contains(
-            $"{Asked}one stop in place of an earlier trip.", story, StringComparison.Ordinal);
+            $"{Asked}one stop to replace an earlier trip.", story, StringComparison.Ordinal);
         Assert.EndsWith(
-            "In all Aratu pays 30.05 BRL for the stops. This is still open: the next settlement "
-            + "period has it.", story, StringComparison.Ordinal);
+            "In total, Aratu pays 30.05 BRL for the stops. This will be settled when the "
+            + "current period closes.", story, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -202,12 +205,13 @@ public sealed class TripStoryTests
 
     [Fact]
     public void It_is_told_in_portuguese_too() => Assert.Equal(
-        "Todos os horários são os de America/Bahia.\n"
-        + "Em 01/12/2026 09:00 o motorista pediu uma parada à empresa Aratu. A parada foi "
-        + "prometida em 01/12/2026 09:01.\n"
+        "Todos os horários estão no fuso America/Bahia.\n"
+        + "Em 01/12/2026 09:00, o motorista solicitou uma parada à Aratu. A parada foi "
+        + "confirmada em 01/12/2026 09:01.\n"
         + "  1. Posto Caju, Salvador, 01/12/2026 11:00–11:30, 20.0 kWh: o carro carregou 18.2 kWh "
         + "(11:04–11:25) por 34.10 BRL.\n"
-        + "No total Aratu paga 34.10 BRL pelas paradas. Isso foi acertado e pago, no período 3.",
+        + "No total, a Aratu paga 34.10 BRL pelas paradas. O valor foi compensado e pago no "
+        + "período 3.",
         string.Join('\n', TripStory.Tell(
             [Promised(
                 TripState.Completed,

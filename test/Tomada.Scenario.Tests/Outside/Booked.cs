@@ -19,8 +19,8 @@ internal static class Booked
         Assert.Contains($"({home.Id}) owes", money.Output, StringComparison.Ordinal);
         Assert.Contains($"({home.Id}) would pay", money.Output, StringComparison.Ordinal);
         Ended journey = await home.RunAsync(stop, "trip", "journey", "scripted");
-        Assert.Contains($"trip {trip}: COMPLETED", journey.Output, StringComparison.Ordinal);
-        Assert.Contains("paid: ", journey.Output, StringComparison.Ordinal);
+        Assert.Contains($"Trip {trip}: COMPLETED", journey.Output, StringComparison.Ordinal);
+        Assert.Contains("Billed: ", journey.Output, StringComparison.Ordinal);
         Ended unknown = await home.RunAsync(stop, "trip", "journey", "nobody");
         Assert.Equal(1, unknown.ExitCode);
     }

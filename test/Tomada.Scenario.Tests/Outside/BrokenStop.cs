@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 
 namespace Tomada.Scenario.Tests.Outside;
 
@@ -70,10 +71,10 @@ internal static class BrokenStop
         string story = await PassedAsync(network.B, ["trip", "explain", broken], stop);
         Assert.Equal(story, await PassedAsync(network.B, ["trip", "explain", instead], stop));
         Assert.Matches(
-            "(?s)br-ccc could not keep it, because the station had a fault, and owes 8.36 BRL for "
-            + @"it\. A later trip took its place\..*one stop in place of an earlier trip.*"
-            + @"taken back in time.*In all Company br-aaa gets 8\.36 BRL in penalties",
-            story);
+            "br-ccc could not honor it because the station had a fault, and owes 8.36 BRL as a "
+            + @"penalty\. A later trip replaced it\..*one stop to replace an earlier trip.*"
+            + @"canceled in time.*In total, Company br-aaa gets 8\.36 BRL in penalties",
+            Regex.Replace(story, @"\s+", " "));
     }
 
     private static async Task DisputedAsync(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Tomada.Scenario.Tests.Outside;
 
@@ -52,10 +53,11 @@ internal static class ClosedBooks
 
         JsonNode driven = (await network.C.GetAsync($"/v1/trips/{trip}", stop)).Json;
         long cost = driven["legs"]!.AsArray().Sum(leg => (long)leg!["cdr"]!["total"]!["amount"]!);
-        string story = await PassedAsync(network.C, ["trip", "explain", trip], stop);
+        string story = Regex.Replace(
+            await PassedAsync(network.C, ["trip", "explain", trip], stop), @"\s+", " ");
         Assert.Equal(3, story.Split("the car charged").Length - 1);
         Assert.Contains($"pays {Plain(cost)} BRL for the stops", story, StringComparison.Ordinal);
-        Assert.Contains("settled and paid, in period 1", story, StringComparison.Ordinal);
+        Assert.Contains("settled and paid in period 1", story, StringComparison.Ordinal);
     }
 
     private static async Task ReconciledAsync(

@@ -9,64 +9,66 @@ using Tomada.Routing;
 namespace Tomada.Demo.Cars;
 
 /// <summary>
-/// What a driver may wish of a journey: the same options wherever one is planned.
+/// The planning options that <c>tomada plan</c> and the car shell share.
 /// </summary>
-public sealed class PlanWishes
+public sealed class PlanOptions
 {
-    private readonly Option<string[]> _via = Several("--via", "Places to pass, in order.");
+    private readonly Option<string[]> _via = Several("--via", "Places to pass through, in order.");
 
     private readonly Option<Timestamp?> _departure = new("--departure")
     {
-        Description = "As 2026-11-23T14:00:00.000Z; default now.",
+        Description = "Departure time in UTC, such as 2026-11-23T14:00:00.000Z. Default: now.",
         CustomParser = result => OptionValue.Parse<Timestamp?>(result, x => Timestamp.Parse(x)),
     };
 
     private readonly Option<int?> _reserve =
-        Percent("--reserve", "Never below this charge; default 10 %.");
+        Percent("--reserve", "Lowest battery level on the way, in percent. Default: 10.");
 
     private readonly Option<int?> _arrival =
-        Percent("--arrival", "Left at the end; default as --reserve.");
+        Percent("--arrival", "Lowest battery level on arrival, in percent. Default: --reserve.");
 
     private readonly Option<int?> _most =
-        Percent("--charge-max", "Never charged above this; default 100 %.");
+        Percent("--charge-max", "Highest battery level to charge to, in percent. Default: 100.");
 
     private readonly Option<PlanObjective?> _objective = new("--objective")
     {
-        Description = "fastest (default), cheapest, fewestStops or greenest.",
+        Description = "What to optimize: fastest (default), cheapest, fewestStops or greenest.",
     };
 
     private readonly Option<string[]> _prefer =
-        Several("--prefer", "Companies that are liked, as br-aaa.");
+        Several("--prefer", "Operators to prefer, such as br-aaa.");
 
     private readonly Option<string[]> _avoid =
-        Several("--avoid", "Companies whose EVSEs are not used, as br-ccc.");
+        Several("--avoid", "Operators to avoid, such as br-ccc.");
 
     private readonly Option<string[]> _connectors =
-        Several("--connectors", "Only these plugs, as IEC_62196_T2_COMBO.");
+        Several("--connectors", "Use only these connector types, such as IEC_62196_T2_COMBO.");
 
     private readonly Option<decimal?> _priceMax =
-        Decimal("--price-max", "Most that the plan may cost.");
+        Decimal("--price-max", "Highest total price, such as 150.00. Default: no limit.");
 
     private readonly Option<decimal?> _pricePerKwhMax = Decimal(
-        "--price-per-kwh-max", "Most that a kWh may cost at a stop, with all that is paid there.");
+        "--price-per-kwh-max",
+        "Highest price per kWh at any stop, all fees included. Default: none.");
 
     private readonly Option<Currency?> _currency = new("--currency")
     {
-        Description = "Of these two, as EUR; default that of the tariffs or of the last plans.",
+        Description = "Currency of the price limits, such as EUR. Default: that of the tariffs or "
+            + "of the last plans.",
         CustomParser = result => OptionValue.Parse<Currency?>(result, x => Currency.Parse(x)),
     };
 
     private readonly Option<int?> _wait =
-        new("--wait-max") { Description = "Most minutes that a stop may be waited for; 120." };
+        new("--wait-max") { Description = "Longest wait for a stop, in minutes. Default: 120." };
 
     private readonly Option<int?> _payload =
-        new("--payload") { Description = "Kilograms beside the driver; default 0." };
+        new("--payload") { Description = "Load in addition to the driver, in kg. Default: 0." };
 
     private readonly Option<int?> _temperature =
-        new("--temperature") { Description = "Degrees Celsius outside; default 20." };
+        new("--temperature") { Description = "Outside temperature in °C. Default: 20." };
 
     private readonly Option<int?> _plans =
-        new("--plans") { Description = "Most plans: 1 to 5; default 3." };
+        new("--plans") { Description = "Number of plans to return, 1 to 5. Default: 3." };
 
     public void AddTo(Command command)
     {
@@ -81,17 +83,17 @@ public sealed class PlanWishes
         }
     }
 
-    /// <summary>When the journey begins; null: now.</summary>
+    /// <summary>Returns the departure time; null means now.</summary>
     public Timestamp? Departure(ParseResult parsed) => parsed.GetValue(_departure);
 
-    /// <summary>The request that they make.</summary>
+    /// <summary>Builds the plan request.</summary>
     /// <param name="parsed">The command.</param>
-    /// <param name="from">Id of a place.</param>
-    /// <param name="to">Id of another.</param>
+    /// <param name="from">The id of the starting place.</param>
+    /// <param name="to">The id of the destination.</param>
     /// <param name="startSocPermille">Charge at the start.</param>
     /// <param name="car">The car.</param>
-    /// <param name="usual">The currency of what it may cost, when none is said.</param>
-    /// <param name="place">The id of what a word of --via names.</param>
+    /// <param name="usual">The default currency of the price limits.</param>
+    /// <param name="place">Resolves a value of --via to a place id.</param>
     public PlanRequest Read(
         ParseResult parsed,
         string from,
@@ -122,14 +124,14 @@ public sealed class PlanWishes
             PlansMax: parsed.GetValue(_plans),
             WaitMaxMs: parsed.GetValue(_wait) * 60_000L);
 
-    /// <summary>A share of the battery, as 80 or 80%.</summary>
+    /// <summary>Creates an option for a battery level, such as 80 or 80%.</summary>
     public static Option<int?> Percent(string name, string what) => new(name)
     {
         Description = what,
         CustomParser = result => OptionValue.Parse<int?>(result, text => CarText.Permille(text)),
     };
 
-    /// <summary>An amount of money in whole units and parts.</summary>
+    /// <summary>Creates an option for an amount of money, such as 2.19.</summary>
     public static Option<decimal?> Decimal(string name, string what) => new(name)
     {
         Description = what,
@@ -141,7 +143,8 @@ public sealed class PlanWishes
                 CultureInfo.InvariantCulture,
                 out decimal value) && value <= 1_000_000
                 ? value
-                : throw new FormatException($"'{text}'; allowed is 0 to 1000000, as 2.19")),
+                : throw new FormatException(
+                    $"'{text}' is not an amount. Use 0 to 1000000, such as 2.19.")),
     };
 
     private static Option<string[]> Several(string name, string what) => new(name)
@@ -150,7 +153,7 @@ public sealed class PlanWishes
         AllowMultipleArgumentsPerToken = true,
     };
 
-    /// <summary>Words with blanks or commas between them; null when there are none.</summary>
+    /// <summary>Splits values at spaces and commas; null if there are none.</summary>
     private static ImmutableArray<string>? Words(ParseResult parsed, Option<string[]> option) =>
         parsed.GetValue(option) is { Length: > 0 } words
             ? [.. words.SelectMany(each => each.Split(','))]
@@ -164,7 +167,7 @@ public sealed class PlanWishes
             : null;
     }
 
-    /// <summary>An amount in whole units and parts as minor units.</summary>
+    /// <summary>Converts an amount to minor units.</summary>
     public static long Minor(decimal amount, Currency currency) =>
         (long)decimal.Round(amount * currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 });
 }

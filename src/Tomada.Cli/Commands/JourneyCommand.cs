@@ -6,37 +6,31 @@ using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Cli.Commands;
 
 /// <summary>
-/// <c>tomada trip journey</c>: where a car of the company was, and what that cost.
+/// <c>tomada trip journey</c>: lists the stops of one of the company's cars.
 /// </summary>
 internal static class JourneyCommand
 {
     private const int LastMax = 100;
-    private const int FileColumns = 200;
 
     public static Command Create()
     {
-        Argument<string> car = new("car") { Description = "A car of this company, by its id." };
+        Argument<string> car = new("car") { Description = "The id of one of the company's cars." };
         Option<DirectoryInfo> data = Options.Data();
-        Option<int> last = new("--last")
+        Option<int> last = Ranges.Between(1, LastMax, new Option<int>("--last")
         {
-            Description = $"How many of its trips, the newest first; 1 to {LastMax}.",
+            Description = $"Number of trips to show, newest first; 1 to {LastMax}.",
             DefaultValueFactory = _ => 1,
-        };
-        last.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > LastMax)
-            {
-                result.AddError($"--last is 1 to {LastMax}.");
-            }
         });
         Command command = new("journey", """
-            Tells what a car of the company reserved, stop by stop: when, what flowed, what it cost.
+            List a car's trips with the time, energy and cost of each stop.
+
             Example: tomada trip journey car-1 --data aratu --last 5
             """)
         {
@@ -51,16 +45,18 @@ internal static class JourneyCommand
             if (trips.Length == 0)
             {
                 throw UserException.Failed(
-                    $"{named} has reserved no trip here; 'tomada device list' shows the company's "
-                    + "cars");
+                    $"The car '{named}' has no trips at this company. List the company's cars "
+                    + "with 'tomada device list'.");
             }
 
             using PublicClient node = new(NodeEndpoints.TryLoad(folder)?.Http
-                ?? throw UserException.Unreachable("the node has no public API yet"));
+                ?? throw UserException.Unreachable(
+                    $"The node in {folder} has not joined a network yet. Try again later."));
             foreach (string trip in trips.Take(parsed.GetRequiredValue(last)))
             {
                 Show(await node.GetAsync($"/v1/trips/{trip}", stop)
-                    ?? throw UserException.Failed($"trip {trip} is in no block of this node"));
+                    ?? throw UserException.Failed(
+                        $"Trip {trip} is not in this node's blocks. It may have been pruned."));
             }
 
             return ExitCodes.Passed;
@@ -70,12 +66,8 @@ internal static class JourneyCommand
 
     private static void Show(JsonElement trip)
     {
-        if (Console.IsOutputRedirected)
-        {
-            AnsiConsole.Profile.Width = FileColumns;
-        }
-
-        Table table = CarTables.New("stop", "EVSE", "from", "until", "state", "energy", "cost");
+        IAnsiConsole console = TextLayout.OpenConsole();
+        Table table = CarTables.New("stop", "EVSE", "reserved", "state", "energy", "cost");
         List<Money> costs = [];
         foreach (JsonElement leg in trip.GetProperty("legs").EnumerateArray())
         {
@@ -86,18 +78,16 @@ internal static class JourneyCommand
             table.AddRow(
                 leg.GetProperty("number").GetInt32().ToString(CultureInfo.InvariantCulture),
                 Text(leg, "evse"),
-                Time(window, "from"),
-                Time(window, "until"),
+                Display.Window(new TimeWindow(Time(window, "from"), Time(window, "until"))),
                 Text(leg, "state"),
                 isPriced ? CarText.Energy(cdr.GetProperty("energyWh").GetInt64()) : "",
-                cost?.ToString() ?? $"at most {MoneyOf(leg.GetProperty("priceCap"))}");
+                cost?.ToString() ?? $"≤ {MoneyOf(leg.GetProperty("priceCap"))}");
         }
 
-        AnsiConsole.WriteLine(
-            $"trip {Text(trip, "id")}: {Text(trip, "state")}, asked for "
-            + CarText.Time(Timestamp.Parse(Text(trip, "proposedAt"))));
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine("paid: " + (costs.Count == 0 ? "nothing yet" : string.Join(
+        console.WriteLine($"Trip {Text(trip, "id")}: {Text(trip, "state")}");
+        console.WriteLine($"Requested on {Display.Time(Time(trip, "proposedAt"))}");
+        console.Write(table);
+        console.WriteLine("Billed: " + (costs.Count == 0 ? "nothing yet" : string.Join(
             ", ",
             costs.GroupBy(each => each.Currency)
                 .Select(each => new Money(each.Sum(one => one.Amount), each.Key)))));
@@ -106,8 +96,8 @@ internal static class JourneyCommand
     private static Money MoneyOf(JsonElement json) => new(
         json.GetProperty("amount").GetInt64(), Currency.Parse(Text(json, "currency")));
 
-    private static string Time(JsonElement window, string name) =>
-        CarText.Time(Timestamp.Parse(Text(window, name)));
+    private static Timestamp Time(JsonElement element, string name) =>
+        Timestamp.Parse(Text(element, name));
 
     private static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString()!;

@@ -1,33 +1,32 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Tomada.Api;
 using Tomada.Common;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Api.Public;
 
 /// <summary>
-/// Reads the public API of a node, as anybody may, and says what to do when it fails.
+/// Reads a node's public API, and turns failures into errors for people.
 /// </summary>
-internal sealed class PublicNode : IDisposable
+public sealed class PublicNode : IDisposable
 {
     private const int PageSize = 100;
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
     private readonly HttpClient _http;
 
     public PublicNode(Uri address) =>
-        _http = new HttpClient { BaseAddress = address, Timeout = s_patience };
+        _http = new HttpClient { BaseAddress = address, Timeout = s_timeout };
 
     /// <summary>The public address of the node that runs on a data directory.</summary>
     /// <param name="folder">The directory.</param>
-    /// <param name="advice">Ends the refusal when none does.</param>
+    /// <param name="advice">Appended to the error if no node is running.</param>
     public static Uri Of(string folder, string advice = "") =>
         NodeEndpoints.TryLoad(folder)?.Http is { } http
             ? new Uri($"http://{http}")
             : throw UserException.Unreachable(
-                $"the node of {folder} is not running, or has no network yet{advice}");
+                $"The node in {folder} is not running, or has not joined a network yet.{advice}");
 
     /// <summary>The answer; null when there is no such thing.</summary>
     /// <exception cref="UserException">The node does not answer, or cannot.</exception>
@@ -100,7 +99,8 @@ internal sealed class PublicNode : IDisposable
     public static T Read<T>(Codec<T> codec, JsonElement json) =>
         codec.TryReadJson(json, out T? value, out string? why)
             ? value
-            : throw UserException.Failed($"the node is of another version: {why}");
+            : throw UserException.Failed(
+                $"Cannot read the node's response ({why}). Use the same version as the node.");
 
     public void Dispose() => _http.Dispose();
 
@@ -118,12 +118,12 @@ internal sealed class PublicNode : IDisposable
             || (silent is OperationCanceledException && !stop.IsCancellationRequested))
         {
             throw UserException.Unreachable(
-                $"the node at {_http.BaseAddress} does not answer: {silent.Message}");
+                $"Cannot reach the node at {_http.BaseAddress}: {silent.Message}");
         }
         catch (JsonException)
         {
             throw UserException.Unreachable(
-                $"what answers at {_http.BaseAddress} is not the public API of a node");
+                $"{_http.BaseAddress} is not the public API of a node. Check the URL.");
         }
     }
 
@@ -135,10 +135,10 @@ internal sealed class PublicNode : IDisposable
                 : string.Create(CultureInfo.InvariantCulture, $"HTTP {(int)status}");
         string advice = status switch
         {
-            HttpStatusCode.Gone => " Ask a member that keeps everything, with --node URL.",
-            HttpStatusCode.ServiceUnavailable => " Ask again later, or another with --node URL.",
+            HttpStatusCode.Gone => " Use --node URL with a node that has all blocks.",
+            HttpStatusCode.ServiceUnavailable => " Try again later, or use --node URL.",
             _ => "",
         };
-        return UserException.Failed($"{_http.BaseAddress} says: {detail}{advice}");
+        return UserException.Failed($"{_http.BaseAddress} returned: {detail}{advice}");
     }
 }

@@ -4,7 +4,7 @@ using NodaTime;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
 /// <summary>
 /// Times as the clocks on the way show them. One zone is named once, at the beginning; where there

@@ -2,38 +2,58 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Audit;
+using Tomada.Ledger;
+using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
-/// <summary>What devices said and the company did, as sentences in two languages.</summary>
-internal static class TimelineTexts
+/// <summary>Describes the events of a trip's timeline in English or Portuguese.</summary>
+public static class TimelineTexts
 {
-    public static string Say(TimelineEvent each, Language language)
+    public static string Describe(TripId trip, TimelineEvent each, Language language)
+    {
+        if (each.Entry is null)
+        {
+            return DescribeLocal(each, language);
+        }
+
+        Entry entry = Entry.Codec.Decode(Convert.FromBase64String(each.Entry));
+        SignedTransaction? transaction = null;
+        if (entry is TransactionEntry signed)
+        {
+            SignedTransaction.TryDecode(signed.Transaction, out transaction, out _);
+        }
+
+        return Explainer.Explain(entry, transaction, language, trip);
+    }
+
+    /// <summary>Describes a device's message, or a step that the company's node took.</summary>
+    private static string DescribeLocal(TimelineEvent each, Language language)
     {
         bool isEnglish = language == Language.English;
         string[] path = (each.Topic ?? "").Split('/');
         return path switch
         {
             ["request", "reserve"] => isEnglish
-                ? $"asked for {Count(each.Body, "legs")} stops, all or none."
-                : $"pediu {Count(each.Body, "legs")} paradas, todas ou nenhuma.",
+                ? $"requested {Count(each.Body, "legs")} stops, all or none."
+                : $"solicitou {Count(each.Body, "legs")} paradas, todas ou nenhuma.",
             ["request", "receipt"] => isEnglish
-                ? "asked for its receipt." : "pediu o seu recibo.",
+                ? "requested its receipt." : "solicitou o recibo.",
             ["session", ..] => Session(each.Body, isEnglish),
             ["evse", var name, "state"] => isEnglish
-                ? $"said that {name} is {Text(each.Body, "status")}, "
+                ? $"reported that {name} is {Text(each.Body, "status")}, "
                     + $"{Text(each.Body, "phase")}{Error(each.Body)}."
-                : $"disse que {name} está {Text(each.Body, "status")}, "
+                : $"informou que {name} está {Text(each.Body, "status")}, "
                     + $"{Text(each.Body, "phase")}{Error(each.Body)}.",
             ["node", "reservation", ..] => isEnglish
-                ? "its company kept the secrets of its legs, before it asked the ledger."
-                : "a sua empresa guardou os segredos dos trechos, antes de pedir ao livro.",
+                ? "the node saved the plug secrets before submitting the trip."
+                : "o nó salvou os códigos de recarga antes de enviar a viagem.",
             ["node", "trip", ..] => isEnglish
-                ? "its company noted which trip came of the request."
-                : "a sua empresa anotou que viagem resultou do pedido.",
+                ? "the node linked the request to the trip."
+                : "o nó associou o pedido à viagem.",
             ["node", "reply", ..] => isEnglish
-                ? "its company kept the answer to the request."
-                : "a sua empresa guardou a resposta ao pedido.",
+                ? "the node saved its reply to the request."
+                : "o nó salvou a resposta ao pedido.",
             _ => each.Topic ?? "",
         };
     }
@@ -42,7 +62,7 @@ internal static class TimelineTexts
     {
         string reason = answer.Reason is { } why ? $" ({why})" : "";
         (string cut, string cortado) = answer.Truncated
-            ? ("; some were left out", "; alguns ficaram de fora")
+            ? ("; some events are omitted", "; alguns eventos foram omitidos")
             : ("", "");
         return language == Language.English
             ? $"{answer.Events.Length} events at {answer.Company}; the trip of {answer.Home} is "
@@ -64,7 +84,7 @@ internal static class TimelineTexts
             ("ENDED", true) =>
                 $"ended the session at {wh} Wh{offline} ({Text(body, "reason")}), signed.",
             ("ENDED", false) =>
-                $"terminou a sessão com {wh} Wh{offline} ({Text(body, "reason")}), assinado.",
+                $"encerrou a sessão com {wh} Wh{offline} ({Text(body, "reason")}), assinado.",
             (_, true) => $"read its meter at {wh} Wh{offline}, signed.",
             (_, false) => $"leu o medidor com {wh} Wh{offline}, assinado.",
         };

@@ -5,7 +5,7 @@ using Tomada.Demo.Cars;
 namespace Tomada.Devices.Tests;
 
 /// <summary>Keeps what is shown as text.</summary>
-internal sealed class KeptVoice : ICarVoice
+internal sealed class RecordedOutput : ICarOutput
 {
     public List<string> Shown { get; } = [];
 

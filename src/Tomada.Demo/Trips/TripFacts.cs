@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
 /// <summary>What became of one trip, as far as its driver cares.</summary>
 /// <param name="Id">The trip.</param>
@@ -10,7 +10,7 @@ namespace Tomada.Cli.Trips;
 /// <param name="State">Where the trip stands.</param>
 /// <param name="AskedAt">When it was asked for.</param>
 /// <param name="Stops">In driving order.</param>
-internal sealed record TripFacts(
+public sealed record TripFacts(
     TripId Id,
     string Company,
     TripState State,
@@ -47,7 +47,7 @@ internal sealed record TripFacts(
 /// <param name="ByOwner">What its owner said.</param>
 /// <param name="ByRules">The rule.</param>
 /// <param name="Text">The rule's own sentence, in the language of the story.</param>
-internal sealed record RefusalFacts(
+public sealed record RefusalFacts(
     int? Stop, RefusalReason? ByOwner, ReasonCode? ByRules = null, string? Text = null);
 
 /// <summary>One stop.</summary>
@@ -59,7 +59,7 @@ internal sealed record RefusalFacts(
 /// <param name="EnergyWh">As asked for.</param>
 /// <param name="PriceCap">The most that it may cost.</param>
 /// <param name="State">Where it stands.</param>
-internal sealed record StopFacts(
+public sealed record StopFacts(
     int Number,
     string Place,
     string TimeZone,
@@ -98,25 +98,25 @@ internal sealed record StopFacts(
 /// <param name="EnergyWh">So far.</param>
 /// <param name="Price">What it costs; null until it has ended.</param>
 /// <param name="Netted">The settlement period that has it; null while it is open.</param>
-internal sealed record ChargeFacts(
+public sealed record ChargeFacts(
     Timestamp From, Timestamp? Until, long EnergyWh, Money? Price, PeriodFacts? Netted);
 
 /// <summary>What is owed for a stop that was not kept.</summary>
 /// <param name="Reason">Why it was not.</param>
 /// <param name="Penalty">Zero when nothing is owed.</param>
 /// <param name="Netted">The settlement period that has it; null while it is open.</param>
-internal sealed record BreakFacts(BreakReason Reason, Money Penalty, PeriodFacts? Netted);
+public sealed record BreakFacts(BreakReason Reason, Money Penalty, PeriodFacts? Netted);
 
 /// <summary>A settlement period.</summary>
 /// <param name="Number">Its number.</param>
 /// <param name="IsPaid">Whether every payment of it has come.</param>
-internal sealed record PeriodFacts(int Number, bool IsPaid);
+public sealed record PeriodFacts(int Number, bool IsPaid);
 
 /// <summary>What a chain of trips comes to in one currency.</summary>
 /// <param name="Stops">What the driver's company pays for charging, and for empty plugs.</param>
 /// <param name="OwnStops">The part of it that it pays to itself, at its own stations.</param>
 /// <param name="Penalties">What it gets for stops that owners broke.</param>
-internal sealed record TripSum(Money Stops, Money OwnStops, Money Penalties)
+public sealed record TripSum(Money Stops, Money OwnStops, Money Penalties)
 {
     /// <summary>What is left to pay; negative when more comes than goes.</summary>
     public Money Left => Stops - Penalties;

@@ -3,86 +3,87 @@ using Tomada.DeviceApi;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>How a driver wants his stops.</summary>
-/// <param name="DecideWithinMs">Time for the owners to answer; default the network's rule.</param>
-/// <param name="IsInstead">In place of the trip that is reserved.</param>
-/// <param name="Stop">The number of the one stop whose place it takes; null for the whole
-/// trip.</param>
-/// <param name="Wait">Null when he does not wait for what is taken.</param>
-/// <param name="Priority">Default: as any other trip.</param>
-public sealed record ReserveWish(
+/// <summary>How a driver wants a reservation to be made.</summary>
+/// <param name="DecideWithinMs">Time for operators to accept; default: the network's rule.</param>
+/// <param name="IsInstead">Whether it replaces the reserved trip.</param>
+/// <param name="Wait">How to wait for a stop that is taken; null to not wait.</param>
+/// <param name="Priority">Default: normal.</param>
+/// <param name="Stop">The number of the only stop to replace; null for the whole trip.</param>
+public sealed record ReservePreferences(
     long? DecideWithinMs = null,
     bool IsInstead = false,
     WaitBody? Wait = null,
     TripPriority? Priority = null,
     int? Stop = null)
 {
-    /// <summary>A request as he wants it.</summary>
-    public ReserveRequest Of(ReserveRequest request) => request with
+    /// <summary>Applies the preferences to a request.</summary>
+    public ReserveRequest Apply(ReserveRequest request) => request with
     {
         DecideWithinMs = DecideWithinMs,
         Wait = Wait,
         Priority = Priority,
     };
 
-    /// <summary>How much longer than other answers this one may take.</summary>
-    public TimeSpan Patience =>
+    /// <summary>How much longer than usual the reply may take.</summary>
+    public TimeSpan ExtraTime =>
         TimeSpan.FromMilliseconds((DecideWithinMs ?? 0) + (Wait?.WithinMs ?? 0), 0);
 }
 
 /// <summary>The options of <c>reserve</c>.</summary>
-internal sealed class ReserveWishes
+internal sealed class ReserveOptions
 {
     private readonly Option<int?> _within = new("--within")
     {
-        Description = "Seconds that the owners have to answer; default the network's rule.",
+        Description = "Seconds for the operators to accept. Default: the network's rule.",
     };
 
     private readonly Option<bool> _instead = new("--instead")
     {
-        Description = "In place of the trip that is reserved: that one stands until every "
-            + "owner has accepted the new one.",
+        Description = "Replace the reserved trip, which stays valid until every operator has "
+            + "accepted the new one.",
     };
 
     private readonly Option<int?> _stop = new("--stop")
     {
-        Description = "With --instead: only in place of this stop of the trip, by its number.",
+        Description = "With --instead, replace only the stop with this number.",
     };
 
     private readonly Option<int?> _wait = new("--wait")
     {
-        Description = "Where a stop is taken: waits so many minutes for it, by the ledger clock, "
-            + "and takes it before anybody who asks later.",
+        Description = "If a stop is taken, join its waiting list for this many minutes of ledger "
+            + "time. Default: do not wait.",
     };
 
     private readonly Option<int?> _later = new("--later")
     {
-        Description = "With --wait: all stops may be so many minutes later.",
+        Description = "With --wait, accept stops up to this many minutes later. Default: 0.",
     };
 
     private readonly Option<TripPriority?> _priority = new("--priority")
     {
-        Description = "emergency: the car reaches no other station; flexible: others go first.",
+        Description = "normal (default), emergency (the car cannot reach another station) or "
+            + "flexible (others go first).",
         CustomParser = result => OptionValue.Parse<TripPriority?>(result, text =>
             text.ToUpperInvariant() switch
             {
                 "EMERGENCY" => TripPriority.Emergency,
                 "NORMAL" => TripPriority.Normal,
                 "FLEXIBLE" => TripPriority.Flexible,
-                _ => throw new FormatException("allowed are emergency, normal and flexible"),
+                _ => throw new FormatException(
+                    $"'{text}' is not a priority. Use emergency, normal or flexible."),
             }),
     };
 
     private readonly Option<int[]> _or = new("--or")
     {
-        Description = "With --wait: another plan that would do, by its number. It has as many "
-            + "stops. May be given more than once.",
+        Description = "With --wait, also accept the plan with this number, which must have as "
+            + "many stops. Repeatable.",
     };
 
     public Option<LegBody[]> Legs { get; } = new("--leg")
     {
-        Description = "Reserves without a plan: EVSE,FROM,UNTIL,WH, as br-aaa/x,"
-            + "2026-11-23T14:00:00.000Z,2026-11-23T14:30:00.000Z,20000. Once for each leg.",
+        Description = "Reserve a stop without a plan: EVSE,FROM,UNTIL,WH, such as br-aaa/x,"
+            + "2026-11-23T14:00:00.000Z,2026-11-23T14:30:00.000Z,20000. Repeat for each stop.",
         CustomParser = result => [.. result.Tokens.Select(
             token => OptionValue.Parse(result, CarText.Leg, token.Value)!)],
     };
@@ -98,22 +99,22 @@ internal sealed class ReserveWishes
         }
     }
 
-    /// <summary>What was wished.</summary>
+    /// <summary>Reads the options.</summary>
     /// <param name="parsed">The command.</param>
-    /// <param name="planOf">The plan of a number.</param>
-    /// <exception cref="CarRefusedException">Options that do nothing without --wait.</exception>
-    public ReserveWish Read(ParseResult parsed, Func<int, PlanBody> planOf)
+    /// <param name="planOf">Finds a plan by its number.</param>
+    /// <exception cref="CarRefusedException">An option needs another that is missing.</exception>
+    public ReservePreferences Read(ParseResult parsed, Func<int, PlanBody> planOf)
     {
-        ReserveWish wish = new(
+        ReservePreferences prefs = new(
             parsed.GetValue(_within) * 1_000L,
             parsed.GetValue(_instead),
             Wait(parsed, planOf),
             parsed.GetValue(_priority),
             parsed.GetValue(_stop));
-        return wish is { Stop: not null, IsInstead: false }
+        return prefs is { Stop: not null, IsInstead: false }
             ? throw new CarRefusedException(
-                CarResult.Misused("--stop says which stop goes: add --instead"))
-            : wish;
+                CarResult.Misused("--stop works only with --instead. Add --instead."))
+            : prefs;
     }
 
     private WaitBody? Wait(ParseResult parsed, Func<int, PlanBody> planOf)
@@ -123,7 +124,7 @@ internal sealed class ReserveWishes
         if (parsed.GetValue(_wait) is not { } minutes)
         {
             return or.Length == 0 && later is null ? null : throw new CarRefusedException(
-                CarResult.Misused("--later and --or are for a driver who waits: add --wait"));
+                CarResult.Misused("--later and --or work only with --wait. Add --wait MINUTES."));
         }
 
         return new WaitBody(

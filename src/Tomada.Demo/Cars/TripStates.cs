@@ -3,21 +3,21 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>What the company said of each trip of a car last; it may speak at any time.</summary>
-public sealed class HeardTrips
+/// <summary>The latest known state of each of a car's trips. Thread-safe.</summary>
+public sealed class TripStates
 {
     private readonly SortedDictionary<TripId, ReservationBody> _trips = [];
     private readonly Lock _gate = new();
     private volatile LegBrokenBody? _broken;
 
-    /// <summary>The stop that broke last, until the driver has reserved again.</summary>
+    /// <summary>The last stop that an operator failed to honor, until a new reservation.</summary>
     public LegBrokenBody? Broken
     {
         get => _broken;
         set => _broken = value;
     }
 
-    /// <summary>The trip that waits for its stops; null when none does.</summary>
+    /// <summary>The trip on the waiting list, if any.</summary>
     public TripId? Waiting
     {
         get
@@ -30,7 +30,7 @@ public sealed class HeardTrips
         }
     }
 
-    public void Take(ReservationBody changed)
+    public void Update(ReservationBody changed)
     {
         lock (_gate)
         {

@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
 /// <summary>What hangs on a trip: places, companies, charges, penalties, periods.</summary>
 internal sealed class StoryParts(PublicNode node)
@@ -26,7 +27,8 @@ internal sealed class StoryParts(PublicNode node)
         where T : struct => System.Enum.TryParse(
             name.Replace("_", "", StringComparison.Ordinal), true, out T value)
             ? value
-            : throw UserException.Failed($"the node is of another version: {name} is unknown");
+            : throw UserException.Failed(
+                $"The node returned the unknown value {name}. Use the same version as the node.");
 
     /// <summary>As it calls itself.</summary>
     public async Task<string> CompanyAsync(CompanyId id, CancellationToken stop)

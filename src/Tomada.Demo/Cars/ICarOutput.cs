@@ -3,30 +3,30 @@ using Tomada.Devices;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>Who a car's commands speak to: a person or a program.</summary>
-public interface ICarVoice : IProgress<CarEvent>
+/// <summary>The output of the car shell, for a person or for a program.</summary>
+public interface ICarOutput : IProgress<CarEvent>
 {
-    /// <summary>The car has heard its company, or goes on without.</summary>
+    /// <summary>Announces that the shell accepts commands.</summary>
     void Ready(string car);
 
-    /// <summary>How a command ended.</summary>
+    /// <summary>Reports the result of a command.</summary>
     void Answer(string command, CarResult result);
 
-    /// <summary>Something to look at; programs have it in the answer.</summary>
+    /// <summary>Shows a table or text. Programs get the same data in the result.</summary>
     void Show(IRenderable what);
 
-    /// <summary>A help text.</summary>
+    /// <summary>Shows help.</summary>
     void Help(string text);
 
-    /// <summary>The company works on it.</summary>
+    /// <summary>Reports that the company has received a request.</summary>
     void Pending(string command);
 
-    /// <summary>Does work that takes a while.</summary>
+    /// <summary>Runs slow work, and shows what it is meanwhile.</summary>
     Task<T> WorkingAsync<T>(string what, Func<Task<T>> work);
 }
 
-/// <summary>For programs: one JSON object a line.</summary>
-internal sealed class CarEventVoice : ICarVoice
+/// <summary>Prints one JSON object per line, for programs.</summary>
+internal sealed class CarEventOutput : ICarOutput
 {
     private readonly EventLines<CarEvent> _events = new();
 
@@ -39,7 +39,7 @@ internal sealed class CarEventVoice : ICarVoice
 
     public void Show(IRenderable what)
     {
-        // The answer has the same, for programs.
+        // The result contains the same data.
     }
 
     public void Help(string text) => EventLines.Write("Help", new { Text = text });

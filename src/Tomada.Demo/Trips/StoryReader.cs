@@ -1,18 +1,19 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
 /// <summary>
 /// Gathers the facts of a trip's story from the public API of one node: the trip, those that it
 /// took the place of, and those that took its place.
 /// </summary>
-internal sealed class StoryReader(PublicNode node, Language language)
+public sealed class StoryReader(PublicNode node, Language language)
 {
     /// <summary>Trips of one chain; older ones are left out.</summary>
     private const int ChainMax = 16;
@@ -29,8 +30,8 @@ internal sealed class StoryReader(PublicNode node, Language language)
     {
         Asked asked = await AskedAsync(id, stop)
             ?? throw UserException.Failed(
-                $"there is no trip {id} on the ledger; its id has 64 digits, and a trip that was "
-                + "asked for just now may not be in a block yet");
+                $"Trip {id} is not on the ledger. Check the id. If the trip was just requested, "
+                + "try again in a moment.");
         List<TripFacts> chain = [await TripAsync(asked, stop)];
         TripId? earlier = asked.Body.Replaces;
         while (chain[0].WasPromised && earlier is { } replaced && chain.Count < ChainMax)
@@ -105,11 +106,11 @@ internal sealed class StoryReader(PublicNode node, Language language)
         }
 
         return !found.TryGetProperty("kind", out JsonElement kind)
-            ? throw UserException.Failed($"trip {id} waits for its block; ask again in a moment")
+            ? throw UserException.Failed($"Trip {id} is not in a block yet. Try again shortly.")
             : kind.GetString() == nameof(ProposeTrip)
             ? Asked.Of(found)
             : throw UserException.Failed(
-                $"{id} is no trip but a transaction of another kind, {kind.GetString()}");
+                $"{id} is a {kind.GetString()} transaction, not a trip. Give the id of a trip.");
     }
 
     private async Task<TripFacts> TripAsync(Asked asked, CancellationToken stop)

@@ -3,15 +3,15 @@ using Tomada.Audit;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 
-namespace Tomada.Cli.Trips;
+namespace Tomada.Demo.Trips;
 
 /// <summary>
-/// A trip with those that it took the place of, told as one story; pure. What it says of each
-/// stop's money adds up to what it says at the end, for both come from the same facts.
+/// Describes a trip and the trips that it replaced. The amounts of the stops add up to the total,
+/// because both come from the same facts.
 /// </summary>
 /// <param name="Lines">For people.</param>
 /// <param name="Sums">One for each currency in which anything is owed.</param>
-internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<TripSum> Sums)
+public sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<TripSum> Sums)
 {
     private static readonly EnglishStory s_english = new();
     private static readonly PortugueseStory s_portuguese = new();
@@ -21,7 +21,7 @@ internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Tr
     /// <param name="language">Of the sentences.</param>
     public static TripStory Tell(ImmutableArray<TripFacts> trips, Language language)
     {
-        IStoryWords words = language == Language.English ? s_english : s_portuguese;
+        IStoryLanguage words = language == Language.English ? s_english : s_portuguese;
         StoryClock clock = new(
             trips.SelectMany(trip => trip.Stops).Select(stop => stop.TimeZone), words.Day);
         ImmutableArray<TripSum> sums = TripSum.Of(trips);
@@ -41,9 +41,9 @@ internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Tr
         return new TripStory([.. lines], sums);
     }
 
-    /// <summary>What was asked for, and whether it was promised.</summary>
+    /// <summary>Describes the request and its outcome.</summary>
     private static IEnumerable<string> Beginning(
-        TripFacts trip, StoryClock clock, IStoryWords words)
+        TripFacts trip, StoryClock clock, IStoryLanguage words)
     {
         string zone = trip.Stops[0].TimeZone;
         yield return words.Asked(trip, clock.At(trip.AskedAt, zone));
@@ -60,41 +60,42 @@ internal sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Tr
 
         yield return trip switch
         {
-            { PromisedAt: { } at } => words.Promised(trip, clock.At(at, zone)),
+            { PromisedAt: { } at } => words.Confirmed(trip, clock.At(at, zone)),
             { Refusal: { } refusal } => words.Refused(refusal),
             { State: TripState.Waiting } => words.StillWaits(clock.At(trip.DecideBy!.Value, zone)),
-            { State: TripState.Held } => words.BeingAsked(clock.At(trip.DecideBy!.Value, zone)),
-            { State: TripState.Canceled } => words.TakenBack,
-            { WaitsUntil: not null } when !isServed => words.WaitedInVain,
+            { State: TripState.Held } =>
+                words.AwaitsOperators(clock.At(trip.DecideBy!.Value, zone)),
+            { State: TripState.Canceled } => words.Canceled,
+            { WaitsUntil: not null } when !isServed => words.WaitExpired,
             _ => words.Expired,
         };
         if (trip is { IsInstead: true, WasPromised: false })
         {
-            yield return words.EarlierStands;
+            yield return words.EarlierUnchanged;
         }
     }
 
     private static string Line(
-        TripFacts trip, StopFacts stop, StoryClock clock, IStoryWords words)
+        TripFacts trip, StopFacts stop, StoryClock clock, IStoryLanguage words)
     {
         string what = $"  {stop.Number}. {stop.Place}, {clock.Span(stop.Window, stop.TimeZone)}, "
             + CarText.Energy(stop.EnergyWh)
             + (stop.FirstUntil is { } first
-                ? $" ({words.Longer(StoryClock.Hour(first, stop.TimeZone))})"
+                ? $" ({words.Extended(StoryClock.Hour(first, stop.TimeZone))})"
                 : "");
         string? charged = stop.Charge is { } charge
             ? StoryClock.Hour(charge.From, stop.TimeZone)
                 + (charge.Until is { } until ? $"–{StoryClock.Hour(until, stop.TimeZone)}" : "")
             : null;
         string instead = stop is { ReplacedBy: not null, State: not LegState.Replaced }
-            ? $" {words.TookItsPlace}"
+            ? $" {words.Replaced}"
             : "";
-        return trip.WasPromised ? $"{what}: {words.Fate(stop, charged)}{instead}" : $"{what}.";
+        return trip.WasPromised ? $"{what}: {words.Outcome(stop, charged)}{instead}" : $"{what}.";
     }
 
-    /// <summary>What it comes to.</summary>
+    /// <summary>Describes the total and its settlement.</summary>
     private static IEnumerable<string> End(
-        ImmutableArray<TripFacts> trips, ImmutableArray<TripSum> sums, IStoryWords words)
+        ImmutableArray<TripFacts> trips, ImmutableArray<TripSum> sums, IStoryLanguage words)
     {
         bool isOver = trips.All(trip => trip.State
             is not (TripState.Waiting or TripState.Held or TripState.Confirmed));

@@ -1,0 +1,42 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Devices;
+using Tomada.Primitives;
+
+namespace Tomada.Demo.Cars;
+
+/// <summary>Charges a simulated car at a stop that was reserved in the driver app.</summary>
+public static class CodePlug
+{
+    private const int StartSocPermille = 300;
+
+    /// <param name="directory">The data directory of a running node, for the ledger clock.</param>
+    /// <param name="cables">The directory with the stations' cable sockets.</param>
+    /// <param name="reserved">The EVSE and its plug code.</param>
+    /// <param name="energyWh">The energy to charge.</param>
+    /// <param name="progress">Receives the car's events.</param>
+    /// <param name="stop">Unplugs the car.</param>
+    /// <exception cref="UserException">The station rejected the code.</exception>
+    public static async Task ChargeAsync(
+        string directory,
+        string cables,
+        (EvseId Evse, string Code) reserved,
+        long energyWh,
+        IProgress<CarEvent> progress,
+        CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(directory);
+        StatusAnswer status = await control.StatusAsync(stop);
+        LedgerClock clock = new(TimeProvider.System);
+        clock.Set(Timestamp.Parse(status.LedgerNow), clock.WallNow, status.ClockFactor);
+        try
+        {
+            await new TypedPlug(cables, clock, progress).ChargeAsync(
+                reserved.Evse, reserved.Code, CarLibrary.All[0], StartSocPermille, energyWh, stop);
+        }
+        catch (DriveFailedException failed)
+        {
+            throw UserException.Failed(failed.Message);
+        }
+    }
+}
