@@ -54,9 +54,9 @@ public class EvseMachineTests
         EvseMachine machine = new();
         machine.Reserve(Reserve(1), s_noon);
         Assert.Null(machine.Match(Digest.Of([2]).ToArray(), Minutes(61), out string? why));
-        Assert.Contains("secret", why, StringComparison.Ordinal);
+        Assert.Contains("the code matches no reservation", why, StringComparison.Ordinal);
         Assert.Null(machine.Match(s_secret, Minutes(59), out why));
-        Assert.Contains("begins", why, StringComparison.Ordinal);
+        Assert.Contains("starts", why, StringComparison.Ordinal);
         Assert.Null(machine.Match(s_secret, Minutes(90), out why));
         Assert.Contains("ended", why, StringComparison.Ordinal);
         Assert.Equal(Leg(1), machine.Match(s_secret, Minutes(61), out _)!.Leg);
