@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Spectre.Console;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.Import;
 using Tomada.Ledger;
@@ -90,19 +91,27 @@ internal static class CarsCommand
 
     private static void Show(VehicleModel car)
     {
-        AnsiConsole.WriteLine($"{car.Name} ({car.Id})");
-        AnsiConsole.WriteLine($"battery      {Kilo(car.BatteryWh)} kWh usable, {RangeKm(car)} km "
-            + $"at a steady {SpeedKmh} km/h");
-        AnsiConsole.WriteLine("consumption  " + string.Join(", ", ((int[])[60, 90, 110, 130])
-            .Select(kmh => string.Create(
-                CultureInfo.InvariantCulture, $"{car.EnergyWh(1_000, kmh):0} Wh/km at {kmh}"))));
-        AnsiConsole.WriteLine("connectors   " + string.Join(
-            ", ", car.Connectors.Select(ConnectorStandards.OcpiName))
-            + $"; {Kilo(car.AcPowerMaxW)} kW AC");
-        AnsiConsole.WriteLine("DC           " + string.Join(", ", car.DcCurve.Select(each =>
-            $"{CarText.Percent(each.SocPermille)} {Kilo(each.PowerW)} kW"))
-            + $"; 10 to 80 % in {Minutes(car, 100, 800)} min");
-        AnsiConsole.WriteLine($"source       {car.Source ?? "unknown"}");
+        IEnumerable<string> consumption = ((int[])[60, 90, 110, 130]).Select(kmh => string.Create(
+            CultureInfo.InvariantCulture, $"{car.EnergyWh(1_000, kmh):0} Wh/km at {kmh} km/h"));
+        IEnumerable<string> curve = car.DcCurve.Select(each => string.Create(
+            CultureInfo.InvariantCulture, $"{Kilo(each.PowerW)} kW at {each.SocPermille / 10m}%"));
+        Console.WriteLine($"{car.Name} ({car.Id})");
+        ShowField("battery", $"{Kilo(car.BatteryWh)} kWh usable");
+        ShowField("range", $"{RangeKm(car)} km at a steady {SpeedKmh} km/h");
+        ShowField("consumption", string.Join(", ", consumption));
+        ShowField(
+            "connectors", string.Join(", ", car.Connectors.Select(ConnectorStandards.OcpiName)));
+        ShowField("AC charging", $"{Kilo(car.AcPowerMaxW)} kW");
+        ShowField("DC charging", $"10 to 80 % in {Minutes(car, 100, 800)} min");
+        ShowField("DC curve", string.Join(", ", curve));
+        ShowField("source", car.Source ?? "unknown");
+    }
+
+    private static void ShowField(string label, string value)
+    {
+        const int LabelWidth = 13;
+        IEnumerable<string> lines = TextLayout.Wrap(value, TextLayout.Columns - LabelWidth);
+        Console.WriteLine($"{label,-LabelWidth}{string.Join($"\n{"",LabelWidth}", lines)}");
     }
 
     private static string Kilo(int value) =>

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Spectre.Console;
 using Tomada.Cli.Import;
+using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Node.Handlers.Plans;
@@ -34,7 +35,7 @@ internal static class PlanOutput
             return;
         }
 
-        AnsiConsole.Write(CarTables.Plans(plans));
+        TextLayout.OpenConsole().Write(CarTables.Plans(plans));
         if (plans[0].Stops.IsEmpty)
         {
             AnsiConsole.WriteLine("The best plan needs no stop.");

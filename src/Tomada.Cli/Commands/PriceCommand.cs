@@ -3,9 +3,12 @@ using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
 using Tomada.Common;
+using Tomada.Demo;
+using Tomada.Demo.Cars;
 using Tomada.Import.Pricing;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Commands;
 
@@ -72,19 +75,14 @@ internal static class PriceCommand
     private static void Show(SessionQuote quote)
     {
         SessionPrice price = quote.Price;
-        Spectre.Console.Table table = new() { Border = TableBorder.Simple };
-        foreach (string head in new[] { "from", "type", "element", "measured", "billed", "price" })
-        {
-            table.AddColumn(head);
-        }
-
-        table.AddColumn(new TableColumn("tax").RightAligned());
-        table.AddColumn(new TableColumn("cost").RightAligned());
+        Spectre.Console.Table table =
+            CarTables.New("from", "type", "element", "measured", "billed", "price", "tax", "cost");
+        table.Columns[^1].RightAligned();
         foreach (PriceLine line in price.Lines)
         {
             table.AddRow(
                 quote.Format(line.From, "MM-dd HH:mm"),
-                line.Reservation is null ? $"{line.Type}" : $"{line.Type} ({line.Reservation})",
+                TypeOf(line),
                 Text(line.Element),
                 Volume(line.Type, line.Volume),
                 Volume(line.Type, line.Billed),
@@ -93,7 +91,8 @@ internal static class PriceCommand
                 Micros(line.CostMicros));
         }
 
-        AnsiConsole.Write(table);
+        TextLayout.OpenConsole().Write(table);
+        AnsiConsole.WriteLine();
         if (price.Limit != MetLimit.None)
         {
             string limit = price.Limit == MetLimit.MinPrice ? "min_price" : "max_price";
@@ -136,6 +135,13 @@ internal static class PriceCommand
         json.WriteNumber("rounded", rounded.Amount);
         json.WriteBoolean("pass", true);
         json.WriteEndObject();
+    }
+
+    /// <summary>Names a line with the words of the tariff file.</summary>
+    private static string TypeOf(PriceLine line)
+    {
+        string type = EnumNames.UpperSnake($"{line.Type}");
+        return line.Reservation is { } kind ? $"{type} ({EnumNames.UpperSnake($"{kind}")})" : type;
     }
 
     private static string Volume(PriceDimension type, long volume) => type switch

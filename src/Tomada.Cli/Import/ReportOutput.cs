@@ -21,7 +21,7 @@ internal static class ReportOutput
             + $"{report.Written:N0} imported, {report.Refused:N0} rejected.");
         foreach ((string name, long value) in report.Results)
         {
-            Console.WriteLine(Row(value, name));
+            Console.WriteLine($"  {name}: {value:N0}");
         }
 
         WriteSection("Corrected or skipped", report.Corrections);
