@@ -9,8 +9,6 @@ public static class TextLayout
     /// <summary>The width of output that goes to a file or a pipe.</summary>
     public const int Columns = 100;
 
-    private const string Hanging = "   ";
-
     /// <summary>Returns the console. Redirected output has no width, so it gets one.</summary>
     public static IAnsiConsole OpenConsole()
     {
@@ -22,15 +20,16 @@ public static class TextLayout
         return AnsiConsole.Console;
     }
 
-    /// <summary>Prints a text, and indents the lines that continue it.</summary>
-    public static void WriteLine(string text)
+    /// <summary>Prints a wrapped text, and keeps the indentation of its first line.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="hanging">The indentation of the following lines, in columns.</param>
+    public static void WriteLine(string text, int hanging = 0)
     {
-        string indent = text[..^text.TrimStart().Length];
-        string start = indent;
-        foreach (string line in Wrap(text.TrimStart(), Columns - indent.Length - Hanging.Length))
+        int indent = text.Length - text.TrimStart().Length;
+        foreach (string line in Wrap(text.TrimStart(), Columns - Math.Max(indent, hanging)))
         {
-            Console.Out.WriteLine(start + line);
-            start = indent + Hanging;
+            Console.Out.WriteLine(new string(' ', indent) + line);
+            indent = hanging;
         }
     }
 

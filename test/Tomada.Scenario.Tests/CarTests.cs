@@ -60,7 +60,7 @@ public sealed class CarTests : IAsyncLifetime
         reserved.Passed();
         string trip = reserved.Results[9]!["body"]!["trip"]!.GetValue<string>();
         Assert.Contains(
-            "confirmed on all 3 legs", reserved.Process.Output, StringComparison.Ordinal);
+            "Reserved 3 stops", reserved.Process.Output, StringComparison.Ordinal);
 
         await DriveAsync(car, stop);
         JsonNode onLedger = (await B.GetAsync($"/v1/trips/{trip}", stop)).Json;

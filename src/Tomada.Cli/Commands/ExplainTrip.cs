@@ -16,6 +16,9 @@ namespace Tomada.Cli.Commands;
 /// <summary><c>tomada trip explain</c>: summarizes a trip in a few sentences.</summary>
 internal static class ExplainTrip
 {
+    /// <summary>The width of a stop's number, such as "  1. ".</summary>
+    private const int StopIndent = 5;
+
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
@@ -84,7 +87,7 @@ internal static class ExplainTrip
         TripStory story = TripStory.Tell(trips, spoken);
         foreach (string line in story.Lines)
         {
-            TextLayout.WriteLine(line);
+            TextLayout.WriteLine(line, line.StartsWith(' ') ? StopIndent : 0);
         }
 
         if (json is not null)

@@ -16,6 +16,9 @@ namespace Tomada.Cli.Commands;
 /// <summary><c>tomada trip</c>: shows what happened to a trip.</summary>
 internal static class TripCommand
 {
+    /// <summary>The width of the time at the start of a timeline's line.</summary>
+    private const int TimeColumns = 21;
+
     private static readonly JsonSerializerOptions s_indented =
         new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
@@ -67,8 +70,10 @@ internal static class TripCommand
                 string who = each.Source == "LEDGER"
                     ? string.Create(CultureInfo.InvariantCulture, $"entry {each.Index}")
                     : each.Device ?? answer.Company;
+                string sentence = sentences[i]
+                    .Replace(id.ToString(), CarText.Short(id), StringComparison.Ordinal);
                 TextLayout.WriteLine(
-                    $"{Display.Second(Timestamp.Parse(each.At))}  {who}: {sentences[i]}");
+                    $"{Display.Second(Timestamp.Parse(each.At))}  {who}: {sentence}", TimeColumns);
             }
 
             TextLayout.WriteLine(TimelineTexts.End(answer, spoken));

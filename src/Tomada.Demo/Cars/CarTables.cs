@@ -134,7 +134,7 @@ public static class CarTables
         Add("network", car.Network?.ToString() ?? "not known yet");
         Add("ledger clock", string.Create(
             CultureInfo.InvariantCulture,
-            $"{Display.Time(car.Clock.Now)}, at {car.Clock.Factor} times real time"));
+            $"{Display.Time(car.Clock.Now)}, speed ×{car.Clock.Factor}"));
         Add("battery", $"{CarText.Percent(car.SocPermille)}, {CarText.Energy(car.EnergyWh)}");
         Add("place", car.Place ?? "not driven yet");
         Add("trip", car.Trip is { } trip

@@ -39,6 +39,10 @@ public static class TimelineTexts
                 : $"solicitou {Count(each.Body, "legs")} paradas, todas ou nenhuma.",
             ["request", "receipt"] => isEnglish
                 ? "requested its receipt." : "solicitou o recibo.",
+            ["request", "charge"] => isEnglish
+                ? "requested to charge now." : "solicitou uma recarga imediata.",
+            ["request", var operation] => isEnglish
+                ? $"sent the request '{operation}'." : $"enviou o pedido '{operation}'.",
             ["session", ..] => Session(each.Body, isEnglish),
             ["evse", var name, "state"] => isEnglish
                 ? $"reported that {name} is {Text(each.Body, "status")}, "
