@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Text.Json;
 using Tomada.Api;
 using Tomada.Api.Public;
 using Tomada.Common;
@@ -104,12 +103,7 @@ internal sealed class GrowthNode : IDisposable
         {
             elapsed.Restart();
             TripId trip = _trips[random.Next(_trips.Count)];
-            JsonElement? page = await node.Client.GetAsync($"/v1/trips/{trip}", stop);
-            if (page is null)
-            {
-                throw UserException.Failed($"the node does not know trip {trip}");
-            }
-
+            await node.Client.TripAsync(trip, stop);
             pages.Add(elapsed.Elapsed.TotalMilliseconds);
         }
 
@@ -190,9 +184,8 @@ internal sealed class GrowthNode : IDisposable
             await look.WaitForNextTickAsync(late.Token);
         }
 
-        string http = NodeEndpoints.TryLoad(_folder.FullName)!.Http!;
-        PublicClient client = new(http);
-        while (await TripAsync(client, late.Token) is null)
+        PublicClient client = PublicClient.ForSimulation(NodeEndpoints.TryLoad(_folder.FullName)!);
+        while (!await IsReadyAsync(client, late.Token))
         {
             await look.WaitForNextTickAsync(late.Token);
         }
@@ -200,18 +193,22 @@ internal sealed class GrowthNode : IDisposable
         return client;
     }
 
-    /// <summary>The oldest trip, or the list where none is past; null while the node does not
-    /// answer yet.</summary>
-    private async Task<JsonElement?> TripAsync(PublicClient client, CancellationToken stop)
+    /// <summary>Returns whether the node serves its oldest trip, or an empty list.</summary>
+    private async Task<bool> IsReadyAsync(PublicClient client, CancellationToken stop)
     {
         try
         {
-            return await client.GetAsync(
-                _trips.Count > 0 ? $"/v1/trips/{_trips[0]}" : "/v1/trips?limit=1", stop);
+            if (_trips.Count > 0)
+            {
+                return await client.FindTripAsync(_trips[0], stop) is not null;
+            }
+
+            await client.Trips(max: 1).ToListAsync(stop);
+            return true;
         }
-        catch (HttpRequestException)
+        catch (UserException)
         {
-            return null;
+            return false;
         }
     }
 

@@ -56,11 +56,8 @@ internal sealed class TomadaSystem : IBenchSystem
 
     public async Task<int> LeaderAsync(CancellationToken stop)
     {
-        System.Text.Json.JsonElement? page =
-            await _companies[0].Public.GetAsync("/v1/blocks?limit=1", stop);
-        string? proposer = page?.GetProperty("items").EnumerateArray()
-            .Select(block => block.GetProperty("proposer").GetString()).FirstOrDefault();
-        return Math.Max(0, Array.FindIndex(_companies, each => each.Id.Value == proposer));
+        var newest = await _companies[0].Public.Blocks(max: 1).FirstOrDefaultAsync(stop);
+        return Math.Max(0, Array.FindIndex(_companies, each => each.Id == newest?.Proposer));
     }
 
     public async Task<long?> HeightAsync(int node, CancellationToken stop) =>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
@@ -91,12 +90,13 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         foreach (TripId trip in _drivers.Select(each => each.Confirmed).OfType<TripId>().Take(3))
         {
             long started = Stopwatch.GetTimestamp();
-            while (await StateAsync(trip, stop) is var state && state != "CONFIRMED")
+            while (await StateAsync(trip, stop) is var state && state != TripState.Confirmed)
             {
                 if (Stopwatch.GetElapsedTime(started) > s_checkMax)
                 {
                     throw UserException.Failed(
-                        $"every owner has accepted trip {trip}, and it is {state ?? "unknown"}");
+                        $"Every CPO accepted trip {trip}, but it is "
+                        + $"{state?.ToString() ?? "unknown"}.");
                 }
 
                 await Task.Delay(s_poll, stop);
@@ -114,15 +114,13 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
     }
 
     /// <summary>As the first company's node tells it, which may be a block behind.</summary>
-    private async Task<string?> StateAsync(TripId trip, CancellationToken stop)
+    private async Task<TripState?> StateAsync(TripId trip, CancellationToken stop)
     {
         try
         {
-            JsonElement? page =
-                await network.Companies[0].Public.GetAsync($"/v1/trips/{trip}", stop);
-            return page?.GetProperty("state").GetString();
+            return (await network.Companies[0].Public.FindTripAsync(trip, stop))?.State;
         }
-        catch (HttpRequestException)
+        catch (UserException)
         {
             // Its history is still being written.
             return null;

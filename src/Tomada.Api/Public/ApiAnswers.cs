@@ -17,13 +17,13 @@ namespace Tomada.Api.Public;
         typeof(CompanyIdConverter), typeof(EvseIdConverter), typeof(LocationIdConverter),
         typeof(TariffIdConverter), typeof(TransactionIdConverter), typeof(TripIdConverter),
         typeof(LegIdConverter), typeof(SessionIdConverter),
-        typeof(OcpiEnumConverter<CompanyStatus>), typeof(OcpiEnumConverter<EvseStatusSource>),
-        typeof(OcpiEnumConverter<EntryType>), typeof(OcpiEnumConverter<TariffDimension>),
-        typeof(OcpiEnumConverter<OutcomeCode>), typeof(OcpiEnumConverter<ReasonCode>),
-        typeof(OcpiEnumConverter<TripState>), typeof(OcpiEnumConverter<LegState>),
-        typeof(OcpiEnumConverter<SessionState>), typeof(OcpiEnumConverter<CdrState>),
-        typeof(OcpiEnumConverter<PeriodState>), typeof(OcpiEnumConverter<PaymentState>),
-        typeof(OcpiEnumConverter<PriorityClass>), typeof(OcpiEnumConverter<EvidenceKind>),
+        typeof(OpenEnumConverter<CompanyStatus>), typeof(OpenEnumConverter<EvseStatusSource>),
+        typeof(OpenEnumConverter<EntryType>), typeof(OpenEnumConverter<TariffDimension>),
+        typeof(OpenEnumConverter<OutcomeCode>), typeof(OpenEnumConverter<ReasonCode>),
+        typeof(OpenEnumConverter<TripState>), typeof(OpenEnumConverter<LegState>),
+        typeof(OpenEnumConverter<SessionState>), typeof(OpenEnumConverter<CdrState>),
+        typeof(OpenEnumConverter<PeriodState>), typeof(OpenEnumConverter<PaymentState>),
+        typeof(OpenEnumConverter<PriorityClass>), typeof(OpenEnumConverter<EvidenceKind>),
     ])]
 [JsonSerializable(typeof(NetworkAnswer))]
 [JsonSerializable(typeof(ConsensusAnswer))]

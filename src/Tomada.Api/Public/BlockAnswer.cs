@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -47,6 +48,12 @@ public record BlockSummaryAnswer(
 /// <summary>A block with its entries.</summary>
 public sealed record BlockAnswer : BlockSummaryAnswer
 {
+    [JsonConstructor]
+    public BlockAnswer()
+        : base(0, default, default, default, 0, 0, 0, 0, default, default, default, [])
+    {
+    }
+
     public BlockAnswer(BlockSummaryAnswer summary)
         : base(summary)
     {

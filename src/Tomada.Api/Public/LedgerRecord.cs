@@ -1,52 +1,71 @@
+using System.Buffers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Api.Public;
 
 /// <summary>
-/// A record of the ledger inside an answer. Its own codec writes it, and the OpenAPI document takes
-/// its fields from there.
+/// A ledger record inside a response. Its codec writes it, and the OpenAPI document takes its
+/// fields from that codec. A client keeps it as JSON until <see cref="Read"/> is called, so that a
+/// record of a newer edition does not make the rest of the response unreadable.
 /// </summary>
 [JsonConverter(typeof(LedgerRecordConverter))]
-public abstract class LedgerRecord
+public abstract class LedgerRecord(Action<Utf8JsonWriter> write)
 {
-    public static LedgerRecord<T> Of<T>(Codec<T> codec, T value) => new(codec, value);
+    public static LedgerRecord<T> Of<T>(Codec<T> codec, T value) =>
+        new(json => codec.WriteJson(json, value));
 
-    public abstract void Write(Utf8JsonWriter json);
+    public static BodyRecord Of(Body body) => new(json =>
+    {
+        using JsonDocument pair = JsonDocument.Parse(Body.Codec.EncodeJson(body));
+        pair.RootElement.GetProperty("body").WriteTo(json);
+    });
+
+    public void Write(Utf8JsonWriter json) => write(json);
+
+    /// <summary>Decodes the record.</summary>
+    /// <exception cref="UserException">This version does not understand it.</exception>
+    public T Read<T>(Codec<T> codec)
+    {
+        ArrayBufferWriter<byte> buffer = new();
+        using (Utf8JsonWriter json = new(buffer))
+        {
+            write(json);
+        }
+
+        return Decode(codec, JsonElement.Parse(buffer.WrittenSpan));
+    }
+
+    internal static T Decode<T>(Codec<T> codec, JsonElement json) =>
+        codec.TryReadJson(json, out T? value, out string? why)
+            ? value
+            : throw UserException.Failed(
+                $"Cannot read the node's {typeof(T).Name} record ({why}). Use the same version of "
+                + "Tomada as the node.");
 }
 
 /// <inheritdoc cref="LedgerRecord"/>
 /// <typeparam name="T">Has a static Codec.</typeparam>
 [JsonConverter(typeof(LedgerRecordConverter))]
-public sealed class LedgerRecord<T>(Codec<T> codec, T value) : LedgerRecord
-{
-    public override void Write(Utf8JsonWriter json) => codec.WriteJson(json, value);
-}
+public sealed class LedgerRecord<T>(Action<Utf8JsonWriter> write) : LedgerRecord(write);
 
-/// <summary>One of two records of the ledger.</summary>
+/// <summary>A ledger record of one of two types.</summary>
 [JsonConverter(typeof(LedgerRecordConverter))]
-public sealed class LedgerRecord<TOne, TOther>(LedgerRecord record) : LedgerRecord
+public sealed class LedgerRecord<TOne, TOther>(Action<Utf8JsonWriter> write) : LedgerRecord(write)
 {
-    public static implicit operator LedgerRecord<TOne, TOther>(LedgerRecord<TOne> one) => new(one);
+    public static implicit operator LedgerRecord<TOne, TOther>(LedgerRecord<TOne> one) =>
+        new(one.Write);
 
     public static implicit operator LedgerRecord<TOne, TOther>(LedgerRecord<TOther> other) =>
-        new(other);
-
-    public override void Write(Utf8JsonWriter json) => record.Write(json);
+        new(other.Write);
 }
 
-/// <summary>The record of a transaction's kind, which stands beside it.</summary>
+/// <summary>A transaction's body. The `kind` field next to it names its type.</summary>
 [JsonConverter(typeof(LedgerRecordConverter))]
-public sealed class BodyRecord(Body body) : LedgerRecord
-{
-    public override void Write(Utf8JsonWriter json)
-    {
-        using JsonDocument pair = JsonDocument.Parse(Body.Codec.EncodeJson(body));
-        pair.RootElement.GetProperty("body").WriteTo(json);
-    }
-}
+public sealed class BodyRecord(Action<Utf8JsonWriter> write) : LedgerRecord(write);
 
 public sealed class LedgerRecordConverter : JsonConverter<LedgerRecord>
 {
@@ -54,8 +73,11 @@ public sealed class LedgerRecordConverter : JsonConverter<LedgerRecord>
         typeof(LedgerRecord).IsAssignableFrom(typeToConvert);
 
     public override LedgerRecord Read(
-        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        throw new NotSupportedException("Answers are written only.");
+        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        Action<Utf8JsonWriter> write = JsonElement.ParseValue(ref reader).WriteTo;
+        return (LedgerRecord)Activator.CreateInstance(typeToConvert, write)!;
+    }
 
     public override void Write(
         Utf8JsonWriter writer, LedgerRecord value, JsonSerializerOptions options) =>

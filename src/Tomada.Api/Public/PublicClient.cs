@@ -1,50 +1,252 @@
+using System.Net;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using Tomada.Common;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using static System.FormattableString;
 
 namespace Tomada.Api.Public;
 
-/// <summary>Reads a node's public API, as any outsider would.</summary>
-public sealed class PublicClient(string endpoint) : IDisposable
+/// <summary>
+/// Reads a node's public HTTP API. Every failure is a <see cref="UserException"/>, and methods
+/// named Find return null for something that does not exist.
+/// </summary>
+/// <remarks>
+/// The node may run another version. Fields that only a newer node sends are ignored, and fields
+/// that an older node lacks are null or zero. See also <see cref="OpenEnumConverter{T}"/> and
+/// <see cref="LedgerRecord"/>.
+/// </remarks>
+/// <param name="address">The node, such as http://127.0.0.1:8080.</param>
+/// <param name="timeout">For each request; default 30 seconds.</param>
+public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDisposable
 {
     private const int PageSize = 100;
+    private const int ResponseBytesMax = 256 << 20;
 
-    private readonly HttpClient _http = new() { BaseAddress = new Uri($"http://{endpoint}") };
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
-    public Uri Address => _http.BaseAddress!;
+    /// <summary>Simulations overload the machine that their nodes run on.</summary>
+    private static readonly TimeSpan s_simulationTimeout = TimeSpan.FromSeconds(100);
 
-    /// <summary>The answer; null when there is no such resource.</summary>
-    public async Task<JsonElement?> GetAsync(string path, CancellationToken stop)
+    private readonly HttpClient _http =
+        new() { BaseAddress = address, Timeout = timeout ?? s_timeout };
+
+    public Uri Address => address;
+
+    private static ApiAnswers Json => ApiAnswers.Default;
+
+    /// <summary>Creates a client for the demo, a fleet or a benchmark.</summary>
+    public static PublicClient ForSimulation(NodeEndpoints node) =>
+        new(new Uri($"http://{node.Http}"), s_simulationTimeout);
+
+    /// <summary>Creates a client for the node that runs in a data directory.</summary>
+    public static PublicClient Open(string dataDirectory) =>
+        NodeEndpoints.TryLoad(dataDirectory)?.Http is { } http
+            ? new PublicClient(new Uri($"http://{http}"))
+            : throw UserException.Unreachable(
+                $"The node in {dataDirectory} is not running, or has not joined a network yet. "
+                + $"Check it with 'tomada network status --data {ShellWord.Of(dataDirectory)}'.");
+
+    public Task<CompanyAnswer> CompanyAsync(CompanyId id, CancellationToken stop) =>
+        GetAsync($"/v1/companies/{id}", Json.CompanyAnswer, stop);
+
+    public Task<CompanyAnswer?> FindCompanyAsync(CompanyId id, CancellationToken stop) =>
+        FindAsync($"/v1/companies/{id}", Json.CompanyAnswer, stop);
+
+    public Task<TripAnswer> TripAsync(TripId id, CancellationToken stop) =>
+        GetAsync($"/v1/trips/{id}", Json.TripAnswer, stop);
+
+    public Task<TripAnswer?> FindTripAsync(TripId id, CancellationToken stop) =>
+        FindAsync($"/v1/trips/{id}", Json.TripAnswer, stop);
+
+    public Task<TransactionAnswer> TransactionAsync(TransactionId id, CancellationToken stop) =>
+        GetAsync($"/v1/transactions/{id}", Json.TransactionAnswer, stop);
+
+    public Task<TransactionAnswer?> FindTransactionAsync(
+        TransactionId id, CancellationToken stop) =>
+        FindAsync($"/v1/transactions/{id}", Json.TransactionAnswer, stop);
+
+    public Task<CdrAnswer> CdrAsync(SessionId id, CancellationToken stop) =>
+        GetAsync($"/v1/cdrs/{id}", Json.CdrAnswer, stop);
+
+    public Task<SettlementAnswer> SettlementAsync(int period, CancellationToken stop) =>
+        GetAsync(Invariant($"/v1/settlements/{period}"), Json.SettlementAnswer, stop);
+
+    /// <summary>Lists up to <paramref name="max"/> blocks, newest first.</summary>
+    public IAsyncEnumerable<BlockSummaryAnswer> Blocks(int max = int.MaxValue) =>
+        ListAsync("/v1/blocks?", Json.BlockPage, max);
+
+    /// <summary>Lists up to <paramref name="max"/> trips, newest first.</summary>
+    public IAsyncEnumerable<TripAnswer> Trips(int max = int.MaxValue) =>
+        ListAsync("/v1/trips?", Json.TripPage, max);
+
+    /// <summary>Lists up to <paramref name="max"/> settlement periods, newest first.</summary>
+    public IAsyncEnumerable<SettlementAnswer> Settlements(int max = int.MaxValue) =>
+        ListAsync("/v1/settlements?", Json.SettlementPage, max);
+
+    /// <summary>Lists up to <paramref name="max"/> matching transactions, newest first.</summary>
+    public IAsyncEnumerable<TransactionAnswer> Transactions(
+        string? kind = null,
+        CompanyId? company = null,
+        bool isAppliedOnly = false,
+        int max = int.MaxValue) => ListAsync(
+        "/v1/transactions?"
+        + (kind is null ? "" : $"kind={Uri.EscapeDataString(kind)}&")
+        + (company is null ? "" : $"company={company}&")
+        + (isAppliedOnly ? "outcome=APPLIED&" : ""),
+        Json.TransactionPage,
+        max);
+
+    /// <summary>
+    /// Reads a state record, now or after an earlier block. Returns null if there is none, or if
+    /// the node does not have that table or that block's state.
+    /// </summary>
+    public async Task<T?> FindStateAsync<T>(
+        string table, string key, Codec<T> codec, long? height, CancellationToken stop)
+        where T : class
     {
-        using HttpResponseMessage response = await _http.GetAsync(path, stop);
-        if (response.StatusCode == System.Net.HttpStatusCode.NotFound)
+        string at = height is null ? "" : Invariant($"&height={height}");
+        Response response = await SendAsync(
+            $"/v1/state?table={table}&key={Uri.EscapeDataString(key)}{at}", stop);
+        bool isPastUnavailable =
+            height is not null && response.Status == HttpStatusCode.ServiceUnavailable;
+        if (isPastUnavailable || response.Status
+            is HttpStatusCode.BadRequest or HttpStatusCode.NotFound or HttpStatusCode.Gone)
         {
             return null;
         }
 
-        response.EnsureSuccessStatusCode();
-        await using Stream body = await response.Content.ReadAsStreamAsync(stop);
-        using JsonDocument document = await JsonDocument.ParseAsync(body, cancellationToken: stop);
-        return document.RootElement.Clone();
+        return response.Read(Json.StateRowAnswer).Row is { } row
+            ? LedgerRecord.Decode(codec, row)
+            : null;
     }
 
-    /// <summary>Every item of a list, page by page.</summary>
-    public async Task<List<JsonElement>> ListAsync(string path, CancellationToken stop)
-    {
-        List<JsonElement> items = [];
-        string? next = null;
-        do
-        {
-            string before = next is null ? "" : $"&before={Uri.EscapeDataString(next)}";
-            string page = $"{path}?limit={PageSize}{before}";
-            JsonElement answer = await GetAsync(page, stop)
-                ?? throw UserException.Failed($"{page} is not found");
-            items.AddRange(answer.GetProperty("items").EnumerateArray());
-            next = answer.GetProperty("next").GetString();
-        }
-        while (next is not null);
-
-        return items;
-    }
+    /// <summary>Downloads a resource that is not JSON: a checkpoint, a tile or a policy.</summary>
+    public async Task<byte[]> DownloadAsync(string path, int bytesMax, CancellationToken stop) =>
+        (await SendAsync(path, stop, bytesMax)).RequireOk();
 
     public void Dispose() => _http.Dispose();
+
+    private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken stop) =>
+        (await SendAsync(path, stop)).Read(type);
+
+    private async Task<T?> FindAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken stop)
+        where T : class
+    {
+        Response response = await SendAsync(path, stop);
+        return response is { Status: HttpStatusCode.NotFound, Problem: not null }
+            ? null
+            : response.Read(type);
+    }
+
+    private async IAsyncEnumerable<T> ListAsync<T>(
+        string query,
+        JsonTypeInfo<PageAnswer<T>> type,
+        int max,
+        [EnumeratorCancellation] CancellationToken stop = default)
+    {
+        for (string? before = ""; before is not null && max > 0;)
+        {
+            PageAnswer<T> page = await GetAsync(
+                Invariant($"{query}limit={Math.Min(max, PageSize)}{before}"), type, stop);
+            foreach (T item in page.Items)
+            {
+                max--;
+                yield return item;
+            }
+
+            before = page.Next is null ? null : $"&before={Uri.EscapeDataString(page.Next)}";
+        }
+    }
+
+    private async Task<Response> SendAsync(
+        string path, CancellationToken stop, int bytesMax = ResponseBytesMax)
+    {
+        // HttpClient's own timeout ends with the headers when the body is read separately.
+        using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        late.CancelAfter(_http.Timeout);
+        try
+        {
+            using HttpResponseMessage response =
+                await _http.GetAsync(path, HttpCompletionOption.ResponseHeadersRead, late.Token);
+            await response.Content.LoadIntoBufferAsync(bytesMax, late.Token);
+            byte[] body = await response.Content.ReadAsByteArrayAsync(stop);
+            return new Response(new Uri(address, path), response.StatusCode, body);
+        }
+        catch (Exception failure) when (failure is HttpRequestException or IOException)
+        {
+            throw Unreachable(failure.Message.TrimEnd('.'));
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            throw Unreachable(Invariant($"no response within {_http.Timeout.TotalSeconds} s"));
+        }
+    }
+
+    private UserException Unreachable(string why) => UserException.Unreachable(
+        $"Cannot read from the node at {address}: {why}. Check the address, and that the node is "
+        + "running.");
+
+    private sealed record Response(Uri Url, HttpStatusCode Status, byte[] Body)
+    {
+        /// <summary>The node's explanation of an error. Other servers send none.</summary>
+        public string? Problem
+        {
+            get
+            {
+                try
+                {
+                    return JsonSerializer.Deserialize(Body, Json.ProblemAnswer)?.Detail;
+                }
+                catch (JsonException)
+                {
+                    return null;
+                }
+            }
+        }
+
+        public byte[] RequireOk() => Status == HttpStatusCode.OK ? Body : throw Error();
+
+        public T Read<T>(JsonTypeInfo<T> type)
+        {
+            try
+            {
+                return JsonSerializer.Deserialize(RequireOk(), type) ?? throw NotANode("null");
+            }
+            catch (JsonException invalid)
+            {
+                throw NotANode($"unexpected content at {invalid.Path}");
+            }
+        }
+
+        private UserException Error()
+        {
+            if (Status == HttpStatusCode.Accepted)
+            {
+                return UserException.Failed(
+                    $"The transaction at {Url} is waiting for its block. Try again in a moment.");
+            }
+
+            string status = Invariant($"HTTP {(int)Status}");
+            if (Problem is not { } problem)
+            {
+                return NotANode(status);
+            }
+
+            string advice = Status switch
+            {
+                HttpStatusCode.NotFound => "Check the id.",
+                HttpStatusCode.Gone => "Use a node that has all blocks.",
+                HttpStatusCode.BadRequest => "Use the same version of Tomada as the node.",
+                _ => "Try again later, or use another node.",
+            };
+            return UserException.Failed($"{Url} returned {status}: {problem} {advice}");
+        }
+
+        private UserException NotANode(string what) => UserException.Unreachable(
+            $"{Url} returned {what}. Check that this is the address and port of a running node's "
+            + "public API.");
+    }
 }

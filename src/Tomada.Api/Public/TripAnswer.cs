@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -73,6 +74,12 @@ public record LegSessionAnswer(
 /// <summary>A charging session.</summary>
 public sealed record SessionAnswer : LegSessionAnswer
 {
+    [JsonConstructor]
+    public SessionAnswer()
+        : base(default, default, default, null, 0, null)
+    {
+    }
+
     public SessionAnswer(LegSessionAnswer session)
         : base(session)
     {
@@ -122,6 +129,12 @@ public record LegCdrAnswer(
 /// <summary>OCPI CDR: what a session cost. Every member computes it.</summary>
 public sealed record CdrAnswer : LegCdrAnswer
 {
+    [JsonConstructor]
+    public CdrAnswer()
+        : base(default, default, 0, default, null)
+    {
+    }
+
     public CdrAnswer(LegCdrAnswer cdr)
         : base(cdr)
     {

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Cli.Clearing;
@@ -57,10 +56,9 @@ internal static class EvidenceCommands
         {
             byte[] content = Files.ReadAll(parsed.GetRequiredValue(file), BytesMax);
             CompanyId reader = parsed.GetRequiredValue(to);
-            using PublicNode node = new(PublicNode.Of(parsed.GetRequiredValue(data).FullName));
-            JsonElement company = await node.GetAsync($"/v1/companies/{reader}", stop);
-            byte[] box = SealedBox.Seal(
-                PublicNode.Read(PublicKey.Codec, company.GetProperty("identityKey")), content)
+            using PublicClient node = PublicClient.Open(parsed.GetRequiredValue(data).FullName);
+            CompanyAnswer company = await node.CompanyAsync(reader, stop);
+            byte[] box = SealedBox.Seal(company.IdentityKey, content)
                 ?? throw UserException.Failed(
                     $"cannot encrypt for the identity key of {reader}; ask it to rotate that key");
             await WriteAsync(parsed.GetRequiredValue(output), box);
@@ -121,14 +119,12 @@ internal static class EvidenceCommands
     private static async Task<string> PartyAsync(
         string folder, ChargeId charge, Digest hash, CancellationToken stop)
     {
-        using PublicNode node = new(PublicNode.Of(folder));
-        JsonElement row = (await node.GetAsync(
-            $"/v1/state?table={Tables.Disputes.Name}&key={charge}", stop)).GetProperty("row");
-        Dispute dispute = row.ValueKind == JsonValueKind.Null
-            ? throw UserException.Failed(
+        using PublicClient node = PublicClient.Open(folder);
+        Dispute dispute = await node.FindStateAsync(
+            Tables.Disputes.Name, charge.ToString(), Dispute.Codec, height: null, stop)
+            ?? throw UserException.Failed(
                 $"the ledger has no dispute about {Charges.ShortId(charge)}; check the ID with "
-                + "'tomada company money'")
-            : PublicNode.Read(Dispute.Codec, row);
+                + "'tomada company money'");
         return (dispute.Evidence == hash, dispute.Answer == hash) switch
         {
             (true, true) => $"{dispute.Debtor} and {dispute.Creditor}",

@@ -68,20 +68,24 @@ internal static class ExplainTrip
                 given.AddError("Give exactly one of --data DIR and --node URL.");
             }
         });
-        command.SetAction((parsed, stop) => RunAsync(
-            parsed.GetRequiredValue(trip),
-            parsed.GetValue(node)
-                ?? PublicNode.Of(parsed.GetValue(data)!.FullName, " Or use --node URL."),
-            parsed.GetRequiredValue(language),
-            parsed.GetValue(json),
-            stop));
+        command.SetAction(async (parsed, stop) =>
+        {
+            using PublicClient client = parsed.GetValue(node) is { } address
+                ? new PublicClient(address)
+                : PublicClient.Open(parsed.GetValue(data)!.FullName);
+            return await RunAsync(
+                parsed.GetRequiredValue(trip),
+                client,
+                parsed.GetRequiredValue(language),
+                parsed.GetValue(json),
+                stop);
+        });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        TripId trip, Uri address, string language, FileInfo? json, CancellationToken stop)
+        TripId trip, PublicClient node, string language, FileInfo? json, CancellationToken stop)
     {
-        using PublicNode node = new(address);
         Language spoken = AuditOptions.LanguageOf(language);
         ImmutableArray<TripFacts> trips = await new StoryReader(node, spoken).ReadAsync(trip, stop);
         TripStory story = TripStory.Tell(trips, spoken);

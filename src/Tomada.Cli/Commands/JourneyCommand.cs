@@ -1,14 +1,13 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using Spectre.Console;
-using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Commands;
 
@@ -49,12 +48,10 @@ internal static class JourneyCommand
                     + "with 'tomada device list'.");
             }
 
-            using PublicClient node = new(NodeEndpoints.TryLoad(folder)?.Http
-                ?? throw UserException.Unreachable(
-                    $"The node in {folder} has not joined a network yet. Try again later."));
+            using PublicClient node = PublicClient.Open(folder);
             foreach (string trip in trips.Take(parsed.GetRequiredValue(last)))
             {
-                Show(await node.GetAsync($"/v1/trips/{trip}", stop)
+                Show(await node.FindTripAsync(new TripId(Digest.Parse(trip)), stop)
                     ?? throw UserException.Failed(
                         $"Trip {trip} is not in this node's blocks. It may have been pruned."));
             }
@@ -64,41 +61,28 @@ internal static class JourneyCommand
         return command;
     }
 
-    private static void Show(JsonElement trip)
+    private static void Show(TripAnswer trip)
     {
         IAnsiConsole console = TextLayout.OpenConsole();
         Table table = CarTables.New("stop", "EVSE", "reserved", "state", "energy", "cost");
-        List<Money> costs = [];
-        foreach (JsonElement leg in trip.GetProperty("legs").EnumerateArray())
+        foreach (LegAnswer leg in trip.Legs)
         {
-            JsonElement window = leg.GetProperty("window");
-            bool isPriced = leg.TryGetProperty("cdr", out JsonElement cdr);
-            Money? cost = isPriced ? MoneyOf(cdr.GetProperty("total")) : null;
-            costs.AddRange(cost is { } paid ? [paid] : []);
             table.AddRow(
-                leg.GetProperty("number").GetInt32().ToString(CultureInfo.InvariantCulture),
-                Text(leg, "evse"),
-                Display.Window(new TimeWindow(Time(window, "from"), Time(window, "until"))),
-                Text(leg, "state"),
-                isPriced ? CarText.Energy(cdr.GetProperty("energyWh").GetInt64()) : "",
-                cost?.ToString() ?? $"≤ {MoneyOf(leg.GetProperty("priceCap"))}");
+                leg.Number.ToString(CultureInfo.InvariantCulture),
+                leg.Evse.ToString(),
+                Display.Window(leg.Window),
+                EnumNames.UpperSnake(leg.State.ToString()),
+                leg.Cdr is null ? "" : CarText.Energy(leg.Cdr.EnergyWh),
+                leg.Cdr?.Total.ToString() ?? $"≤ {leg.PriceCap}");
         }
 
-        console.WriteLine($"Trip {Text(trip, "id")}: {Text(trip, "state")}");
-        console.WriteLine($"Requested on {Display.Time(Time(trip, "proposedAt"))}");
+        List<Money> costs = [.. trip.Legs.Select(leg => leg.Cdr?.Total).OfType<Money>()];
+        console.WriteLine($"Trip {trip.Id}: {EnumNames.UpperSnake(trip.State.ToString())}");
+        console.WriteLine($"Requested on {Display.Time(trip.ProposedAt)}");
         console.Write(table);
         console.WriteLine("Billed: " + (costs.Count == 0 ? "nothing yet" : string.Join(
             ", ",
             costs.GroupBy(each => each.Currency)
                 .Select(each => new Money(each.Sum(one => one.Amount), each.Key)))));
     }
-
-    private static Money MoneyOf(JsonElement json) => new(
-        json.GetProperty("amount").GetInt64(), Currency.Parse(Text(json, "currency")));
-
-    private static Timestamp Time(JsonElement element, string name) =>
-        Timestamp.Parse(Text(element, name));
-
-    private static string Text(JsonElement element, string name) =>
-        element.GetProperty(name).GetString()!;
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Spectre.Console;
+using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Devices;
@@ -13,7 +14,6 @@ namespace Tomada.Demo.Cars;
 internal sealed class CarReceipts(CarClient car, ICarOutput output)
 {
     /// <summary>Largest policy that is fetched, in bytes.</summary>
-    private const int PolicyBytesMax = 64 * 1024;
 
     private string PolicyFile => Path.Combine(car.Receipts.Path, MirrorFolder.PolicyName);
 
@@ -45,7 +45,7 @@ internal sealed class CarReceipts(CarClient car, ICarOutput output)
                 : await File.ReadAllBytesAsync(source, stop);
         }
         catch (Exception missing) when (missing is IOException or UnauthorizedAccessException
-            or HttpRequestException or UriFormatException)
+            or UserException or UriFormatException)
         {
             return CarResult.Fail($"Cannot read the trust policy from {source}: {missing.Message}");
         }
@@ -136,10 +136,10 @@ internal sealed class CarReceipts(CarClient car, ICarOutput output)
 
     private static async Task<byte[]> FetchAsync(string address, CancellationToken stop)
     {
-        using HttpClient http = new() { MaxResponseContentBufferSize = PolicyBytesMax };
         Uri given = new(address);
-        return await http.GetByteArrayAsync(
-            given.AbsolutePath.Length > 1 ? given : new Uri(given, "/v1/network/policy"), stop);
+        using PublicClient node = new(given);
+        string path = given.AbsolutePath.Length > 1 ? given.PathAndQuery : "/v1/network/policy";
+        return await node.DownloadAsync(path, TreeLimits.PolicyBytesMax, stop);
     }
 
     private static string TripOf(string file) => Path.GetFileNameWithoutExtension(file);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Api.Public;
@@ -12,16 +11,14 @@ namespace Tomada.Demo.Fleet;
 /// <summary>The ledger as a fleet needs it: its clock, and what it has of the sessions.</summary>
 internal sealed class FleetLedger : IDisposable
 {
-    private readonly HttpClient _http;
     private readonly PublicClient _public;
     private readonly string _data;
 
     public FleetLedger(string data, NodeEndpoints node)
     {
         _data = data;
-        _http = new HttpClient { BaseAddress = new Uri($"http://{node.Http}") };
-        _public = new PublicClient(node.Http!);
-        Log = new LogTail(_http);
+        _public = PublicClient.ForSimulation(node);
+        Log = new LogTail(_public);
     }
 
     public LogTail Log { get; }
@@ -76,17 +73,10 @@ internal sealed class FleetLedger : IDisposable
     }
 
     /// <summary>Reservations that may still become something, as id and state.</summary>
-    public async Task<IReadOnlyList<string>> OpenTripsAsync(CancellationToken stop)
-    {
-        List<JsonElement> trips = await _public.ListAsync("/v1/trips", stop);
-        return [.. trips
-            .Where(each => each.GetProperty("state").GetString() is "HELD" or "CONFIRMED")
-            .Select(each => $"{each.GetProperty("id")} {each.GetProperty("state")}")];
-    }
+    public async Task<IReadOnlyList<string>> OpenTripsAsync(CancellationToken stop) =>
+        await _public.Trips().Where(each => each.State is TripState.Held or TripState.Confirmed)
+            .Select(each => $"{each.Id} {each.State.ToString().ToUpperInvariant()}")
+            .ToListAsync(stop);
 
-    public void Dispose()
-    {
-        _http.Dispose();
-        _public.Dispose();
-    }
+    public void Dispose() => _public.Dispose();
 }

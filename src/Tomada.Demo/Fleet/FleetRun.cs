@@ -196,7 +196,7 @@ public sealed class FleetRun(FleetOptions options)
                     return seen;
                 }
             }
-            catch (HttpRequestException)
+            catch (UserException)
             {
                 // The node may be restarting.
             }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Transparency;
@@ -7,8 +8,11 @@ using Tomada.Transparency;
 namespace Tomada.Demo.Fleet;
 
 /// <summary>Reads a node's public log over HTTP, onward from where it stopped.</summary>
-internal sealed class LogTail(HttpClient http)
+internal sealed class LogTail(PublicClient node)
 {
+    // Each entry follows its length, in two bytes.
+    private const int TileBytesMax = TileId.WidthMax * (2 + TreeLimits.EntryBytesMax);
+
     private readonly List<Body> _applied = [];
     private long _size;
 
@@ -22,7 +26,8 @@ internal sealed class LogTail(HttpClient http)
     /// <exception cref="UserException">The node serves something that is no log.</exception>
     public async Task UpdateAsync(CancellationToken stop)
     {
-        string note = Encoding.UTF8.GetString(await http.GetByteArrayAsync("checkpoint", stop));
+        string note = Encoding.UTF8.GetString(
+            await node.DownloadAsync("/checkpoint", TreeLimits.NoteBytesMax, stop));
         string[] lines = note.Split('\n');
         if (lines.Length < 2 || !long.TryParse(lines[1], out long size))
         {
@@ -32,7 +37,7 @@ internal sealed class LogTail(HttpClient http)
         while (_size < size)
         {
             TileId tile = TileId.At(TileId.Entries, _size / TileId.WidthMax, size)!.Value;
-            byte[] bytes = await http.GetByteArrayAsync(tile.Path, stop);
+            byte[] bytes = await node.DownloadAsync(tile.Path, TileBytesMax, stop);
             if (!EntryBundle.TryParse(
                 tile, bytes, out ImmutableArray<ReadOnlyMemory<byte>> entries, out string? why))
             {

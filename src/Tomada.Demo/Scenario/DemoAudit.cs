@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Audit;
 using Ed25519 = Tomada.Audit.Ed25519;
@@ -87,15 +86,12 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
         int refused = 0;
         foreach (DemoCompany company in world.Companies)
         {
-            List<JsonElement> transactions =
-                await company.Public.ListAsync("/v1/transactions", stop);
-            List<JsonElement> blocks = await company.Public.ListAsync("/v1/blocks", stop);
-            HashSet<string> ids =
-                [.. transactions.Select(each => each.GetProperty("id").GetString()!)];
+            HashSet<string> ids = await company.Public.Transactions()
+                .Select(each => each.Id.ToString()).ToHashSetAsync(cancellationToken: stop);
+            var blocks = await company.Public.Blocks().ToListAsync(stop);
             first ??= ids;
-            refused = blocks.Sum(each => each.GetProperty("refused").GetInt32());
-            missing += Math.Abs(
-                blocks.Sum(each => each.GetProperty("transactions").GetInt32()) - ids.Count)
+            refused = blocks.Sum(each => each.Refused);
+            missing += Math.Abs(blocks.Sum(each => each.Transactions) - ids.Count)
                 + first.Count(id => !ids.Contains(id)) + ids.Count(id => !first.Contains(id))
                 + (ids.Contains(trip.Id) ? 0 : 1) + (ids.Contains(trip.RefusedId) ? 0 : 1);
         }

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Tomada.Api.Public;
+using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Demo.Scenario;
@@ -29,32 +31,29 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
             stop);
         double openMs = Stopwatch.GetElapsedTime(asked).TotalMilliseconds;
         DemoCar.Require(await charge, "Charging without a reservation");
-        JsonElement cdr = await world.UntilAsync(
+        LegCdrAnswer? cdr = await world.UntilAsync(
             "Bruno's session to be billed",
-            () => CdrAsync(evse, stop),
-            found => found.ValueKind == JsonValueKind.Object
-                && found.GetProperty("state").GetString() == "ACCEPTED",
+            () => CdrAsync(unused, stop),
+            found => found?.State == CdrState.Accepted,
             stop);
-        long total = cdr.GetProperty("total").GetProperty("amount").GetInt64();
         world.Prove(world.Target(
             "charge-now",
             "Start charging without a reservation",
             openMs,
             OpenLimitMs,
             $"Bruno plugs in at {world.C.Name} without a reservation, and charges {EnergyKwh} kWh "
-            + $"for {new Money(total, Currency.Brl)}."));
+            + $"for {cdr!.Total}."));
     }
 
     /// <summary>Finds an EVSE of the third company that no trip has asked for.</summary>
     private async Task<EvseId> UnusedAsync(CancellationToken stop)
     {
-        List<JsonElement> trips = await world.A.Public.ListAsync("/v1/trips", stop);
-        HashSet<string> used =
-            [.. trips.SelectMany(Legs).Select(leg => leg.GetProperty("evse").GetString()!)];
+        List<EvseId> used = await world.A.Public.Trips()
+            .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
         return world.Data.Sites.Sites.SelectMany(site => site.Evses)
             .Where(evse => evse.Id.Company == world.C.Id)
             .Select(evse => evse.Id)
-            .First(evse => !used.Contains(evse.ToString()));
+            .First(evse => !used.Contains(evse));
     }
 
     private bool IsCharging(string evse)
@@ -67,12 +66,7 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
         }
     }
 
-    private async Task<JsonElement> CdrAsync(string evse, CancellationToken stop) =>
-        (await world.B.Public.ListAsync("/v1/trips", stop)).SelectMany(Legs)
-            .Where(leg => leg.GetProperty("evse").GetString() == evse)
-            .Select(leg => leg.TryGetProperty("cdr", out JsonElement cdr) ? cdr : default)
-            .FirstOrDefault(cdr => cdr.ValueKind == JsonValueKind.Object);
-
-    private static IEnumerable<JsonElement> Legs(JsonElement trip) =>
-        trip.GetProperty("legs").EnumerateArray();
+    private async Task<LegCdrAnswer?> CdrAsync(EvseId evse, CancellationToken stop) =>
+        (await world.B.Public.Trips().SelectMany(trip => trip.Legs)
+            .FirstOrDefaultAsync(leg => leg.Evse == evse && leg.Cdr is not null, stop))?.Cdr;
 }

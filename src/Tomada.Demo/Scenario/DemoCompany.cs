@@ -41,7 +41,7 @@ public sealed class DemoCompany : IAsyncDisposable
 
     public ControlClient Control => field ??= ControlClient.Open(DataDirectory);
 
-    public PublicClient Public => field ??= new PublicClient(Endpoints.Http!);
+    public PublicClient Public => field ??= PublicClient.ForSimulation(Endpoints);
 
     /// <summary>The process that runs the charging stations, or their OCPP gateway.</summary>
     public ChildProcess Stations => _devices[0];

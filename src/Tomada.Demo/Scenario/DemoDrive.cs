@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
@@ -35,9 +36,9 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
         }
 
         await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
-        JsonElement ended = await world.TripAsync(
-            world.A, trip.Id, seen => Text(seen, "state") is "COMPLETED" or "PARTIAL", stop);
-        Prove([.. ended.GetProperty("legs").EnumerateArray()]);
+        TripAnswer ended = await world.TripAsync(
+            world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
+        Prove([.. ended.Legs]);
         await new DemoCharge(world, trip.Bruno).RunAsync(stop);
         await world.Clock.SetAsync(1, stop);
     }
@@ -61,7 +62,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
             + $"{CarText.Energy(next.GetProperty("energyWh").GetInt64())}, battery at {battery}";
     }
 
-    private void Prove(JsonElement[] legs)
+    private void Prove(LegAnswer[] legs)
     {
         world.Prove(Criterion.Exactly(
             "station-state-over-mqtt",
@@ -71,11 +72,11 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
             "Each charge point showed RESERVED shortly before her arrival, and then CHARGING."));
         world.Prove(Criterion.Exactly(
             "sessions",
-            legs.Count(leg => Text(leg, "state") == "FULFILLED"),
+            legs.Count(leg => leg.State == LegState.Fulfilled),
             legs.Length,
             "sessions",
             $"All {legs.Length} sessions are on the ledger with meter readings signed by the "
-            + $"stations: {CarText.Energy(legs.Sum(EnergyOf))}."));
+            + $"stations: {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."));
         if (world.Options.Ocpp)
         {
             DemoChargers.Prove(world);
@@ -85,10 +86,10 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
     /// <summary>
     /// Checks that the station showed RESERVED, no earlier than the lead time, and CHARGING.
     /// </summary>
-    private bool ShowedItsStates(JsonElement leg)
+    private bool ShowedItsStates(LegAnswer leg)
     {
-        string id = $"{trip.Id}/{leg.GetProperty("number").GetInt32()}";
-        Timestamp from = Timestamp.Parse(Text(leg.GetProperty("window"), "from"));
+        string id = $"{trip.Id}/{leg.Number}";
+        Timestamp from = leg.Window.From;
         Timestamp earliest = from.Plus(TimeSpan.FromMilliseconds(-Rules.Default.LeadMs, 0));
         return FindStatus("RESERVED", id) is { } reserved
             && Timestamp.Parse(Text(reserved, "at")) >= earliest
@@ -106,12 +107,6 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                 .Cast<JsonElement?>().FirstOrDefault();
         }
     }
-
-    private static long EnergyOf(JsonElement leg) =>
-        leg.TryGetProperty("session", out JsonElement session)
-            && session.ValueKind == JsonValueKind.Object
-            ? session.GetProperty("energyWh").GetInt64()
-            : 0;
 
     private static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString() ?? "";

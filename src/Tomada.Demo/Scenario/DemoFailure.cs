@@ -3,6 +3,8 @@ using System.Text.Json;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
+using TripAnswer = Tomada.Api.Public.TripAnswer;
 
 namespace Tomada.Demo.Scenario;
 
@@ -28,14 +30,13 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             $"Alice asks for a stop at each company. The node of {world.C.Name} is killed "
             + "(SIGKILL) while the stops are held.");
         bool isConfirmed = (await answer).GetProperty("ok").GetBoolean();
-        JsonElement expired =
-            await world.TripAsync(world.A, id, seen => State(seen) != "HELD", stop);
-        int free = expired.GetProperty("legs").EnumerateArray()
-            .Count(leg => leg.GetProperty("state").GetString() == "RELEASED");
+        TripAnswer expired =
+            await world.TripAsync(world.A, id, seen => seen.State != TripState.Held, stop);
+        int free = expired.Legs.Count(leg => leg.State == LegState.Released);
         world.Prove(Criterion.Exactly(
             "killed-trip-expires",
-            State(expired) == "EXPIRED" && !isConfirmed ? free : -1,
-            expired.GetProperty("legs").GetArrayLength(),
+            expired.State == TripState.Expired && !isConfirmed ? free : -1,
+            expired.Legs.Count(),
             "legs free",
             "At the deadline the ledger releases every stop, and her car is notified."));
         await WithoutCAsync(stop);
@@ -48,14 +49,14 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
         for (int attempt = 0; attempt < DemoWorld.AttemptsMax; attempt++)
         {
             Task<JsonElement> answer = trip.Alice.ReserveOnceAsync(DecideWithinS, stop);
-            JsonElement held = await world.UntilAsync(
+            TripAnswer? held = await world.UntilAsync(
                 "the stops to be held",
-                () => NewestTripAsync(stop),
-                seen => answer.IsCompleted || State(seen) == "HELD",
+                () => world.A.Public.Trips(max: 1).FirstOrDefaultAsync(stop).AsTask(),
+                seen => answer.IsCompleted || seen?.State == TripState.Held,
                 stop);
             if (!answer.IsCompleted)
             {
-                return (held.GetProperty("id").GetString()!, answer);
+                return (held!.Id.ToString(), answer);
             }
         }
 
@@ -66,7 +67,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
     {
         PlanBody plan = await trip.Alice.PlanAsync([world.C.Id], stop);
         string id = DemoTrip.RequireConfirmed(await trip.Alice.ReserveAsync(stop));
-        await world.TripAsync(world.B, id, "CONFIRMED", stop);
+        await world.ConfirmedAsync(world.B, id, stop);
         world.Prove(Criterion.Exactly(
             "trip-without-c",
             plan.Stops.Select(each => each.Evse.Company).Distinct().Count(),
@@ -102,16 +103,6 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             all => all.Count(each => each.Online) == stations,
             stop);
     }
-
-    private async Task<JsonElement> NewestTripAsync(CancellationToken stop)
-    {
-        JsonElement trips = await world.A.Public.GetAsync("/v1/trips?limit=1", stop)
-            ?? throw DemoWorld.Failure($"The node of {world.A.Name} did not find /v1/trips.");
-        return trips.GetProperty("items").EnumerateArray().FirstOrDefault();
-    }
-
-    private static string State(JsonElement trip) =>
-        trip.ValueKind == JsonValueKind.Object ? trip.GetProperty("state").GetString()! : "";
 
     private static void Freeze(ChildProcess process) => Signals.Send(process.Id, Signals.Stop);
 

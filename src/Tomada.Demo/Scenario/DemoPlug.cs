@@ -1,4 +1,4 @@
-using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Devices;
@@ -116,18 +116,11 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
     /// <summary>Measures the time to the replacement in block time.</summary>
     private async Task<long> ReplacedAfterMsAsync(TripId instead, CancellationToken stop)
     {
-        JsonElement trip = await world.TripAsync(world.B, instead.ToString(), "CONFIRMED", stop);
-        string confirming = trip.GetProperty("legs")[0].GetProperty("transactions")
-            .EnumerateArray().Last().GetString()!;
-        JsonElement breaks = await GetAsync("/v1/transactions?kind=BreakLeg&limit=1", stop);
-        JsonElement confirms = await GetAsync($"/v1/transactions/{confirming}", stop);
-        return TimeOf(confirms).UnixMs - TimeOf(breaks.GetProperty("items")[0]).UnixMs;
+        TripAnswer trip = await world.ConfirmedAsync(world.B, instead.ToString(), stop);
+        TransactionAnswer failure =
+            await world.B.Public.Transactions(nameof(BreakLeg), max: 1).FirstAsync(stop);
+        TransactionAnswer confirmation =
+            await world.B.Public.TransactionAsync(trip.Legs.First().Transactions.Last(), stop);
+        return confirmation.Time.UnixMs - failure.Time.UnixMs;
     }
-
-    private async Task<JsonElement> GetAsync(string path, CancellationToken stop) =>
-        await world.B.Public.GetAsync(path, stop)
-        ?? throw DemoWorld.Failure($"The node of {world.B.Name} did not find {path}.");
-
-    private static Timestamp TimeOf(JsonElement transaction) =>
-        Timestamp.Parse(transaction.GetProperty("time").GetString()!);
 }

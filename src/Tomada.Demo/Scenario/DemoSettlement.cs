@@ -1,4 +1,4 @@
-using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -23,35 +23,32 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
         ProveSums(await CloseByRuleAsync(stop));
         await new DemoPayments(world, trip, Period).RunAsync(stop);
 
-        JsonElement final = await world.UntilAsync(
+        SettlementAnswer final = await world.UntilAsync(
             "the last payment to be confirmed",
-            () => SettlementAsync(stop),
-            seen => seen.GetProperty("state").GetString() == "FINAL",
+            () => world.A.Public.SettlementAsync(Period, stop),
+            seen => seen.State == PeriodState.Final,
             stop);
         world.Prove(Criterion.Exactly(
             "payments-confirmed",
-            final.GetProperty("payments").EnumerateArray().Count(
-                each => each.GetProperty("state").GetString() == "CONFIRMED"),
-            final.GetProperty("payments").GetArrayLength(),
+            final.Payments.Count(each => each.State == PaymentState.Confirmed),
+            final.Payments.Count(),
             "payments",
             "Each payment is reported by its payer and confirmed by its payee on the ledger."));
     }
 
-    private void ProveSums(JsonElement closed)
+    private void ProveSums(SettlementAnswer closed)
     {
-        JsonElement[] positions = [.. closed.GetProperty("positions").EnumerateArray()];
-        var currencies = positions.GroupBy(
-            each => each.GetProperty("net").GetProperty("currency").GetString());
+        Position[] positions = [.. closed.Positions.Select(each => each.Read(Position.Codec))];
+        var currencies = positions.GroupBy(each => each.Net.Currency);
         world.Prove(Criterion.Exactly(
             "settlement-sums-to-zero",
-            currencies.Count(each => each.Sum(position => AmountOf(position, "net")) == 0),
+            currencies.Count(each => each.Sum(position => position.Net.Amount) == 0),
             currencies.Count(),
             "currencies",
             "The settlement period ends, and netting leaves balances that add up to zero:"));
-        foreach (JsonElement position in positions)
+        foreach ((CompanyId company, Money balance) in positions)
         {
-            CompanyId company = CompanyId.Parse(position.GetProperty("company").GetString()!);
-            long net = AmountOf(position, "net");
+            long net = balance.Amount;
             world.Display.Copyable(
                 $"{world.Company(company).Name,-20} {(net < 0 ? "pays" : "receives"),-8} "
                 + $"{new Money(Math.Abs(net), Currency.Brl),10}");
@@ -61,13 +58,12 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
     /// <summary>
     /// The eMSP admits half of a CDR, the CPO upholds it, and the third company decides.
     /// </summary>
-    private async Task DisputeAsync(JsonElement[] legs, CancellationToken stop)
+    private async Task DisputeAsync(LegAnswer[] legs, CancellationToken stop)
     {
-        JsonElement leg = legs.First(each =>
-            EvseId.Parse(each.GetProperty("evse").GetString()!).Company != world.A.Id);
-        CompanyId owner = EvseId.Parse(leg.GetProperty("evse").GetString()!).Company;
-        SessionId session = SessionId.Parse($"{trip.Id}/{leg.GetProperty("number").GetInt32()}/1");
-        Money total = new(AmountOf(CdrOf(leg)!.Value, "total"), Currency.Brl);
+        LegAnswer leg = legs.First(each => each.Owner != world.A.Id);
+        CompanyId owner = leg.Owner;
+        SessionId session = leg.Cdr!.Id;
+        Money total = leg.Cdr.Total;
         Money admitted = total with { Amount = total.Amount / 2 };
         Digest evidence = Digest.Of("what the car's own meter says"u8);
         await world.A.SubmitAsync(
@@ -79,30 +75,29 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
         DemoCompany judge =
             world.Companies.Single(each => each.Id != owner && each.Id != world.A.Id);
         await judge.SubmitAsync(new VoteDispute(session, false), world.Decisions, stop);
-        JsonElement after =
-            await world.TripAsync(world.B, trip.Id, seen => Legs(seen).Any(IsCredited), stop);
+        TripAnswer after =
+            await world.TripAsync(world.B, trip.Id, seen => seen.Legs.Any(IsCredited), stop);
         world.Prove(Criterion.Exactly(
             "dispute-decided",
-            Legs(after).Count(IsCredited),
+            after.Legs.Count(IsCredited),
             1,
             "charge",
             $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
             + $"{judge.Name}, which is not involved, decides that only {admitted} is due."));
     }
 
-    private static bool IsCredited(JsonElement leg) =>
-        CdrOf(leg)?.GetProperty("state").GetString() == "CREDITED";
+    private static bool IsCredited(LegAnswer leg) => leg.Cdr?.State == CdrState.Credited;
 
     /// <summary>Lets the period end by itself, after a vote on its length.</summary>
-    private async Task<JsonElement> CloseByRuleAsync(CancellationToken stop)
+    private async Task<SettlementAnswer> CloseByRuleAsync(CancellationToken stop)
     {
         world.Clock.PeriodMs = PeriodMs;
         world.Clock.PaymentMs = DemoPayments.DueAfterMs;
         await world.Clock.SetAsync(ClosingFactor, stop);
-        JsonElement closed = await world.UntilAsync(
+        SettlementAnswer closed = await world.UntilAsync(
             "the settlement period to end",
-            () => SettlementAsync(stop),
-            seen => seen.GetProperty("state").GetString() == "CLOSED",
+            () => world.A.Public.SettlementAsync(Period, stop),
+            seen => seen.State == PeriodState.Closed,
             stop);
         // Hours will pass in seconds while a payment is late. No period may end during them.
         world.Clock.PeriodMs = null;
@@ -112,18 +107,18 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
     }
 
     /// <summary>Checks that every leg has an accepted CDR within its price cap.</summary>
-    private async Task<JsonElement[]> CdrsAsync(CancellationToken stop)
+    private async Task<LegAnswer[]> CdrsAsync(CancellationToken stop)
     {
-        JsonElement seen = await world.TripAsync(
+        TripAnswer seen = await world.TripAsync(
             world.B,
             trip.Id,
-            all => Legs(all).All(leg => CdrOf(leg)?.GetProperty("state").GetString() == "ACCEPTED"),
+            all => all.Legs.All(leg => leg.Cdr?.State == CdrState.Accepted),
             stop);
-        JsonElement[] legs = [.. Legs(seen)];
-        long total = legs.Sum(leg => AmountOf(CdrOf(leg)!.Value, "total"));
+        LegAnswer[] legs = [.. seen.Legs];
+        long total = legs.Sum(leg => leg.Cdr!.Total.Amount);
         world.Prove(Criterion.Exactly(
             "cdrs",
-            legs.Count(leg => AmountOf(CdrOf(leg)!.Value, "total") <= AmountOf(leg, "priceCap")),
+            legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount),
             legs.Length,
             "CDRs",
             $"Every node computes the same {legs.Length} charge detail records (CDRs) for Alice's "
@@ -131,18 +126,4 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             + $"{new Money(total, Currency.Brl)}."));
         return legs;
     }
-
-    private async Task<JsonElement> SettlementAsync(CancellationToken stop) =>
-        await world.A.Public.GetAsync($"/v1/settlements/{Period}", stop)
-        ?? throw DemoWorld.Failure($"Settlement period {Period} is not on the ledger.");
-
-    private static JsonElement.ArrayEnumerator Legs(JsonElement trip) =>
-        trip.GetProperty("legs").EnumerateArray();
-
-    private static JsonElement? CdrOf(JsonElement leg) =>
-        leg.TryGetProperty("cdr", out JsonElement cdr)
-            && cdr.ValueKind == JsonValueKind.Object ? cdr : null;
-
-    private static long AmountOf(JsonElement element, string name) =>
-        element.GetProperty(name).GetProperty("amount").GetInt64();
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -63,8 +64,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         int confirmed = 0;
         foreach (DemoCompany company in world.Companies)
         {
-            JsonElement trip = await world.TripAsync(company, Id, "CONFIRMED", stop);
-            confirmed += Legs(trip).Count(leg => Text(leg, "state") == "CONFIRMED");
+            TripAnswer trip = await world.ConfirmedAsync(company, Id, stop);
+            confirmed += trip.Legs.Count(leg => leg.State == LegState.Confirmed);
         }
 
         world.Prove(Criterion.Exactly(
@@ -81,8 +82,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public async Task RefuseSecondAsync(CancellationToken stop)
     {
         StopBody last = _stops[^1];
-        List<JsonElement> known = await world.A.Public.ListAsync("/v1/trips", stop);
-        HashSet<string> booked = [.. known.SelectMany(Legs).Select(leg => Text(leg, "evse"))];
+        List<EvseId> booked = await world.A.Public.Trips()
+            .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
         string[] legs =
         [
             .. _stops[..^1].Select(each => LegOf(each, NeighbourOf(each.Evse, booked))),
@@ -91,16 +92,17 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         JsonElement answer = await bruno.ReserveLegsAsync(legs, stop);
         bool isExplained = Text(answer, "code") == "OCCUPIED"
             && Text(answer, "why").Contains(last.Evse.ToString(), StringComparison.Ordinal);
-        List<JsonElement> onLedger = await world.UntilAsync(
+        TransactionAnswer? rejected = await world.UntilAsync(
             "the rejection to reach every company",
-            () => world.C.Public.ListAsync("/v1/transactions", stop),
-            all => all.Exists(IsRefusedTrip),
+            () => world.C.Public.Transactions(nameof(ProposeTrip))
+                .FirstOrDefaultAsync(each => each.Outcome.Code == OutcomeCode.WindowTaken, stop)
+                .AsTask(),
+            found => found is not null,
             stop);
-        RefusedId = Text(onLedger.Find(IsRefusedTrip), "id");
-        List<JsonElement> trips = await world.C.Public.ListAsync("/v1/trips", stop);
-        int stillHeld = trips.Where(trip => Text(trip, "home") == world.B.Id.Value)
-            .SelectMany(Legs)
-            .Count(leg => Text(leg, "state") is "HELD" or "ACCEPTED");
+        RefusedId = rejected!.Id.ToString();
+        int stillHeld = await world.C.Public.Trips().Where(trip => trip.Home == world.B.Id)
+            .SelectMany(trip => trip.Legs)
+            .CountAsync(leg => leg.State is LegState.Held or LegState.Accepted, stop);
         world.Prove(Criterion.Exactly(
             "all-or-nothing-on-refusal",
             stillHeld + (isExplained ? 0 : 1),
@@ -142,7 +144,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public Task<JsonElement> AskOnceMoreAsync(CancellationToken stop)
     {
         StopBody other = _stops.First(each => each.Evse.Company != world.A.Id);
-        EvseId free = NeighbourOf(other.Evse, [other.Evse.ToString()]);
+        EvseId free = NeighbourOf(other.Evse, [other.Evse]);
         return alice.ReserveLegsAsync([LegOf(other, free, daysLater: 2)], stop);
     }
 
@@ -167,13 +169,6 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         stations.SelectMany(each => each).SelectMany(
             station => station.Evses).SelectMany(evse => evse.Acknowledged);
 
-    private static IEnumerable<JsonElement> Legs(JsonElement trip) =>
-        trip.GetProperty("legs").EnumerateArray();
-
-    private static bool IsRefusedTrip(JsonElement transaction) =>
-        Text(transaction, "kind") == nameof(ProposeTrip)
-        && Text(transaction.GetProperty("outcome"), "code") == "WINDOW_TAKEN";
-
     private static string LegOf(StopBody stop, EvseId evse, int daysLater = 0)
     {
         TimeSpan later = TimeSpan.FromDays(daysLater);
@@ -182,8 +177,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     }
 
     /// <summary>Finds an EVSE at the same location that no trip has asked for.</summary>
-    private EvseId NeighbourOf(EvseId evse, HashSet<string> booked) =>
-        world.Data.SiteOf(evse).Evses.First(other => !booked.Contains(other.Id.ToString())).Id;
+    private EvseId NeighbourOf(EvseId evse, List<EvseId> booked) =>
+        world.Data.SiteOf(evse).Evses.First(other => !booked.Contains(other.Id)).Id;
 
     private static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString() ?? "";

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Tomada.Primitives;
+using Tomada.Api.Public;
+using Tomada.Ledger;
 
 namespace Tomada.Demo.Scenario;
 
@@ -21,17 +22,17 @@ internal sealed class DemoWaiting(DemoWorld world, DemoCar first, DemoCar second
         Task<JsonElement> waiting = second.ReserveLegsAsync([leg], stop, $" --wait {WaitMinutes}");
         await world.UntilAsync(
             "Bruno to join the waiting list",
-            () => world.C.Public.ListAsync("/v1/trips", stop),
-            all => waiting.IsCompleted || all.Exists(each => StateOf(each) == "WAITING"),
+            () => world.C.Public.Trips().ToListAsync(stop).AsTask(),
+            all => waiting.IsCompleted || all.Exists(each => each.State == TripState.Waiting),
             stop);
 
         long asked = Stopwatch.GetTimestamp();
         DemoCar.Require(await first.CancelAsync(stop), "The cancellation");
         string served = DemoTrip.RequireConfirmed(await waiting);
         double servedMs = Stopwatch.GetElapsedTime(asked).TotalMilliseconds;
-        JsonElement before = await LegAsync(canceled, "CANCELED", stop);
-        JsonElement after = await LegAsync(served, "CONFIRMED", stop);
-        string town = world.Data.TownOf(EvseId.Parse(after.GetProperty("evse").GetString()!));
+        LegAnswer before = await LegAsync(canceled, LegState.Canceled, stop);
+        LegAnswer after = await LegAsync(served, LegState.Confirmed, stop);
+        string town = world.Data.TownOf(after.Evse);
         Criterion criterion = world.Target(
             "waiting-list",
             "Pass a canceled stop to the waiting list",
@@ -39,18 +40,12 @@ internal sealed class DemoWaiting(DemoWorld world, DemoCar first, DemoCar second
             ServedLimitMs,
             $"Alice reserves a stop in {town} three weeks ahead, and Bruno joins its waiting list. "
             + "When she cancels, the stop goes to him.");
-        bool isSameStop = IsSame("evse") && IsSame("window");
+        bool isSameStop = before.Evse == after.Evse && before.Window == after.Window;
         world.Prove(isSameStop ? criterion : criterion with { Passed = false, IsAdvisory = false });
-
-        bool IsSame(string name) =>
-            JsonElement.DeepEquals(before.GetProperty(name), after.GetProperty(name));
     }
 
     /// <summary>Waits until the third company's ledger shows a trip's leg in a state.</summary>
-    private async Task<JsonElement> LegAsync(string trip, string state, CancellationToken stop) =>
-        LegOf(await world.TripAsync(world.C, trip, seen => StateOf(LegOf(seen)) == state, stop));
-
-    private static JsonElement LegOf(JsonElement trip) => trip.GetProperty("legs")[0];
-
-    private static string StateOf(JsonElement each) => each.GetProperty("state").GetString()!;
+    private async Task<LegAnswer> LegAsync(string trip, LegState state, CancellationToken stop) =>
+        (await world.TripAsync(world.C, trip, seen => seen.Legs.First().State == state, stop))
+            .Legs.First();
 }

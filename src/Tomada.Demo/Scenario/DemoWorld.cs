@@ -3,7 +3,9 @@ using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.Ledger;
 using Tomada.Primitives;
+using TripAnswer = Tomada.Api.Public.TripAnswer;
 
 namespace Tomada.Demo.Scenario;
 
@@ -197,21 +199,18 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     }
 
     /// <summary>Waits until a company's public API shows a trip that meets a condition.</summary>
-    public async Task<JsonElement> TripAsync(
-        DemoCompany company, string trip, Func<JsonElement, bool> isReady, CancellationToken stop)
-    {
-        JsonElement? found = await UntilAsync(
+    public async Task<TripAnswer> TripAsync(
+        DemoCompany company, string trip, Func<TripAnswer, bool> isReady, CancellationToken stop) =>
+        (await UntilAsync(
             $"the trip to be updated at {company.Name}",
-            () => company.Public.GetAsync($"/v1/trips/{trip}", stop),
-            seen => seen is { } known && isReady(known),
-            stop);
-        return found!.Value;
-    }
+            () => company.Public.FindTripAsync(new TripId(Digest.Parse(trip)), stop),
+            seen => seen is not null && isReady(seen),
+            stop))!;
 
-    /// <summary>The same for a state such as "CONFIRMED".</summary>
-    public Task<JsonElement> TripAsync(
-        DemoCompany company, string trip, string state, CancellationToken stop) =>
-        TripAsync(company, trip, seen => seen.GetProperty("state").GetString() == state, stop);
+    /// <summary>Waits until a company's public API shows a trip as confirmed.</summary>
+    public Task<TripAnswer> ConfirmedAsync(
+        DemoCompany company, string trip, CancellationToken stop) =>
+        TripAsync(company, trip, seen => seen.State == TripState.Confirmed, stop);
 
     private async Task KeepWatchAsync(CancellationToken stop)
     {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -7,76 +6,65 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Trips;
 
-/// <summary>What hangs on a trip: places, companies, charges, penalties, periods.</summary>
-internal sealed class StoryParts(PublicNode node)
+/// <summary>Reads what a trip refers to: locations, companies, CDRs, penalties, periods.</summary>
+internal sealed class StoryParts(PublicClient node)
 {
-    /// <summary>Periods that are looked at for a penalty of long ago.</summary>
+    /// <summary>The periods after a trip that are searched for its penalty.</summary>
     private const int PeriodsMax = 8;
 
-    private const int PeriodPagesMax = 50;
+    /// <summary>How far back the list of periods is read to find those.</summary>
+    private const int ListedPeriodsMax = 5_000;
 
-    private readonly Dictionary<string, string> _companies = new(StringComparer.Ordinal);
+    private readonly Dictionary<CompanyId, string> _companies = [];
     private readonly Dictionary<string, PutLocation?> _sites = new(StringComparer.Ordinal);
     private readonly Dictionary<int, PeriodFacts> _periods = [];
 
-    public static T Enum<T>(JsonElement json)
-        where T : struct => Enum<T>(json.GetString()!);
-
-    /// <summary>A name as it is spelled outside C#.</summary>
-    public static T Enum<T>(string name)
-        where T : struct => System.Enum.TryParse(
-            name.Replace("_", "", StringComparison.Ordinal), true, out T value)
+    /// <summary>Rejects a value that only a newer node knows: the story would be wrong.</summary>
+    public static T Known<T>(T value)
+        where T : struct, Enum => Enum.IsDefined(value)
             ? value
             : throw UserException.Failed(
-                $"The node returned the unknown value {name}. Use the same version as the node.");
+                $"The node returned an unknown {typeof(T).Name}. Use the same version of Tomada "
+                + "as the node.");
 
-    /// <summary>As it calls itself.</summary>
+    /// <summary>Returns a company's name.</summary>
     public async Task<string> CompanyAsync(CompanyId id, CancellationToken stop)
     {
-        if (!_companies.TryGetValue(id.Value, out string? name))
+        if (!_companies.TryGetValue(id, out string? name))
         {
-            JsonElement? company = await node.FindAsync($"/v1/companies/{id}", stop);
-            _companies[id.Value] = name = company?.GetProperty("name").GetString() ?? id.Value;
+            _companies[id] = name = (await node.FindCompanyAsync(id, stop))?.Name ?? id.Value;
         }
 
         return name;
     }
 
     public async Task<StopFacts> StopAsync(
-        TripId trip, CompanyId home, JsonElement leg, Timestamp askedAt, CancellationToken stop)
+        TripId trip, CompanyId home, LegAnswer leg, Timestamp askedAt, CancellationToken stop)
     {
-        EvseId evse = EvseId.Parse(leg.GetProperty("evse").GetString()!);
-        PutLocation? site = leg.TryGetProperty("location", out JsonElement location)
-            ? await SiteAsync(location.GetString()!, stop)
-            : null;
-        int number = leg.GetProperty("number").GetInt32();
-        LegState state = Enum<LegState>(leg.GetProperty("state"));
+        PutLocation? site = leg.Location is null ? null : await SiteAsync(leg.Location, stop);
+        LegState state = Known(leg.State);
         BreakFacts? notKept = state is LegState.Broken or LegState.Unused
-            ? await BreakAsync(new LegId(trip, number), askedAt, stop)
+            ? await BreakAsync(new LegId(trip, leg.Number), askedAt, stop)
             : null;
         return new StopFacts(
-            number,
-            site is null ? evse.ToString() : PlaceOf(site),
+            leg.Number,
+            site is null ? leg.Evse.ToString() : PlaceOf(site),
             site?.TimeZone ?? "UTC",
-            await CompanyAsync(evse.Company, stop),
-            PublicNode.Read(TimeWindow.Codec, leg.GetProperty("window")),
-            leg.GetProperty("energyWh").GetInt64(),
-            PublicNode.Read(Money.Codec, leg.GetProperty("priceCap")),
+            await CompanyAsync(leg.Evse.Company, stop),
+            leg.Window,
+            leg.EnergyWh,
+            leg.PriceCap,
             state)
         {
-            IsOwn = evse.Company == home,
-            ReplacedBy = leg.TryGetProperty("replacedBy", out JsonElement by)
-                ? new TripId(Digest.Parse(by.GetString()!))
-                : null,
-            Charge = leg.TryGetProperty("session", out JsonElement session)
-                ? await ChargeAsync(leg, session, stop)
-                : null,
+            IsOwn = leg.Evse.Company == home,
+            ReplacedBy = leg.ReplacedBy,
+            Charge = leg.Session is null ? null : await ChargeAsync(leg.Session, leg.Cdr, stop),
             Break = state == LegState.Broken ? notKept : null,
             Missed = state == LegState.Unused ? notKept : null,
         };
     }
 
-    /// <summary>Many a site has its city in its name.</summary>
+    /// <summary>Adds the city unless the location's name already contains it.</summary>
     private static string PlaceOf(PutLocation site) =>
         site.Name.Contains(site.City, StringComparison.OrdinalIgnoreCase)
             ? site.Name
@@ -87,32 +75,24 @@ internal sealed class StoryParts(PublicNode node)
         if (!_sites.TryGetValue(id, out PutLocation? site))
         {
             _sites[id] = site =
-                await node.RowAsync(Tables.Locations.Name, id, PutLocation.Codec, null, stop);
+                await node.FindStateAsync(Tables.Locations.Name, id, PutLocation.Codec, null, stop);
         }
 
         return site;
     }
 
     private async Task<ChargeFacts> ChargeAsync(
-        JsonElement leg, JsonElement session, CancellationToken stop)
+        LegSessionAnswer session, LegCdrAnswer? cdr, CancellationToken stop)
     {
-        bool isPriced = leg.TryGetProperty("cdr", out JsonElement cdr);
-        JsonElement whole = isPriced && Enum<CdrState>(cdr.GetProperty("state")) == CdrState.Settled
-            ? await node.GetAsync($"/v1/cdrs/{cdr.GetProperty("id").GetString()}", stop)
-            : default;
+        PeriodFacts? period = null;
+        if (cdr is not null && Known(cdr.State) == CdrState.Settled)
+        {
+            string settledIn = (await node.CdrAsync(cdr.Id, stop)).SettledIn!;
+            period = await PeriodAsync(int.Parse(settledIn, CultureInfo.InvariantCulture), stop);
+        }
+
         return new ChargeFacts(
-            Timestamp.Parse(session.GetProperty("startedAt").GetString()!),
-            session.TryGetProperty("endedAt", out JsonElement end)
-                ? Timestamp.Parse(end.GetString()!)
-                : null,
-            session.GetProperty("energyWh").GetInt64(),
-            isPriced ? PublicNode.Read(Money.Codec, cdr.GetProperty("total")) : null,
-            whole.ValueKind == JsonValueKind.Object
-                ? await PeriodAsync(
-                    int.Parse(
-                        whole.GetProperty("settledIn").GetString()!, CultureInfo.InvariantCulture),
-                    stop)
-                : null);
+            session.StartedAt, session.EndedAt, session.EnergyWh, cdr?.Total, period);
     }
 
     private async Task<BreakFacts?> BreakAsync(
@@ -125,35 +105,24 @@ internal sealed class StoryParts(PublicNode node)
             : null;
 
     /// <summary>
-    /// The penalty stands in the state as long as the trip does. Later it is read from the state at
-    /// the end of the period that netted it, which nodes keep.
+    /// Finds a leg's penalty. It stays in the state for as long as the trip does. After that it is
+    /// read from the state at the end of the period that netted it, which nodes keep.
     /// </summary>
     private async Task<BrokenLeg?> BrokenAsync(
         LegId leg, Timestamp askedAt, CancellationToken stop)
     {
-        if (await RowAsync(leg, null, stop) is { } broken)
+        if (await PenaltyAsync(leg, null, stop) is { } broken)
         {
             return broken;
         }
 
-        List<string> closings = [];
-        await foreach (JsonElement each in node.ListAsync("/v1/settlements", PeriodPagesMax, stop))
+        List<SettlementAnswer> later = await node.Settlements(ListedPeriodsMax)
+            .TakeWhile(each => each.Until is null || each.Until >= askedAt).ToListAsync(stop);
+        foreach (TransactionId closing in later.Select(each => each.Transaction)
+            .OfType<TransactionId>().Reverse().Take(PeriodsMax))
         {
-            if (each.TryGetProperty("until", out JsonElement until)
-                && Timestamp.Parse(until.GetString()!) < askedAt)
-            {
-                break;
-            }
-
-            closings.AddRange(each.TryGetProperty("transaction", out JsonElement closing)
-                ? [closing.GetString()!]
-                : []);
-        }
-
-        foreach (string closing in closings.AsEnumerable().Reverse().Take(PeriodsMax))
-        {
-            if (await node.FindAsync($"/v1/transactions/{closing}", stop) is { } block
-                && await RowAsync(leg, block.GetProperty("height").GetInt64(), stop) is { } found)
+            if (await node.FindTransactionAsync(closing, stop) is { } closed
+                && await PenaltyAsync(leg, closed.Height, stop) is { } found)
             {
                 return found;
             }
@@ -162,17 +131,15 @@ internal sealed class StoryParts(PublicNode node)
         return null;
     }
 
-    private Task<BrokenLeg?> RowAsync(LegId leg, long? height, CancellationToken stop) =>
-        node.RowAsync(Tables.BrokenLegs.Name, leg.ToString(), BrokenLeg.Codec, height, stop);
+    private Task<BrokenLeg?> PenaltyAsync(LegId leg, long? height, CancellationToken stop) =>
+        node.FindStateAsync(Tables.BrokenLegs.Name, leg.ToString(), BrokenLeg.Codec, height, stop);
 
     private async Task<PeriodFacts> PeriodAsync(int number, CancellationToken stop)
     {
         if (!_periods.TryGetValue(number, out PeriodFacts? period))
         {
-            JsonElement read = await node.GetAsync(
-                string.Create(CultureInfo.InvariantCulture, $"/v1/settlements/{number}"), stop);
-            _periods[number] = period = new PeriodFacts(
-                number, Enum<PeriodState>(read.GetProperty("state")) == PeriodState.Final);
+            PeriodState state = Known((await node.SettlementAsync(number, stop)).State);
+            _periods[number] = period = new PeriodFacts(number, state == PeriodState.Final);
         }
 
         return period;

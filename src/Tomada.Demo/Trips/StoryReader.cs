@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Common;
@@ -13,13 +12,13 @@ namespace Tomada.Demo.Trips;
 /// Gathers the facts of a trip's story from the public API of one node: the trip, those that it
 /// took the place of, and those that took its place.
 /// </summary>
-public sealed class StoryReader(PublicNode node, Language language)
+public sealed class StoryReader(PublicClient node, Language language)
 {
     /// <summary>Trips of one chain; older ones are left out.</summary>
     private const int ChainMax = 16;
 
-    /// <summary>Pages of proposals that are looked at for what took a trip's place.</summary>
-    private const int LaterPagesMax = 50;
+    /// <summary>Later proposals that are searched for a trip's replacement.</summary>
+    private const int LaterTripsMax = 5_000;
 
     private readonly StoryParts _parts = new(node);
 
@@ -73,10 +72,11 @@ public sealed class StoryReader(PublicNode node, Language language)
     private async Task AddLaterAsync(List<TripFacts> chain, Asked asked, CancellationToken stop)
     {
         List<Asked> later = [];
-        string path = $"/v1/transactions?kind=ProposeTrip&outcome=APPLIED&company={asked.Home}";
-        await foreach (JsonElement each in node.ListAsync(path, LaterPagesMax, stop))
+        await foreach (TransactionAnswer each in node.Transactions(
+            nameof(ProposeTrip), asked.Home, isAppliedOnly: true, LaterTripsMax)
+            .WithCancellation(stop))
         {
-            if (each.GetProperty("index").GetInt64() <= asked.Index)
+            if (each.Index <= asked.Index)
             {
                 break;
             }
@@ -100,26 +100,24 @@ public sealed class StoryReader(PublicNode node, Language language)
 
     private async Task<Asked?> AskedAsync(TripId id, CancellationToken stop)
     {
-        if (await node.FindAsync($"/v1/transactions/{id}", stop) is not { } found)
+        if (await node.FindTransactionAsync(new TransactionId(id.Digest), stop) is not { } found)
         {
             return null;
         }
 
-        return !found.TryGetProperty("kind", out JsonElement kind)
-            ? throw UserException.Failed($"Trip {id} is not in a block yet. Try again shortly.")
-            : kind.GetString() == nameof(ProposeTrip)
+        return found.Kind == nameof(ProposeTrip)
             ? Asked.Of(found)
             : throw UserException.Failed(
-                $"{id} is a {kind.GetString()} transaction, not a trip. Give the id of a trip.");
+                $"{id} is a {found.Kind} transaction, not a trip. Give the id of a trip.");
     }
 
     private async Task<TripFacts> TripAsync(Asked asked, CancellationToken stop)
     {
-        JsonElement trip = await node.GetAsync($"/v1/trips/{asked.Id}", stop);
-        TripState state = StoryParts.Enum<TripState>(trip.GetProperty("state"));
-        JsonElement[] legs = [.. trip.GetProperty("legs").EnumerateArray()];
+        TripAnswer trip = await node.TripAsync(asked.Id, stop);
+        TripState state = StoryParts.Known(trip.State);
+        LegAnswer[] legs = [.. trip.Legs];
         List<StopFacts> stops = [];
-        foreach (JsonElement leg in legs)
+        foreach (LegAnswer leg in legs)
         {
             StopFacts stopped =
                 await _parts.StopAsync(asked.Id, asked.Home, leg, asked.At, stop);
@@ -130,9 +128,7 @@ public sealed class StoryReader(PublicNode node, Language language)
                 : stopped);
         }
 
-        Timestamp? decideBy = trip.TryGetProperty("decideBy", out JsonElement by)
-            ? Timestamp.Parse(by.GetString()!)
-            : null;
+        Timestamp? decideBy = trip.DecideBy;
         bool hasWaited = asked.WaitsUntil is not null;
         bool isServed = hasWaited && state != TripState.Waiting && decideBy != asked.WaitsUntil;
         return new TripFacts(
@@ -154,24 +150,20 @@ public sealed class StoryReader(PublicNode node, Language language)
     }
 
     /// <summary>Whether it is that stop, perhaps with a later end.</summary>
-    private static bool IsSame(LegRequest asked, JsonElement leg) =>
-        asked.Evse.ToString() == leg.GetProperty("evse").GetString()
-        && asked.Window.From
-            == PublicNode.Read(TimeWindow.Codec, leg.GetProperty("window")).From;
+    private static bool IsSame(LegRequest asked, LegAnswer leg) =>
+        asked.Evse == leg.Evse && asked.Window.From == leg.Window.From;
 
     private static bool IsAfterPromise(LegState state) => state
         is not (LegState.Waiting or LegState.Held or LegState.Accepted or LegState.Released);
 
     /// <summary>The first that concerned a leg was its owner's answer; the last of them
     /// counts.</summary>
-    private async Task<Timestamp> PromisedAsync(JsonElement[] legs, CancellationToken stop)
+    private async Task<Timestamp> PromisedAsync(LegAnswer[] legs, CancellationToken stop)
     {
         Timestamp last = new(0);
-        foreach (JsonElement leg in legs)
+        foreach (LegAnswer leg in legs)
         {
-            string answer = leg.GetProperty("transactions")[0].GetString()!;
-            JsonElement said = await node.GetAsync($"/v1/transactions/{answer}", stop);
-            Timestamp at = Timestamp.Parse(said.GetProperty("time").GetString()!);
+            Timestamp at = (await node.TransactionAsync(leg.Transactions.First(), stop)).Time;
             last = at > last ? at : last;
         }
 
@@ -181,28 +173,25 @@ public sealed class StoryReader(PublicNode node, Language language)
     /// <summary>
     /// The rules' reason stands with the proposal, an owner's as "leg 2: OCCUPIED" with the trip.
     /// </summary>
-    private RefusalFacts Refusal(Asked asked, JsonElement trip)
+    private RefusalFacts Refusal(Asked asked, TripAnswer trip)
     {
-        string text = trip.TryGetProperty("reason", out JsonElement reason)
-            ? reason.GetString()!
-            : "";
+        string text = trip.Reason ?? "";
         int end = text.IndexOf(':', StringComparison.Ordinal);
         int? leg = end > 4 && text.StartsWith("leg ", StringComparison.Ordinal)
             && int.TryParse(text[4..end], CultureInfo.InvariantCulture, out int number)
                 ? number
                 : null;
-        if (asked.Outcome.GetProperty("code").GetString() == "APPLIED")
+        if (asked.Outcome.Code == OutcomeCode.Applied)
         {
-            return new RefusalFacts(leg, StoryParts.Enum<RefusalReason>(text[(end + 1)..].Trim()));
+            string name = text[(end + 1)..].Trim().Replace("_", "", StringComparison.Ordinal);
+            return Enum.TryParse(name, ignoreCase: true, out RefusalReason reason)
+                ? new RefusalFacts(leg, reason)
+                : new RefusalFacts(leg, null, null, text);
         }
 
-        ReasonCode? code = asked.Outcome.TryGetProperty("reasonCode", out JsonElement rule)
-            ? StoryParts.Enum<ReasonCode>(rule)
-            : null;
-        string? sentence = asked.Outcome.TryGetProperty("reasons", out JsonElement reasons)
-            ? reasons.GetProperty(language == Language.English ? "en" : "pt").GetString()
-            : text;
-        return new RefusalFacts(leg, null, code, sentence);
+        SentencesAnswer? sentences = asked.Outcome.Reasons;
+        string? sentence = language == Language.English ? sentences?.En : sentences?.Pt;
+        return new RefusalFacts(leg, null, asked.Outcome.ReasonCode, sentence ?? text);
     }
 
     /// <summary>What was asked for, as it stands in its block.</summary>
@@ -212,18 +201,17 @@ public sealed class StoryReader(PublicNode node, Language language)
         long Index,
         Timestamp At,
         ProposeTrip Body,
-        JsonElement Outcome,
+        OutcomeAnswer Outcome,
         Timestamp? WaitsUntil)
     {
-        public static Asked Of(JsonElement json) => new(
-            new TripId(Digest.Parse(json.GetProperty("id").GetString()!)),
-            CompanyId.Parse(json.GetProperty("company").GetString()!),
-            json.GetProperty("index").GetInt64(),
-            Timestamp.Parse(json.GetProperty("time").GetString()!),
-            PublicNode.Read(ProposeTrip.Codec, json.GetProperty("body")),
-            json.GetProperty("outcome"),
-            json.GetProperty("effects").EnumerateArray()
-                .Select(each => PublicNode.Read(Effect.Codec, each))
+        public static Asked Of(TransactionAnswer proposal) => new(
+            new TripId(proposal.Id.Digest),
+            proposal.Company,
+            proposal.Index,
+            proposal.Time,
+            proposal.Body.Read(ProposeTrip.Codec),
+            proposal.Outcome,
+            proposal.Effects.Select(each => each.Read(Effect.Codec))
                 .OfType<TripWaits>().FirstOrDefault()?.Until);
     }
 }

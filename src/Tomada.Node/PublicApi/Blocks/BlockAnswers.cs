@@ -56,7 +56,7 @@ internal static class BlockAnswers
             content.ValidUntil,
             Outcome(entry.Outcome!, isExport),
             block.Seal.Time,
-            new BodyRecord(content.Body),
+            LedgerRecord.Of(content.Body),
             Effects(((TransactionEntry)entry.Entry).Effects));
     }
 

@@ -53,7 +53,7 @@ internal sealed record ExportRow(
             content.ValidUntil,
             EnumNames.UpperSnake(entry.Outcome!.Code.ToString()),
             entry.Outcome.Detail,
-            JsonOf(new BodyRecord(content.Body)),
+            JsonOf(LedgerRecord.Of(content.Body)),
             JsonOf(BlockAnswers.Effects(((TransactionEntry)entry.Entry).Effects)));
     }
 
