@@ -30,7 +30,8 @@ public sealed class PublicClientTests(OneCompany company) : IDisposable
             "tariffs", "evidence", "waiting", "blocks", "blocks/2", "transactions", "trips",
             "settlements", "settlements/1", $"trips/{company.Driven}", $"cdrs/{company.Session}",
             $"sessions/{company.Session}", "export/transactions/manifest",
-            "proofs/consistency?from=3", $"state?table=locations&key={OneCompany.Location}",
+            "proofs/consistency?from=3",
+            $"state?table={Tables.Locations.Name}&key={OneCompany.Location}",
         ])
         {
             string sent = await company.Client.TextAsync($"/v1/{path}");
