@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Tomada.Common;
-using Tomada.Devices;
 
 namespace Tomada.Ocpp;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using Tomada.Common;
-using Tomada.Devices;
 
 namespace Tomada.Ocpp;
 
