@@ -3,7 +3,7 @@ asyncapi: "3.0.0"
 info:
   title: "Tomada device interface"
   version: "1.1"
-  description: "What cars and stations say to their company over MQTT 5 or 3.1.1. A device publishes below its own up/ and subscribes below its own dn/, and nowhere else. See docs/devices.md."
+  description: "The messages that cars and charging stations exchange with their company's node over MQTT 5 or 3.1.1. A device publishes only under its own up/ and subscribes only under its own dn/. See docs/reference/mqtt-api.md."
   license:
     name: "MIT"
 defaultContentType: "application/json"
@@ -15,9 +15,9 @@ channels:
         "$ref": "#/components/messages/state"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -28,14 +28,14 @@ channels:
         "$ref": "#/components/messages/evse-state"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
       uid:
-        description: "The EVSE's name without the company."
+        description: "The EVSE id without the company."
   meter:
     address: "tomada/1/{company}/{kind}/{id}/up/meter/{uid}"
     messages:
@@ -43,14 +43,14 @@ channels:
         "$ref": "#/components/messages/meter"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
       uid:
-        description: "The EVSE's name without the company."
+        description: "The EVSE id without the company."
   session:
     address: "tomada/1/{company}/{kind}/{id}/up/session/{session}"
     messages:
@@ -58,9 +58,9 @@ channels:
         "$ref": "#/components/messages/session"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -73,9 +73,9 @@ channels:
         "$ref": "#/components/messages/heartbeat"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -86,9 +86,9 @@ channels:
         "$ref": "#/components/messages/position"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -99,9 +99,9 @@ channels:
         "$ref": "#/components/messages/ack-hold"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -112,9 +112,9 @@ channels:
         "$ref": "#/components/messages/ack-reserve"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -125,9 +125,9 @@ channels:
         "$ref": "#/components/messages/ack-release"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -138,9 +138,9 @@ channels:
         "$ref": "#/components/messages/ack-resend"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -151,9 +151,9 @@ channels:
         "$ref": "#/components/messages/ack-start"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -164,9 +164,9 @@ channels:
         "$ref": "#/components/messages/ack-stop"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -177,9 +177,9 @@ channels:
         "$ref": "#/components/messages/ack-availability"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -190,9 +190,9 @@ channels:
         "$ref": "#/components/messages/request-boot"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -203,9 +203,9 @@ channels:
         "$ref": "#/components/messages/reply-boot"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -216,9 +216,9 @@ channels:
         "$ref": "#/components/messages/request-enroll"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -229,9 +229,9 @@ channels:
         "$ref": "#/components/messages/reply-enroll"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -242,9 +242,9 @@ channels:
         "$ref": "#/components/messages/request-plan"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -255,9 +255,9 @@ channels:
         "$ref": "#/components/messages/reply-plan"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -268,9 +268,9 @@ channels:
         "$ref": "#/components/messages/request-reserve"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -281,9 +281,9 @@ channels:
         "$ref": "#/components/messages/reply-reserve"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -294,9 +294,9 @@ channels:
         "$ref": "#/components/messages/request-cancel"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -307,9 +307,9 @@ channels:
         "$ref": "#/components/messages/reply-cancel"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -320,9 +320,9 @@ channels:
         "$ref": "#/components/messages/request-replace"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -333,9 +333,9 @@ channels:
         "$ref": "#/components/messages/reply-replace"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -346,9 +346,9 @@ channels:
         "$ref": "#/components/messages/request-snooze"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -359,9 +359,9 @@ channels:
         "$ref": "#/components/messages/reply-snooze"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -372,9 +372,9 @@ channels:
         "$ref": "#/components/messages/request-extend"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -385,9 +385,9 @@ channels:
         "$ref": "#/components/messages/reply-extend"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -398,9 +398,9 @@ channels:
         "$ref": "#/components/messages/request-costs"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -411,9 +411,9 @@ channels:
         "$ref": "#/components/messages/reply-costs"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -424,9 +424,9 @@ channels:
         "$ref": "#/components/messages/request-history"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -437,9 +437,9 @@ channels:
         "$ref": "#/components/messages/reply-history"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -450,9 +450,9 @@ channels:
         "$ref": "#/components/messages/request-receipt"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -463,9 +463,9 @@ channels:
         "$ref": "#/components/messages/reply-receipt"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -476,9 +476,9 @@ channels:
         "$ref": "#/components/messages/request-charge"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -489,9 +489,9 @@ channels:
         "$ref": "#/components/messages/reply-charge"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -502,9 +502,9 @@ channels:
         "$ref": "#/components/messages/request-start"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -515,9 +515,9 @@ channels:
         "$ref": "#/components/messages/reply-start"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -528,9 +528,9 @@ channels:
         "$ref": "#/components/messages/request-stop"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -541,9 +541,9 @@ channels:
         "$ref": "#/components/messages/reply-stop"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -554,9 +554,9 @@ channels:
         "$ref": "#/components/messages/command-hold"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -567,9 +567,9 @@ channels:
         "$ref": "#/components/messages/command-reserve"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -580,9 +580,9 @@ channels:
         "$ref": "#/components/messages/command-release"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -593,9 +593,9 @@ channels:
         "$ref": "#/components/messages/command-resend"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -606,9 +606,9 @@ channels:
         "$ref": "#/components/messages/command-start"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -619,9 +619,9 @@ channels:
         "$ref": "#/components/messages/command-stop"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -632,9 +632,9 @@ channels:
         "$ref": "#/components/messages/command-availability"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -645,9 +645,9 @@ channels:
         "$ref": "#/components/messages/event-reservation"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -658,9 +658,9 @@ channels:
         "$ref": "#/components/messages/event-receipt"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -671,9 +671,9 @@ channels:
         "$ref": "#/components/messages/event-leg-broken"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -684,9 +684,9 @@ channels:
         "$ref": "#/components/messages/event-plan-advice"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -697,9 +697,9 @@ channels:
         "$ref": "#/components/messages/event-price"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -710,9 +710,9 @@ channels:
         "$ref": "#/components/messages/node"
     parameters:
       company:
-        description: "The device's company, as br-abc."
+        description: "The id of the device's company, such as br-abc."
       kind:
-        description: "What the device is."
+        description: "The kind of device."
         enum: ["car","station"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
@@ -721,7 +721,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/state"
-    summary: "Birth, goodbye, and as the will: death. One topic, so that none overtakes another."
+    summary: "Birth message, goodbye and will. They share a topic so that they stay in order."
     bindings:
       mqtt:
         qos: 1
@@ -731,7 +731,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/evse-state"
-    summary: "What an EVSE shows and where its transaction stands; UNKNOWN after validUntil."
+    summary: "The status and charging phase of an EVSE. It becomes UNKNOWN after validUntil."
     bindings:
       mqtt:
         qos: 1
@@ -741,7 +741,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/meter"
-    summary: "A periodic sample of a meter."
+    summary: "A periodic meter sample."
     bindings:
       mqtt:
         qos: 0
@@ -751,7 +751,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/session"
-    summary: "A step of a charging session, signed, in the order of txSeq, never lost."
+    summary: "A signed start, reading or end of a session. Send each one, in the order of txSeq."
     bindings:
       mqtt:
         qos: 1
@@ -761,7 +761,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/heartbeat"
-    summary: "A sign of life when nothing else was sent for the interval."
+    summary: "Sent when the device has sent nothing else for the heartbeat interval."
     bindings:
       mqtt:
         qos: 0
@@ -781,7 +781,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-hold"
-    summary: "The answer to command hold."
+    summary: "The acknowledgement of the hold command."
     bindings:
       mqtt:
         qos: 1
@@ -791,7 +791,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-reserve"
-    summary: "The answer to command reserve."
+    summary: "The acknowledgement of the reserve command."
     bindings:
       mqtt:
         qos: 1
@@ -801,7 +801,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-release"
-    summary: "The answer to command release."
+    summary: "The acknowledgement of the release command."
     bindings:
       mqtt:
         qos: 1
@@ -811,7 +811,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-resend"
-    summary: "The answer to command resend."
+    summary: "The acknowledgement of the resend command."
     bindings:
       mqtt:
         qos: 1
@@ -821,7 +821,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-start"
-    summary: "The answer to command start."
+    summary: "The acknowledgement of the start command."
     bindings:
       mqtt:
         qos: 1
@@ -831,7 +831,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-stop"
-    summary: "The answer to command stop."
+    summary: "The acknowledgement of the stop command."
     bindings:
       mqtt:
         qos: 1
@@ -841,7 +841,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/ack-availability"
-    summary: "The answer to command availability."
+    summary: "The acknowledgement of the availability command."
     bindings:
       mqtt:
         qos: 1
@@ -851,7 +851,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-boot"
-    summary: "The device introduces itself."
+    summary: "Register after each connection."
     bindings:
       mqtt:
         qos: 1
@@ -861,7 +861,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-boot"
-    summary: "The answer to request boot; after PENDING exactly one more."
+    summary: "The reply to the boot request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -871,7 +871,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-enroll"
-    summary: "A token is exchanged for a credential."
+    summary: "Exchange a token for a credential."
     bindings:
       mqtt:
         qos: 1
@@ -881,7 +881,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-enroll"
-    summary: "The answer to request enroll; after PENDING exactly one more."
+    summary: "The reply to the enroll request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -891,7 +891,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-plan"
-    summary: "Asks for plans of a journey."
+    summary: "Plan a journey with charging stops."
     bindings:
       mqtt:
         qos: 1
@@ -901,7 +901,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-plan"
-    summary: "The answer to request plan; after PENDING exactly one more."
+    summary: "The reply to the plan request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -911,7 +911,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-reserve"
-    summary: "Asks for all stops of a trip, or none."
+    summary: "Reserve all legs of a trip, or none."
     bindings:
       mqtt:
         qos: 1
@@ -921,7 +921,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-reserve"
-    summary: "The answer to request reserve; after PENDING exactly one more."
+    summary: "The reply to the reserve request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -931,7 +931,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-cancel"
-    summary: "Takes back a trip, or one leg of it."
+    summary: "Cancel a trip or one of its legs."
     bindings:
       mqtt:
         qos: 1
@@ -941,7 +941,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-cancel"
-    summary: "The answer to request cancel; after PENDING exactly one more."
+    summary: "The reply to the cancel request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -951,7 +951,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-replace"
-    summary: "Asks for a trip in place of a confirmed or broken one."
+    summary: "Replace a trip or a leg with a new trip."
     bindings:
       mqtt:
         qos: 1
@@ -961,7 +961,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-replace"
-    summary: "The answer to request replace; after PENDING exactly one more."
+    summary: "The reply to the replace request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -971,7 +971,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-snooze"
-    summary: "A trip on the waiting list takes nothing for a while."
+    summary: "Pause a waiting trip without losing its place."
     bindings:
       mqtt:
         qos: 1
@@ -981,7 +981,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-snooze"
-    summary: "The answer to request snooze; after PENDING exactly one more."
+    summary: "The reply to the snooze request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -991,7 +991,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-extend"
-    summary: "Asks for more time or energy at a stop of this car."
+    summary: "Add time or energy to a leg."
     bindings:
       mqtt:
         qos: 1
@@ -1001,7 +1001,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-extend"
-    summary: "The answer to request extend; after PENDING exactly one more."
+    summary: "The reply to the extend request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1011,7 +1011,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-costs"
-    summary: "What can still be done with a trip, and what each costs."
+    summary: "List the possible changes to a trip and their costs."
     bindings:
       mqtt:
         qos: 1
@@ -1021,7 +1021,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-costs"
-    summary: "The answer to request costs; after PENDING exactly one more."
+    summary: "The reply to the costs request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1031,7 +1031,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-history"
-    summary: "Asks for the car's trips."
+    summary: "List the car's latest trips."
     bindings:
       mqtt:
         qos: 1
@@ -1041,7 +1041,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-history"
-    summary: "The answer to request history; after PENDING exactly one more."
+    summary: "The reply to the history request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1051,7 +1051,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-receipt"
-    summary: "Asks for the proof of a confirmed trip."
+    summary: "Get the receipt of a confirmed trip."
     bindings:
       mqtt:
         qos: 1
@@ -1061,7 +1061,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-receipt"
-    summary: "The answer to request receipt; after PENDING exactly one more."
+    summary: "The reply to the receipt request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1071,7 +1071,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-charge"
-    summary: "The driver stands at a plug and wants to charge now."
+    summary: "Reserve an EVSE from now on, to charge at once."
     bindings:
       mqtt:
         qos: 1
@@ -1081,7 +1081,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-charge"
-    summary: "The answer to request charge; after PENDING exactly one more."
+    summary: "The reply to the charge request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1091,7 +1091,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-start"
-    summary: "Somebody without a reservation wants to charge."
+    summary: "Start ad hoc charging without a reservation."
     bindings:
       mqtt:
         qos: 1
@@ -1101,7 +1101,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-start"
-    summary: "The answer to request start; after PENDING exactly one more."
+    summary: "The reply to the start request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1111,7 +1111,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-stop"
-    summary: "The driver ends his session from afar."
+    summary: "Stop a session remotely."
     bindings:
       mqtt:
         qos: 1
@@ -1121,7 +1121,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/reply-stop"
-    summary: "The answer to request stop; after PENDING exactly one more."
+    summary: "The reply to the stop request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1131,7 +1131,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-hold"
-    summary: "Can the window be kept? The ack decides."
+    summary: "Acknowledge with OK if the window can be reserved."
     bindings:
       mqtt:
         qos: 1
@@ -1141,7 +1141,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-reserve"
-    summary: "The window belongs to the leg."
+    summary: "Store a confirmed reservation."
     bindings:
       mqtt:
         qos: 1
@@ -1151,7 +1151,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-release"
-    summary: "The window need not be kept."
+    summary: "Remove a reservation."
     bindings:
       mqtt:
         qos: 1
@@ -1161,7 +1161,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-resend"
-    summary: "Messages of a session, or of a start, are missing."
+    summary: "Resend missing messages of a session or a boot."
     bindings:
       mqtt:
         qos: 1
@@ -1171,7 +1171,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-start"
-    summary: "Who plugs in next may charge."
+    summary: "Authorize the next car that plugs in."
     bindings:
       mqtt:
         qos: 1
@@ -1181,7 +1181,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-stop"
-    summary: "What charges there ends."
+    summary: "Stop charging at an EVSE."
     bindings:
       mqtt:
         qos: 1
@@ -1191,7 +1191,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/command-availability"
-    summary: "An EVSE is switched off, or on again."
+    summary: "Make an EVSE inoperative or operative."
     bindings:
       mqtt:
         qos: 1
@@ -1211,7 +1211,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/event-receipt"
-    summary: "The proof that a trip of this car is confirmed."
+    summary: "The receipt that proves that a trip of this car is confirmed."
     bindings:
       mqtt:
         qos: 1
@@ -1221,7 +1221,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/event-leg-broken"
-    summary: "An owner could not keep a leg; what is near and free, for request/replace."
+    summary: "A CPO cannot honor a leg. Lists nearby alternatives for request/replace."
     bindings:
       mqtt:
         qos: 1
@@ -1231,7 +1231,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/event-plan-advice"
-    summary: "A reserved stop does not work now; what is near and free instead."
+    summary: "A reserved EVSE is currently not working. Lists nearby alternatives."
     bindings:
       mqtt:
         qos: 1
@@ -1241,7 +1241,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/event-price"
-    summary: "What a stop of this car cost."
+    summary: "The price of a session of this car."
     bindings:
       mqtt:
         qos: 1
@@ -1251,7 +1251,7 @@ operations:
     action: "receive"
     channel:
       "$ref": "#/channels/node"
-    summary: "The node's presence and the ledger clock; while offline, devices keep their queues."
+    summary: "The node's presence and the ledger clock. Queue your messages while it is offline."
     bindings:
       mqtt:
         qos: 1
@@ -1261,7 +1261,7 @@ components:
   messages:
     state:
       name: "state"
-      summary: "Birth, goodbye, and as the will: death. One topic, so that none overtakes another."
+      summary: "Birth message, goodbye and will. They share a topic so that they stay in order."
       payload:
         allOf:
           -
@@ -1272,7 +1272,7 @@ components:
                 "$ref": "#/components/schemas/state"
     evse-state:
       name: "evse-state"
-      summary: "What an EVSE shows and where its transaction stands; UNKNOWN after validUntil."
+      summary: "The status and charging phase of an EVSE. It becomes UNKNOWN after validUntil."
       payload:
         allOf:
           -
@@ -1283,7 +1283,7 @@ components:
                 "$ref": "#/components/schemas/evse-state"
     meter:
       name: "meter"
-      summary: "A periodic sample of a meter."
+      summary: "A periodic meter sample."
       payload:
         allOf:
           -
@@ -1294,7 +1294,7 @@ components:
                 "$ref": "#/components/schemas/meter"
     session:
       name: "session"
-      summary: "A step of a charging session, signed, in the order of txSeq, never lost."
+      summary: "A signed start, reading or end of a session. Send each one, in the order of txSeq."
       payload:
         allOf:
           -
@@ -1305,7 +1305,7 @@ components:
                 "$ref": "#/components/schemas/session"
     heartbeat:
       name: "heartbeat"
-      summary: "A sign of life when nothing else was sent for the interval."
+      summary: "Sent when the device has sent nothing else for the heartbeat interval."
       payload:
         allOf:
           -
@@ -1327,7 +1327,7 @@ components:
                 "$ref": "#/components/schemas/position"
     ack-hold:
       name: "ack-hold"
-      summary: "The answer to command hold."
+      summary: "The acknowledgement of the hold command."
       payload:
         allOf:
           -
@@ -1338,7 +1338,7 @@ components:
                 "$ref": "#/components/schemas/ack-hold"
     ack-reserve:
       name: "ack-reserve"
-      summary: "The answer to command reserve."
+      summary: "The acknowledgement of the reserve command."
       payload:
         allOf:
           -
@@ -1349,7 +1349,7 @@ components:
                 "$ref": "#/components/schemas/ack-reserve"
     ack-release:
       name: "ack-release"
-      summary: "The answer to command release."
+      summary: "The acknowledgement of the release command."
       payload:
         allOf:
           -
@@ -1360,7 +1360,7 @@ components:
                 "$ref": "#/components/schemas/ack-release"
     ack-resend:
       name: "ack-resend"
-      summary: "The answer to command resend."
+      summary: "The acknowledgement of the resend command."
       payload:
         allOf:
           -
@@ -1371,7 +1371,7 @@ components:
                 "$ref": "#/components/schemas/ack-resend"
     ack-start:
       name: "ack-start"
-      summary: "The answer to command start."
+      summary: "The acknowledgement of the start command."
       payload:
         allOf:
           -
@@ -1382,7 +1382,7 @@ components:
                 "$ref": "#/components/schemas/ack-start"
     ack-stop:
       name: "ack-stop"
-      summary: "The answer to command stop."
+      summary: "The acknowledgement of the stop command."
       payload:
         allOf:
           -
@@ -1393,7 +1393,7 @@ components:
                 "$ref": "#/components/schemas/ack-stop"
     ack-availability:
       name: "ack-availability"
-      summary: "The answer to command availability."
+      summary: "The acknowledgement of the availability command."
       payload:
         allOf:
           -
@@ -1404,7 +1404,7 @@ components:
                 "$ref": "#/components/schemas/ack-availability"
     request-boot:
       name: "request-boot"
-      summary: "The device introduces itself."
+      summary: "Register after each connection."
       payload:
         allOf:
           -
@@ -1415,7 +1415,7 @@ components:
                 "$ref": "#/components/schemas/request-boot"
     reply-boot:
       name: "reply-boot"
-      summary: "The answer to request boot; after PENDING exactly one more."
+      summary: "The reply to the boot request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1426,7 +1426,7 @@ components:
                 "$ref": "#/components/schemas/reply-boot"
     request-enroll:
       name: "request-enroll"
-      summary: "A token is exchanged for a credential."
+      summary: "Exchange a token for a credential."
       payload:
         allOf:
           -
@@ -1437,7 +1437,7 @@ components:
                 "$ref": "#/components/schemas/request-enroll"
     reply-enroll:
       name: "reply-enroll"
-      summary: "The answer to request enroll; after PENDING exactly one more."
+      summary: "The reply to the enroll request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1448,7 +1448,7 @@ components:
                 "$ref": "#/components/schemas/reply-enroll"
     request-plan:
       name: "request-plan"
-      summary: "Asks for plans of a journey."
+      summary: "Plan a journey with charging stops."
       payload:
         allOf:
           -
@@ -1459,7 +1459,7 @@ components:
                 "$ref": "#/components/schemas/request-plan"
     reply-plan:
       name: "reply-plan"
-      summary: "The answer to request plan; after PENDING exactly one more."
+      summary: "The reply to the plan request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1470,7 +1470,7 @@ components:
                 "$ref": "#/components/schemas/reply-plan"
     request-reserve:
       name: "request-reserve"
-      summary: "Asks for all stops of a trip, or none."
+      summary: "Reserve all legs of a trip, or none."
       payload:
         allOf:
           -
@@ -1481,7 +1481,7 @@ components:
                 "$ref": "#/components/schemas/request-reserve"
     reply-reserve:
       name: "reply-reserve"
-      summary: "The answer to request reserve; after PENDING exactly one more."
+      summary: "The reply to the reserve request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1492,7 +1492,7 @@ components:
                 "$ref": "#/components/schemas/reply-reserve"
     request-cancel:
       name: "request-cancel"
-      summary: "Takes back a trip, or one leg of it."
+      summary: "Cancel a trip or one of its legs."
       payload:
         allOf:
           -
@@ -1503,7 +1503,7 @@ components:
                 "$ref": "#/components/schemas/request-cancel"
     reply-cancel:
       name: "reply-cancel"
-      summary: "The answer to request cancel; after PENDING exactly one more."
+      summary: "The reply to the cancel request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1514,7 +1514,7 @@ components:
                 "$ref": "#/components/schemas/reply-cancel"
     request-replace:
       name: "request-replace"
-      summary: "Asks for a trip in place of a confirmed or broken one."
+      summary: "Replace a trip or a leg with a new trip."
       payload:
         allOf:
           -
@@ -1525,7 +1525,7 @@ components:
                 "$ref": "#/components/schemas/request-replace"
     reply-replace:
       name: "reply-replace"
-      summary: "The answer to request replace; after PENDING exactly one more."
+      summary: "The reply to the replace request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1536,7 +1536,7 @@ components:
                 "$ref": "#/components/schemas/reply-replace"
     request-snooze:
       name: "request-snooze"
-      summary: "A trip on the waiting list takes nothing for a while."
+      summary: "Pause a waiting trip without losing its place."
       payload:
         allOf:
           -
@@ -1547,7 +1547,7 @@ components:
                 "$ref": "#/components/schemas/request-snooze"
     reply-snooze:
       name: "reply-snooze"
-      summary: "The answer to request snooze; after PENDING exactly one more."
+      summary: "The reply to the snooze request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1558,7 +1558,7 @@ components:
                 "$ref": "#/components/schemas/reply-snooze"
     request-extend:
       name: "request-extend"
-      summary: "Asks for more time or energy at a stop of this car."
+      summary: "Add time or energy to a leg."
       payload:
         allOf:
           -
@@ -1569,7 +1569,7 @@ components:
                 "$ref": "#/components/schemas/request-extend"
     reply-extend:
       name: "reply-extend"
-      summary: "The answer to request extend; after PENDING exactly one more."
+      summary: "The reply to the extend request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1580,7 +1580,7 @@ components:
                 "$ref": "#/components/schemas/reply-extend"
     request-costs:
       name: "request-costs"
-      summary: "What can still be done with a trip, and what each costs."
+      summary: "List the possible changes to a trip and their costs."
       payload:
         allOf:
           -
@@ -1591,7 +1591,7 @@ components:
                 "$ref": "#/components/schemas/request-costs"
     reply-costs:
       name: "reply-costs"
-      summary: "The answer to request costs; after PENDING exactly one more."
+      summary: "The reply to the costs request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1602,7 +1602,7 @@ components:
                 "$ref": "#/components/schemas/reply-costs"
     request-history:
       name: "request-history"
-      summary: "Asks for the car's trips."
+      summary: "List the car's latest trips."
       payload:
         allOf:
           -
@@ -1613,7 +1613,7 @@ components:
                 "$ref": "#/components/schemas/request-history"
     reply-history:
       name: "reply-history"
-      summary: "The answer to request history; after PENDING exactly one more."
+      summary: "The reply to the history request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1624,7 +1624,7 @@ components:
                 "$ref": "#/components/schemas/reply-history"
     request-receipt:
       name: "request-receipt"
-      summary: "Asks for the proof of a confirmed trip."
+      summary: "Get the receipt of a confirmed trip."
       payload:
         allOf:
           -
@@ -1635,7 +1635,7 @@ components:
                 "$ref": "#/components/schemas/request-receipt"
     reply-receipt:
       name: "reply-receipt"
-      summary: "The answer to request receipt; after PENDING exactly one more."
+      summary: "The reply to the receipt request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1646,7 +1646,7 @@ components:
                 "$ref": "#/components/schemas/reply-receipt"
     request-charge:
       name: "request-charge"
-      summary: "The driver stands at a plug and wants to charge now."
+      summary: "Reserve an EVSE from now on, to charge at once."
       payload:
         allOf:
           -
@@ -1657,7 +1657,7 @@ components:
                 "$ref": "#/components/schemas/request-charge"
     reply-charge:
       name: "reply-charge"
-      summary: "The answer to request charge; after PENDING exactly one more."
+      summary: "The reply to the charge request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1668,7 +1668,7 @@ components:
                 "$ref": "#/components/schemas/reply-charge"
     request-start:
       name: "request-start"
-      summary: "Somebody without a reservation wants to charge."
+      summary: "Start ad hoc charging without a reservation."
       payload:
         allOf:
           -
@@ -1679,7 +1679,7 @@ components:
                 "$ref": "#/components/schemas/request-start"
     reply-start:
       name: "reply-start"
-      summary: "The answer to request start; after PENDING exactly one more."
+      summary: "The reply to the start request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1690,7 +1690,7 @@ components:
                 "$ref": "#/components/schemas/reply-start"
     request-stop:
       name: "request-stop"
-      summary: "The driver ends his session from afar."
+      summary: "Stop a session remotely."
       payload:
         allOf:
           -
@@ -1701,7 +1701,7 @@ components:
                 "$ref": "#/components/schemas/request-stop"
     reply-stop:
       name: "reply-stop"
-      summary: "The answer to request stop; after PENDING exactly one more."
+      summary: "The reply to the stop request. One final reply follows PENDING."
       payload:
         allOf:
           -
@@ -1712,7 +1712,7 @@ components:
                 "$ref": "#/components/schemas/reply-stop"
     command-hold:
       name: "command-hold"
-      summary: "Can the window be kept? The ack decides."
+      summary: "Acknowledge with OK if the window can be reserved."
       payload:
         allOf:
           -
@@ -1723,7 +1723,7 @@ components:
                 "$ref": "#/components/schemas/command-hold"
     command-reserve:
       name: "command-reserve"
-      summary: "The window belongs to the leg."
+      summary: "Store a confirmed reservation."
       payload:
         allOf:
           -
@@ -1734,7 +1734,7 @@ components:
                 "$ref": "#/components/schemas/command-reserve"
     command-release:
       name: "command-release"
-      summary: "The window need not be kept."
+      summary: "Remove a reservation."
       payload:
         allOf:
           -
@@ -1745,7 +1745,7 @@ components:
                 "$ref": "#/components/schemas/command-release"
     command-resend:
       name: "command-resend"
-      summary: "Messages of a session, or of a start, are missing."
+      summary: "Resend missing messages of a session or a boot."
       payload:
         allOf:
           -
@@ -1756,7 +1756,7 @@ components:
                 "$ref": "#/components/schemas/command-resend"
     command-start:
       name: "command-start"
-      summary: "Who plugs in next may charge."
+      summary: "Authorize the next car that plugs in."
       payload:
         allOf:
           -
@@ -1767,7 +1767,7 @@ components:
                 "$ref": "#/components/schemas/command-start"
     command-stop:
       name: "command-stop"
-      summary: "What charges there ends."
+      summary: "Stop charging at an EVSE."
       payload:
         allOf:
           -
@@ -1778,7 +1778,7 @@ components:
                 "$ref": "#/components/schemas/command-stop"
     command-availability:
       name: "command-availability"
-      summary: "An EVSE is switched off, or on again."
+      summary: "Make an EVSE inoperative or operative."
       payload:
         allOf:
           -
@@ -1800,7 +1800,7 @@ components:
                 "$ref": "#/components/schemas/event-reservation"
     event-receipt:
       name: "event-receipt"
-      summary: "The proof that a trip of this car is confirmed."
+      summary: "The receipt that proves that a trip of this car is confirmed."
       payload:
         allOf:
           -
@@ -1811,7 +1811,7 @@ components:
                 "$ref": "#/components/schemas/event-receipt"
     event-leg-broken:
       name: "event-leg-broken"
-      summary: "An owner could not keep a leg; what is near and free, for request/replace."
+      summary: "A CPO cannot honor a leg. Lists nearby alternatives for request/replace."
       payload:
         allOf:
           -
@@ -1822,7 +1822,7 @@ components:
                 "$ref": "#/components/schemas/event-leg-broken"
     event-plan-advice:
       name: "event-plan-advice"
-      summary: "A reserved stop does not work now; what is near and free instead."
+      summary: "A reserved EVSE is currently not working. Lists nearby alternatives."
       payload:
         allOf:
           -
@@ -1833,7 +1833,7 @@ components:
                 "$ref": "#/components/schemas/event-plan-advice"
     event-price:
       name: "event-price"
-      summary: "What a stop of this car cost."
+      summary: "The price of a session of this car."
       payload:
         allOf:
           -
@@ -1844,7 +1844,7 @@ components:
                 "$ref": "#/components/schemas/event-price"
     node:
       name: "node"
-      summary: "The node's presence and the ledger clock; while offline, devices keep their queues."
+      summary: "The node's presence and the ledger clock. Queue your messages while it is offline."
       payload:
         allOf:
           -

@@ -49,6 +49,16 @@ public sealed class RefusalTests(OneCompany company)
     }
 
     [Theory]
+    [InlineData("limit=500", "Invalid limit '500'. Expected a whole number from 1 to 100.")]
+    [InlineData("limt=5", "Unknown parameter 'limt'. This route accepts limit, before.")]
+    [InlineData("limit=1&limit=2", "limit is repeated. Send it only once.")]
+    public async Task The_detail_names_the_value_and_the_remedy(string query, string detail)
+    {
+        ApiAnswer answer = await company.Client.GetAsync($"/v1/blocks?{query}");
+        Assert.Equal(detail, answer.Body.GetProperty("detail").GetString());
+    }
+
+    [Theory]
     [InlineData("/v1/blocks/999999")]
     [InlineData("/v1/transactions/" + Unknown)]
     [InlineData("/v1/transactions/" + Unknown + "?wait=0s")]

@@ -4,7 +4,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Tests;
 
-/// <summary>Each resource has the fields that docs/http-api.md promises.</summary>
+/// <summary>Each resource has the fields that the OpenAPI document promises.</summary>
 public sealed class ShapeTests(OneCompany company)
 {
     private const string Immutable = "public, max-age=31536000, immutable";

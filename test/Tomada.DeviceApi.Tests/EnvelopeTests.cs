@@ -54,7 +54,7 @@ public class EnvelopeTests
     [InlineData(
         """{"v":1,"id":"0198c2d4-1111-7abc-8def-000000000001","ts":"2026-11-23T14:00:00Z","bs":-1"""
         + ""","seq":2,"body":{}}""",
-        "bs: -1; allowed is 0 to")]
+        "bs: -1; expected 0 to")]
     public void A_malformed_envelope_is_refused_with_the_field(string payload, string named)
     {
         Assert.False(Envelope.TryDecode(Encoding.UTF8.GetBytes(payload), out _, out string? why));
@@ -91,7 +91,7 @@ public class EnvelopeTests
     [InlineData("{}", "from")]
     [InlineData(
         """{"from":"a","to":"b","startSocPermille":1001,"vehicle":{}}""",
-        "startSocPermille: 1001; allowed is 0 to 1000")]
+        "startSocPermille: 1001; expected 0 to 1000")]
     [InlineData(
         """{"from":"a","to":"b","startSocPermille":"full","vehicle":{}}""",
         "body.startSocPermille")]
@@ -104,7 +104,7 @@ public class EnvelopeTests
         Assert.Contains(named, WhyNot<PlanRequest>(body), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("""{"legs":[]}""", "legs: 0 of them; allowed are 1 to 16")]
+    [InlineData("""{"legs":[]}""", "legs: 0 items; expected 1 to 16")]
     [InlineData(
         $$"""{"legs":[{"evse":"x","window":{"from":"{{Early}}","until":"{{Late}}"}"""
         + ""","energyWh":1}]}""",

@@ -47,7 +47,7 @@ public sealed class AwaitedOwnersTests : IDisposable
         (string at, string payload) = await car.NextAsync();
         Assert.Equal(BrokerWorld.Car.DownPrefix + topic, at);
         Assert.Contains(id.ToString(), payload, StringComparison.Ordinal);
-        Assert.Contains("br-aaa has not answered yet", payload, StringComparison.Ordinal);
+        Assert.Contains("br-aaa has not responded yet", payload, StringComparison.Ordinal);
     }
 
     private TripId Propose()

@@ -215,7 +215,7 @@ public class CarRequestTests
         Reply reply = await world.Car.ChargeNowAsync(TripWorld.Evse, 1_000, Stop, connector: 1);
 
         Assert.False(noPlug.Ok);
-        Assert.Contains("has no plug 8", noPlug.Why, StringComparison.Ordinal);
+        Assert.Contains("has no connector 8", noPlug.Why, StringComparison.Ordinal);
         Assert.True(reply.Ok, reply.Why);
         Assert.True(reply.TryRead(out ReserveReply? charged, out _));
         TimeWindow window = Assert.Single(charged.Legs!.Value).Window;

@@ -176,7 +176,7 @@ public sealed class ReplanTests : IAsyncLifetime
             plan, Stop, journey: new JourneyBody(journey, DeviceLimits.ReplansMax));
         Assert.Equal(ReplyCode.Occupied, fourth.Code);
         Assert.Null(ReplanOf(fourth));
-        Assert.Contains("planned anew 3 times", fourth.Why, StringComparison.Ordinal);
+        Assert.Contains("replanned 3 times", fourth.Why, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -191,7 +191,7 @@ public sealed class ReplanTests : IAsyncLifetime
             journey: new JourneyBody(journey with { PriceMax = new Money(1, Currency.Brl) }));
         Assert.Equal(ReplyCode.Occupied, refused.Code);
         Assert.Null(ReplanOf(refused));
-        Assert.Contains("no other plan", refused.Why, StringComparison.Ordinal);
+        Assert.Contains("no alternative plan", refused.Why, StringComparison.Ordinal);
         Assert.Contains("pay up to", refused.Why, StringComparison.Ordinal);
     }
 

@@ -58,7 +58,7 @@ public sealed class WaitMakingTests
 
         Assert.Equal(ReplyCode.Invalid, refusal?.Code);
         Assert.Equal(
-            "body.wait.others: 11 of them; a trip with 16 legs may have 10", refusal?.Why);
+            "body.wait.others: 11 items; the limit for a trip with 16 legs is 10", refusal?.Why);
     }
 
     [Fact]

@@ -84,6 +84,6 @@ public class WaitingTests
         world.Ledger.Submit(new SnoozeTrip(trip.Id, trip.DecideBy));
         Reply expired = await inVain;
         Assert.Equal(ReplyCode.Expired, expired.Code);
-        Assert.Contains("nobody gave up", expired.Why, StringComparison.Ordinal);
+        Assert.Contains("did not become free", expired.Why, StringComparison.Ordinal);
     }
 }

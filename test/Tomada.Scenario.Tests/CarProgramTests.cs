@@ -43,7 +43,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
             ("plan salvador atlantis", "atlantis"),
             ("plan salvador recife --reserve 120", "'120' is not a percentage"),
             ("plan salvador recife --price-max dear", "'dear' is not an amount"),
-            ("plan salvador recife --avoid brasil", "avoidCompanies: 'brasil'; allowed are"),
+            ("plan salvador recife --avoid brasil", "avoidCompanies: 'brasil'; expected"),
             ("reserve 1", "There is no plan"),
             ("reserve --leg a,b", "EVSE,FROM,UNTIL,WH"),
             ("receipt 12", "64"),

@@ -4,33 +4,33 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>What an entry of the log is.</summary>
+/// <summary>The type of a log entry.</summary>
 public enum EntryType
 {
-    /// <summary>A company's transaction, applied or refused.</summary>
+    /// <summary>A company's transaction, applied or rejected.</summary>
     Transaction,
 
-    /// <summary>Effects that the rules alone made: expiry, promotion, silence, cut-off.</summary>
+    /// <summary>An action of the ledger rules, such as an expiry or the end of a period.</summary>
     Rule,
 
-    /// <summary>The end of its block.</summary>
+    /// <summary>The block header, which is the last entry of a block.</summary>
     Seal,
 }
 
-/// <summary>A block in short.</summary>
-/// <param name="Height">From 1.</param>
-/// <param name="Digest">The hash of its seal.</param>
-/// <param name="Time">Ledger time.</param>
-/// <param name="Proposer">Who made the value.</param>
-/// <param name="Ballot">In which it was decided, as this node's certificate has it; 0 is the first
+/// <summary>A summary of a block.</summary>
+/// <param name="Height">The height of the block, starting at 1.</param>
+/// <param name="Digest">The hash of the block header.</param>
+/// <param name="Time">The block time.</param>
+/// <param name="Proposer">The company that proposed the block.</param>
+/// <param name="Ballot">The ballot of this node's certificate for the block. 0 is the first
 /// attempt.</param>
-/// <param name="Entries">Log entries, the seal included.</param>
-/// <param name="Transactions">How many of them.</param>
-/// <param name="Refused">How many of the transactions.</param>
-/// <param name="StateRoot">Root of the state after it.</param>
-/// <param name="TransactionRoot">Root of its transactions.</param>
-/// <param name="Previous">Digest of the block before; of the first, the network's id.</param>
-/// <param name="Signers">Companies of this node's certificate of the block.</param>
+/// <param name="Entries">The number of log entries, including the header.</param>
+/// <param name="Transactions">The number of transactions.</param>
+/// <param name="Refused">The number of rejected transactions.</param>
+/// <param name="StateRoot">The Merkle root of the state after the block.</param>
+/// <param name="TransactionRoot">The Merkle root of the block's transactions.</param>
+/// <param name="Previous">The digest of the previous block, or the network id for block 1.</param>
+/// <param name="Signers">The companies that signed this node's certificate for the block.</param>
 public record BlockSummaryAnswer(
     long Height,
     Digest Digest,
@@ -59,40 +59,40 @@ public sealed record BlockAnswer : BlockSummaryAnswer
     {
     }
 
-    /// <summary>Log index of its first entry.</summary>
+    /// <summary>The log index of its first entry.</summary>
     public required long FirstIndex { get; init; }
 
     /// <summary>Its entries, in order.</summary>
     public required IEnumerable<EntryAnswer> Log { get; init; }
 
-    /// <summary>The seal as decoded from its bytes.</summary>
+    /// <summary>The decoded block header.</summary>
     public required LedgerRecord<Seal> Seal { get; init; }
 }
 
 /// <summary>An entry of the log.</summary>
-/// <param name="Index">Its place in the log, from 0.</param>
-/// <param name="Type">What it is.</param>
-/// <param name="Transaction">Of a TRANSACTION.</param>
-/// <param name="Effects">Of a RULE.</param>
+/// <param name="Index">The log index, starting at 0.</param>
+/// <param name="Type">The type of the entry.</param>
+/// <param name="Transaction">The transaction, if the type is TRANSACTION.</param>
+/// <param name="Effects">The changes that the rules made, if the type is RULE.</param>
 public sealed record EntryAnswer(
     long Index,
     EntryType Type,
     TransactionAnswer? Transaction = null,
     IEnumerable<LedgerRecord<Effect>>? Effects = null);
 
-/// <summary>A transaction that stands in a block.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Height">Of its block.</param>
-/// <param name="Index">Its place in the log.</param>
-/// <param name="Company">Who asked.</param>
-/// <param name="Kind">As ProposeTrip.</param>
-/// <param name="Lane">The company's sequence that it stands in.</param>
-/// <param name="Number">Its place there.</param>
-/// <param name="ValidUntil">No later block takes it.</param>
-/// <param name="Outcome">How it ended.</param>
-/// <param name="Time">Of its block.</param>
-/// <param name="Body">The record of its kind.</param>
-/// <param name="Effects">What it changed; empty when refused.</param>
+/// <summary>A transaction that is included in a block.</summary>
+/// <param name="Id">The transaction id.</param>
+/// <param name="Height">The height of its block.</param>
+/// <param name="Index">Its log index.</param>
+/// <param name="Company">The company that signed it.</param>
+/// <param name="Kind">The kind of transaction, such as ProposeTrip.</param>
+/// <param name="Lane">The company's transaction stream.</param>
+/// <param name="Number">The sequence number in that stream.</param>
+/// <param name="ValidUntil">The latest time at which a block could include it.</param>
+/// <param name="Outcome">Whether it was applied or rejected.</param>
+/// <param name="Time">The time of its block.</param>
+/// <param name="Body">The content, which depends on `kind`.</param>
+/// <param name="Effects">The changes that it made. Empty if it was rejected.</param>
 public sealed record TransactionAnswer(
     TransactionId Id,
     long Height,
@@ -107,20 +107,20 @@ public sealed record TransactionAnswer(
     BodyRecord Body,
     IEnumerable<LedgerRecord<Effect>> Effects);
 
-/// <summary>How a transaction ended.</summary>
-/// <param name="Code">APPLIED, or the kind of refusal.</param>
-/// <param name="Reason">Of a refusal: what and where, in English, as "leg 3: …".</param>
-/// <param name="ReasonCode">The rule that refused it.</param>
-/// <param name="Reasons">The reason as a sentence in each language.</param>
+/// <summary>The outcome of a transaction.</summary>
+/// <param name="Code">APPLIED, or the class of the rejection.</param>
+/// <param name="Reason">The English text of the rejection, as stored in the block.</param>
+/// <param name="ReasonCode">The rule that rejected the transaction.</param>
+/// <param name="Reasons">The text of the rejection in each language.</param>
 public sealed record OutcomeAnswer(
     OutcomeCode Code, string? Reason, ReasonCode? ReasonCode, SentencesAnswer? Reasons);
 
-/// <summary>One sentence in each language.</summary>
+/// <summary>The same sentence in each language.</summary>
 /// <param name="En">English.</param>
 /// <param name="Pt">Portuguese.</param>
 public sealed record SentencesAnswer(string En, string Pt);
 
-/// <summary>It is not there yet: ask again after Retry-After.</summary>
-/// <param name="Id">The transaction that waits for a block.</param>
-/// <param name="State">PENDING.</param>
+/// <summary>The result is not available yet. Retry after Retry-After seconds.</summary>
+/// <param name="Id">The transaction that is waiting for a block.</param>
+/// <param name="State">Always PENDING.</param>
 public sealed record PendingAnswer(TransactionId? Id = null, string State = "PENDING");

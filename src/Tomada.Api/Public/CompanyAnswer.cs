@@ -4,7 +4,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>What a company is to the network.</summary>
+/// <summary>A company's membership status.</summary>
 public enum CompanyStatus
 {
     Member = 0,
@@ -14,26 +14,29 @@ public enum CompanyStatus
     Replaced = PartyStatus.Replaced,
 }
 
-/// <summary>A company that is or was a member.</summary>
-/// <param name="Id">As cc-ppp.</param>
-/// <param name="Name">As it calls itself.</param>
-/// <param name="IdentityKey">Names the company and signs for it.</param>
-/// <param name="VotingKey">Signs its votes.</param>
-/// <param name="TlsKeyHash">Of the key that its node shows other nodes.</param>
-/// <param name="Locations">How many it has that are not retired.</param>
-/// <param name="Evses">How many it has that are not retired.</param>
-/// <param name="Member">False after it left.</param>
-/// <param name="Status">What it is.</param>
-/// <param name="Since">When it left; absent of a member.</param>
-/// <param name="Open">Whether a leg or a balance of it has not come to its end; absent of a
+/// <summary>A current or former member.</summary>
+/// <param name="Id">The company id, in the form cc-ppp.</param>
+/// <param name="Name">The name that the company chose.</param>
+/// <param name="IdentityKey">The public key that identifies the company and signs its
+/// transactions.</param>
+/// <param name="VotingKey">The public key that signs its consensus votes.</param>
+/// <param name="TlsKeyHash">The hash of the TLS key that its node presents to other nodes.</param>
+/// <param name="Locations">The number of its locations that are not retired.</param>
+/// <param name="Evses">The number of its EVSEs that are not retired.</param>
+/// <param name="Member">False if the company has left.</param>
+/// <param name="Status">Its membership status.</param>
+/// <param name="Since">When it left. Absent for a member.</param>
+/// <param name="Open">Whether it still has an unfinished leg or a balance. Absent for a
 /// member.</param>
-/// <param name="LegsAccepted">Its answers as an owner, since genesis.</param>
-/// <param name="LegsRefused">The same.</param>
-/// <param name="LegsCountedFrom">The block that the two counts begin at, while the node makes the
-/// index of its history again.</param>
-/// <param name="Conduct">How it kept its word in the last 30 days of the ledger.</param>
-/// <param name="Page">Where people open its pages, as https://aratu.example: there its node serves
-/// this API too. Absent when it has not said so.</param>
+/// <param name="LegsAccepted">The number of legs that it has accepted as CPO since the
+/// genesis.</param>
+/// <param name="LegsRefused">The number of legs that it has rejected as CPO since the
+/// genesis.</param>
+/// <param name="LegsCountedFrom">The first block that those two counts cover. Present only while
+/// the node rebuilds its history index.</param>
+/// <param name="Conduct">Its reliability in the last 30 days of ledger time.</param>
+/// <param name="Page">The public address of its web apps and of this API, such as
+/// https://aratu.example. Absent if it has not published one.</param>
 public sealed record CompanyAnswer(
     CompanyId Id,
     string Name,
@@ -52,16 +55,16 @@ public sealed record CompanyAnswer(
     ConductAnswer Conduct,
     string? Page);
 
-/// <summary>How a company kept its word, as the ledger counts it.</summary>
-/// <param name="Accepted">Legs at its EVSEs that it accepted.</param>
-/// <param name="Refused">Legs there that it refused.</param>
-/// <param name="Silent">Legs there that it did not answer in time.</param>
-/// <param name="Served">Promised legs there at which a car charged.</param>
-/// <param name="Broken">Promised legs there that it did not keep.</param>
-/// <param name="Trips">Trips of its own drivers that were confirmed.</param>
-/// <param name="Used">Legs of theirs at which they charged.</param>
-/// <param name="Unused">Legs of theirs to which nobody came.</param>
-/// <param name="Emergencies">Trips of theirs that went before all others.</param>
+/// <summary>A company's reliability, as counted by the ledger.</summary>
+/// <param name="Accepted">Legs that it accepted as CPO.</param>
+/// <param name="Refused">Legs that it rejected as CPO.</param>
+/// <param name="Silent">Legs that it did not respond to in time as CPO.</param>
+/// <param name="Served">Confirmed legs at its EVSEs on which a car charged.</param>
+/// <param name="Broken">Confirmed legs at its EVSEs that it failed to honor.</param>
+/// <param name="Trips">Confirmed trips of its own drivers.</param>
+/// <param name="Used">Legs on which its drivers charged.</param>
+/// <param name="Unused">Legs for which its drivers did not show up.</param>
+/// <param name="Emergencies">Trips of its drivers that had emergency priority.</param>
 public sealed record ConductAnswer(
     long Accepted,
     long Refused,
@@ -78,20 +81,21 @@ public sealed record ConductAnswer(
         conduct.Trips, conduct.Used, conduct.Unused, conduct.Emergencies);
 }
 
-/// <summary>A change of the members that has neither taken effect nor ended.</summary>
-/// <param name="Id">The change's id.</param>
+/// <summary>A pending membership change.</summary>
+/// <param name="Id">The proposal id.</param>
 /// <param name="Kind">Admit, Suspend, Remove, Replace, Depart or Rotate.</param>
-/// <param name="Leaving">Who goes; null when nobody does.</param>
-/// <param name="Joining">Who comes; null when nobody does.</param>
-/// <param name="Change">As in its transaction.</param>
-/// <param name="ProposedBy">Who asked first.</param>
-/// <param name="ProposedAt">When.</param>
-/// <param name="Approved">Whether enough stand behind it.</param>
-/// <param name="VotesNeeded">A quorum; 0 when nobody votes on it.</param>
-/// <param name="Votes">Members whose votes count now.</param>
-/// <param name="ReadyNeeded">How many of the members after the change must be ready.</param>
-/// <param name="Ready">Who of them is.</param>
-/// <param name="Awaited">Who of them is not.</param>
+/// <param name="Leaving">The company that leaves, or null.</param>
+/// <param name="Joining">The company that joins, or null.</param>
+/// <param name="Change">The change, as it appears in the transaction.</param>
+/// <param name="ProposedBy">The company that first proposed it.</param>
+/// <param name="ProposedAt">When it was proposed.</param>
+/// <param name="Approved">Whether it has enough votes.</param>
+/// <param name="VotesNeeded">The number of votes that it needs. 0 if it needs no vote.</param>
+/// <param name="Votes">The members whose votes currently count.</param>
+/// <param name="ReadyNeeded">How many members of the new membership must report that they are
+/// ready.</param>
+/// <param name="Ready">The members that are ready.</param>
+/// <param name="Awaited">The members that are not ready yet.</param>
 public sealed record ProposalAnswer(
     Digest Id,
     string Kind,

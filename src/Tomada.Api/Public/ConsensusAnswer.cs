@@ -2,26 +2,25 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>
-/// How the members decide now, as this node sees it: others may see more, or less.
-/// </summary>
-/// <param name="Height">Of the newest block.</param>
-/// <param name="Members">By id.</param>
-/// <param name="Decisions">How long this node's own transactions took.</param>
+/// <summary>The status of consensus as this node observes it. Other nodes may differ.</summary>
+/// <param name="Height">The height of the latest block.</param>
+/// <param name="Members">Each member's participation, ordered by id.</param>
+/// <param name="Decisions">The latency of this node's own transactions.</param>
 public sealed record ConsensusAnswer(
     long Height, IEnumerable<TakingPartAnswer> Members, DecisionsAnswer Decisions);
 
-/// <summary>How a member takes part.</summary>
+/// <summary>A member's participation in consensus.</summary>
 /// <param name="Company">The member.</param>
-/// <param name="Here">Whether this node is connected to its node; true of itself.</param>
-/// <param name="Since">Wall time since which that is so; absent of this node itself, and of one
-/// that it has not reached since it started.</param>
-/// <param name="Blocks">On how many of the newest 100 blocks it was to vote, of those whose votes
-/// this node heard.</param>
-/// <param name="Voted">On how many of them this node heard a vote of it, unchecked.</param>
-/// <param name="NewestVoted">The newest of them; absent when there is none.</param>
-/// <param name="NewestCosigned">The newest block whose head it cosigned together with a quorum;
-/// absent when there is none since this node started.</param>
+/// <param name="Here">Whether this node is connected to the member. Always true for itself.</param>
+/// <param name="Since">The wall clock time at which `here` last changed. Absent for this node and
+/// for a member that it has not reached since it started.</param>
+/// <param name="Blocks">How many of the latest 100 blocks the member was eligible to vote on,
+/// counting only blocks for which this node received votes.</param>
+/// <param name="Voted">For how many of those blocks this node received the member's vote. The votes
+/// are not verified.</param>
+/// <param name="NewestVoted">The latest block that it voted on. Absent if there is none.</param>
+/// <param name="NewestCosigned">The latest block whose checkpoint it cosigned as part of a quorum.
+/// Absent if there is none since this node started.</param>
 public sealed record TakingPartAnswer(
     CompanyId Company,
     bool Here,
@@ -32,22 +31,20 @@ public sealed record TakingPartAnswer(
     long? NewestCosigned);
 
 /// <summary>
-/// How long this node's own transactions took lately, from their submission until it knew their
-/// end.
+/// The recent latency of this node's own transactions, from submission to outcome.
 /// </summary>
-/// <param name="Minutes">Of wall time that count, the one that runs included.</param>
-/// <param name="Count">How many ended.</param>
-/// <param name="P50Ms">Half of them took so long at the most; absent when there is none.</param>
-/// <param name="P95Ms">95 of 100 did.</param>
-/// <param name="P99Ms">99 of 100 did.</param>
-/// <param name="Took">By length, the shortest first; lengths that did not occur are left
-/// out.</param>
+/// <param name="Minutes">The minutes of wall time covered, including the current one.</param>
+/// <param name="Count">The number of completed transactions.</param>
+/// <param name="P50Ms">The median latency, in ms. Absent if `count` is 0.</param>
+/// <param name="P95Ms">The 95th percentile, in ms.</param>
+/// <param name="P99Ms">The 99th percentile, in ms.</param>
+/// <param name="Took">A histogram, fastest bucket first. Empty buckets are omitted.</param>
 public sealed record DecisionsAnswer(
     int Minutes, int Count, int? P50Ms, int? P95Ms, int? P99Ms, IEnumerable<TookAnswer> Took);
 
-/// <summary>Transactions that took about as long.</summary>
-/// <param name="OverMs">They took longer than this.</param>
-/// <param name="UpToMs">And no longer than this; the last length, 80 s, has all that took longer as
-/// well.</param>
-/// <param name="Count">How many.</param>
+/// <summary>A bucket of the latency histogram.</summary>
+/// <param name="OverMs">The exclusive lower bound, in ms.</param>
+/// <param name="UpToMs">The inclusive upper bound, in ms. The last bucket, 80 s, also counts slower
+/// transactions.</param>
+/// <param name="Count">The number of transactions.</param>
 public sealed record TookAnswer(int OverMs, int UpToMs, int Count);

@@ -3,43 +3,43 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>By whose word an EVSE's status is what it is, or why it is unknown.</summary>
+/// <summary>The source of an EVSE's status, or the reason why it is UNKNOWN.</summary>
 public enum EvseStatusSource
 {
-    /// <summary>Unknown: nobody ever said, or its owner is a member no more.</summary>
+    /// <summary>Unknown: no status was ever reported, or the CPO has left.</summary>
     Nobody = 1,
 
-    /// <summary>Its station shows it.</summary>
+    /// <summary>The charging station reported the status.</summary>
     Station,
 
-    /// <summary>Unknown: its station said goodbye.</summary>
+    /// <summary>Unknown: the charging station disconnected.</summary>
     Offline,
 
-    /// <summary>Unknown: its station or its owner is silent.</summary>
+    /// <summary>Unknown: the charging station or the CPO has stopped reporting.</summary>
     Silence,
 
-    /// <summary>Unknown: its station's word was too old.</summary>
+    /// <summary>Unknown: the station's last status has expired.</summary>
     Expired,
 
-    /// <summary>Its owner says it, by the ledger or lately.</summary>
+    /// <summary>The CPO reported it, on the ledger or in a recent forecast.</summary>
     Owner,
 
-    /// <summary>A booked window has come.</summary>
+    /// <summary>A reservation's lead time or window has begun.</summary>
     Booking,
 
-    /// <summary>A session runs.</summary>
+    /// <summary>A session is active.</summary>
     Session,
 }
 
-/// <summary>A site: the public fields of an OCPI Location.</summary>
-/// <param name="Id">company/name.</param>
-/// <param name="Company">Whose it is.</param>
-/// <param name="Name">For drivers.</param>
+/// <summary>A location, with the public fields of an OCPI Location.</summary>
+/// <param name="Id">The location id, in the form company/name.</param>
+/// <param name="Company">The CPO.</param>
+/// <param name="Name">The name shown to drivers.</param>
 /// <param name="Address">Street and number.</param>
 /// <param name="City">The city.</param>
-/// <param name="Coordinates">Where it is.</param>
-/// <param name="TimeZone">IANA name.</param>
-/// <param name="Evses">What charges there.</param>
+/// <param name="Coordinates">The position.</param>
+/// <param name="TimeZone">The IANA time zone.</param>
+/// <param name="Evses">The EVSEs at the location.</param>
 public sealed record LocationAnswer(
     LocationId Id,
     CompanyId Company,
@@ -55,14 +55,14 @@ public sealed record LocationAnswer(
 /// <param name="Longitude">Decimal degrees as text.</param>
 public sealed record CoordinatesAnswer(string Latitude, string Longitude);
 
-/// <summary>OCPI EVSE: it charges one car at a time.</summary>
-/// <param name="Id">company/name.</param>
-/// <param name="Status">OCPI's, true at this moment, or UNKNOWN.</param>
-/// <param name="StatusSource">By whose word; of UNKNOWN, why.</param>
-/// <param name="StatusValidUntil">Ledger time from which it holds no more by itself; whoever shows
-/// it later shows UNKNOWN. Absent while only another entry can end it.</param>
-/// <param name="StationKey">Signs what its station says of sessions.</param>
-/// <param name="Connectors">Its plugs.</param>
+/// <summary>An OCPI EVSE, which charges one car at a time.</summary>
+/// <param name="Id">The EVSE id, in the form company/name.</param>
+/// <param name="Status">The current OCPI status, or UNKNOWN.</param>
+/// <param name="StatusSource">The source of the status, or the reason why it is UNKNOWN.</param>
+/// <param name="StatusValidUntil">The ledger time at which the status expires. Display UNKNOWN
+/// after it. Absent if only a new log entry can change the status.</param>
+/// <param name="StationKey">The public key with which the charging station signs sessions.</param>
+/// <param name="Connectors">The connectors.</param>
 public sealed record EvseAnswer(
     EvseId Id,
     string Status,
@@ -72,24 +72,24 @@ public sealed record EvseAnswer(
     IEnumerable<ConnectorAnswer> Connectors);
 
 /// <summary>OCPI Connector.</summary>
-/// <param name="Id">Its number.</param>
+/// <param name="Id">The connector number.</param>
 /// <param name="Standard">OCPI ConnectorType.</param>
 /// <param name="PowerType">OCPI PowerType.</param>
-/// <param name="MaxPowerW">In W.</param>
-/// <param name="Tariff">company/name of its price list.</param>
+/// <param name="MaxPowerW">The maximum power, in W.</param>
+/// <param name="Tariff">The tariff id, in the form company/name.</param>
 public sealed record ConnectorAnswer(
     string Id, string Standard, string PowerType, int MaxPowerW, TariffId Tariff);
 
 /// <summary>
-/// OCPI Tariff in force. A simple one has `elements`; one with restrictions, limits or taxes has
-/// `ocpi` instead.
+/// A current OCPI Tariff. A simple tariff has `elements`. A tariff with restrictions, price limits
+/// or taxes has `ocpi` instead.
 /// </summary>
-/// <param name="Id">company/name.</param>
-/// <param name="Company">Whose it is.</param>
-/// <param name="Hash">What a leg pins.</param>
-/// <param name="Currency">ISO 4217.</param>
-/// <param name="Elements">Prices that hold at any time.</param>
-/// <param name="Ocpi">The whole tariff as the ledger has it.</param>
+/// <param name="Id">The tariff id, in the form company/name.</param>
+/// <param name="Company">The CPO.</param>
+/// <param name="Hash">The hash by which a leg pins this version of the tariff.</param>
+/// <param name="Currency">The ISO 4217 currency code.</param>
+/// <param name="Elements">Prices that apply at all times.</param>
+/// <param name="Ocpi">The complete tariff, as stored on the ledger.</param>
 public sealed record TariffAnswer(
     TariffId Id,
     CompanyId Company,
@@ -99,13 +99,13 @@ public sealed record TariffAnswer(
     LedgerRecord<OcpiTariff>? Ocpi);
 
 /// <summary>Prices that apply together.</summary>
-/// <param name="PriceComponents">Each of another kind.</param>
+/// <param name="PriceComponents">At most one component of each type.</param>
 public sealed record TariffElementAnswer(IEnumerable<PriceComponentAnswer> PriceComponents);
 
 /// <summary>OCPI PriceComponent.</summary>
-/// <param name="Type">What is priced.</param>
-/// <param name="Price">In units of the currency, per kWh, hour or session.</param>
-/// <param name="PriceMicros">The same in millionths.</param>
-/// <param name="StepSize">What is billed at once, in Wh or s.</param>
+/// <param name="Type">The dimension that is priced.</param>
+/// <param name="Price">The price per kWh, hour or session, in major units of the currency.</param>
+/// <param name="PriceMicros">The same price in millionths of the currency.</param>
+/// <param name="StepSize">The billing increment, in Wh or seconds.</param>
 public sealed record PriceComponentAnswer(
     TariffDimension Type, decimal Price, long PriceMicros, int StepSize);

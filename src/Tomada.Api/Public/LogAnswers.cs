@@ -5,9 +5,9 @@ using Tomada.Transparency;
 
 namespace Tomada.Api.Public;
 
-/// <summary>That the log of one size begins that of another (RFC 9162, 2.1.4).</summary>
-/// <param name="From">Entries of the older log.</param>
-/// <param name="To">Entries of the newer one.</param>
+/// <summary>A proof that an older log is a prefix of a newer one (RFC 9162, 2.1.4).</summary>
+/// <param name="From">The size of the older log.</param>
+/// <param name="To">The size of the newer log.</param>
 /// <param name="FromRoot">Root of the older log.</param>
 /// <param name="ToRoot">Root of the newer one.</param>
 /// <param name="Hashes">The proof.</param>
@@ -15,27 +15,28 @@ public sealed record ConsistencyAnswer(
     long From, long To, Digest FromRoot, Digest ToRoot, IEnumerable<Digest> Hashes);
 
 /// <summary>
-/// What the state after a block has at a path, or that it has nothing there, with a proof that
-/// verifies offline.
+/// A state record after a block, or its absence, with a proof that can be verified offline.
 /// </summary>
-/// <param name="Height">Of the block.</param>
-/// <param name="Path">As asked for.</param>
-/// <param name="Block">The block's digest: the hash of `seal`.</param>
-/// <param name="Time">Of the block.</param>
-/// <param name="StateRoot">From the seal.</param>
-/// <param name="SealIndex">The seal's place in the log.</param>
-/// <param name="Present">Whether there is a row.</param>
-/// <param name="ValueHash">Hash of `value`; null when there is no row.</param>
-/// <param name="Value">The row's canonical bytes in hexadecimal; null when there is none.</param>
-/// <param name="Row">The same for people, when it was asked for by table; else null.</param>
-/// <param name="Siblings">Hashes beside the way down from the root.</param>
-/// <param name="End">The leaf where that way ends; null when it ends at none.</param>
-/// <param name="Seal">The block's last entry, in hexadecimal.</param>
-/// <param name="Certificate">Where the proof is that the block was decided.</param>
-/// <param name="Bytes">All of it as one StateAnswer in canonical CBOR (spec/encoding.md, State
+/// <param name="Height">The height of the block.</param>
+/// <param name="Path">The record's path in the state tree.</param>
+/// <param name="Block">The block's digest, which is the hash of `seal`.</param>
+/// <param name="Time">The block time.</param>
+/// <param name="StateRoot">The state root in the block header.</param>
+/// <param name="SealIndex">The log index of the block header.</param>
+/// <param name="Present">Whether the record exists.</param>
+/// <param name="ValueHash">The hash of `value`. Null if the record does not exist.</param>
+/// <param name="Value">The record's canonical bytes, in hexadecimal. Null if it does not
+/// exist.</param>
+/// <param name="Row">The record as JSON. Null unless you requested it by table and key.</param>
+/// <param name="Siblings">The sibling hashes along the path from the root.</param>
+/// <param name="End">The leaf at the end of that path. Null if the path ends at no leaf.</param>
+/// <param name="Seal">The block header, in hexadecimal.</param>
+/// <param name="Certificate">The URL path of the block's certificate.</param>
+/// <param name="Bytes">The whole proof as a StateAnswer in canonical CBOR (spec/encoding.md, State
 /// tree), in hexadecimal.</param>
-/// <param name="Receipt">`bytes` and the tlog-proof of `seal`, as one StateReceipt: with a policy
-/// it needs nothing else. Null while no head above the block has a quorum.</param>
+/// <param name="Receipt">A StateReceipt, which combines `bytes` with a receipt for `seal`.
+/// Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the
+/// block.</param>
 public sealed record StateRowAnswer(
     long Height,
     Digest Path,
@@ -55,24 +56,25 @@ public sealed record StateRowAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt);
 
 /// <summary>
-/// A member proven to have contradicted itself. One is a file to keep: check both signatures
-/// (Ed25519) in `first` and `second` over the two `signedBytes`; no node is needed for it.
+/// Proof that a member signed two conflicting messages. To verify it offline, check the Ed25519
+/// signatures in `first` and `second` against the two `signedBytes`.
 /// </summary>
 /// <param name="Id">company.kind.height.ballot, with the kind as a number from 1.</param>
-/// <param name="Guilty">The member.</param>
-/// <param name="Kind">What it did.</param>
-/// <param name="Height">Of the votes; of two heads, the entries of the smaller one.</param>
-/// <param name="Ballot">Of the votes; of two heads, 0.</param>
-/// <param name="VotingKey">Signed the votes; the ledger names it for that height.</param>
-/// <param name="IdentityKey">Signed the heads.</param>
-/// <param name="ReportedBy">Who brought it to the ledger.</param>
-/// <param name="At">Block time.</param>
-/// <param name="Evidence">Two votes, or two heads of the log. Of heads, `proof` leads from `meant`
-/// to `second` (RFC 9162, 2.1.4): the log of `second` has `meant` where `first` has another
-/// root.</param>
+/// <param name="Guilty">The member that signed both messages.</param>
+/// <param name="Kind">The kind of conflict.</param>
+/// <param name="Height">The height of the votes. For two checkpoints, the size of the smaller
+/// log.</param>
+/// <param name="Ballot">The ballot of the votes. 0 for two checkpoints.</param>
+/// <param name="VotingKey">The key that signed the votes, as registered for that height.</param>
+/// <param name="IdentityKey">The key that signed the checkpoints.</param>
+/// <param name="ReportedBy">The company that submitted the evidence.</param>
+/// <param name="At">The block time at which it was submitted.</param>
+/// <param name="Evidence">The two votes or the two checkpoints. For checkpoints, `proof` shows that
+/// the log of `second` has the root `meant` at the size where `first` has a different root (RFC
+/// 9162, 2.1.4).</param>
 /// <param name="Bytes">The evidence in canonical CBOR (spec/encoding.md, Votes), in
 /// hexadecimal.</param>
-/// <param name="SignedBytes">What the two signatures are over, in hexadecimal.</param>
+/// <param name="SignedBytes">The two signed messages, in hexadecimal.</param>
 public sealed record EvidenceAnswer(
     string Id,
     CompanyId Guilty,
@@ -87,15 +89,15 @@ public sealed record EvidenceAnswer(
     string Bytes,
     string[] SignedBytes);
 
-/// <summary>What an export of the same part of the log must hold.</summary>
-/// <param name="Dataset">transactions.</param>
-/// <param name="Origin">The log's.</param>
-/// <param name="From">First log index.</param>
-/// <param name="To">Log index after the last.</param>
-/// <param name="Rows">Transactions.</param>
-/// <param name="Applied">Those not refused.</param>
-/// <param name="CdrEnergyWh">Of the CDRs that these transactions issued.</param>
-/// <param name="CdrTotals">The same CDRs, by currency.</param>
+/// <summary>The totals that an export of the same range of the log must match.</summary>
+/// <param name="Dataset">Always "transactions".</param>
+/// <param name="Origin">The name of the log.</param>
+/// <param name="From">The first log index of the range.</param>
+/// <param name="To">The log index after the end of the range.</param>
+/// <param name="Rows">The number of transactions.</param>
+/// <param name="Applied">The number of transactions that were not rejected.</param>
+/// <param name="CdrEnergyWh">The energy of the CDRs that these transactions issued, in Wh.</param>
+/// <param name="CdrTotals">The total of those CDRs in each currency.</param>
 /// <param name="Root">RFC 6962 root of the log's first `to` entries.</param>
 public sealed record ExportManifestAnswer(
     string Dataset,
@@ -108,22 +110,22 @@ public sealed record ExportManifestAnswer(
     IEnumerable<SumAnswer> CdrTotals,
     Digest Root);
 
-/// <summary>A sum that may be larger than any amount on the ledger.</summary>
+/// <summary>A total, which may exceed the ledger's limit for one amount.</summary>
 /// <param name="Amount">Minor units.</param>
 /// <param name="Currency">ISO 4217.</param>
 public sealed record SumAnswer(Int128 Amount, Currency Currency);
 
-/// <summary>A sign of life of the event stream.</summary>
-/// <param name="TreeSize">Entries of the log that this node has applied.</param>
+/// <summary>A heartbeat of the event stream.</summary>
+/// <param name="TreeSize">The number of log entries that this node has applied.</param>
 /// <param name="Now">Ledger time.</param>
 public sealed record AliveAnswer(long TreeSize, Timestamp Now);
 
-/// <summary>A request that is not answered as asked (RFC 9457).</summary>
-/// <param name="Type">urn:tomada:problem: and a stable name.</param>
-/// <param name="Title">The status in words.</param>
+/// <summary>An error (RFC 9457).</summary>
+/// <param name="Type">urn:tomada:problem: followed by a stable name.</param>
+/// <param name="Title">The HTTP reason phrase.</param>
 /// <param name="Status">HTTP status.</param>
-/// <param name="Detail">One sentence for a person.</param>
-/// <param name="Field">The wrong parameter.</param>
-/// <param name="Allowed">What it may be.</param>
+/// <param name="Detail">An explanation for people. It may change between releases.</param>
+/// <param name="Field">The name of the invalid parameter.</param>
+/// <param name="Allowed">A description of its valid values.</param>
 public sealed record ProblemAnswer(
     string Type, string Title, int Status, string Detail, string? Field, string? Allowed);

@@ -2,24 +2,26 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>The network, and how much it withstands.</summary>
-/// <param name="Id">Digest of the genesis.</param>
+/// <summary>The network and its fault tolerance.</summary>
+/// <param name="Id">The network id, which is the hash of the genesis.</param>
 /// <param name="Name">The network's name.</param>
-/// <param name="ProtocolVersion">Of the protocol between nodes.</param>
-/// <param name="Height">Of the last applied block.</param>
-/// <param name="TreeSize">Entries of the log.</param>
+/// <param name="ProtocolVersion">The version of the protocol between nodes.</param>
+/// <param name="Height">The height of the latest applied block.</param>
+/// <param name="TreeSize">The number of log entries.</param>
 /// <param name="Members">Company ids, in order.</param>
-/// <param name="N">Members.</param>
-/// <param name="F">Liars tolerated.</param>
-/// <param name="Q">Votes that decide.</param>
-/// <param name="CrashesSurvived">n − q: members that may be down while blocks are still
-/// decided.</param>
-/// <param name="LiarsToFork">2q − n: liars needed before two blocks of one height can be
-/// decided.</param>
+/// <param name="N">The number of members.</param>
+/// <param name="F">The number of Byzantine members that the network tolerates.</param>
+/// <param name="Q">The quorum, which is the number of votes that decide a block.</param>
+/// <param name="CrashesSurvived">How many members can be down while blocks are still decided (n −
+/// q).</param>
+/// <param name="LiarsToFork">How many Byzantine members it takes to decide two blocks at one height
+/// (2q − n).</param>
 /// <param name="Clock">The ledger's clock.</param>
-/// <param name="Self">The company whose node answers.</param>
-/// <param name="Checkpoint">The newest checkpoint, a signed note; absent before the first.</param>
-/// <param name="BlocksFrom">The first block that this node keeps; 1 when it keeps all.</param>
+/// <param name="Self">The company whose node sent this response.</param>
+/// <param name="Checkpoint">The latest checkpoint, as a signed note. Absent until the first one
+/// exists.</param>
+/// <param name="BlocksFrom">The oldest block that this node keeps. 1 if it has not pruned
+/// any.</param>
 public sealed record NetworkAnswer(
     Digest Id,
     string Name,
@@ -38,12 +40,12 @@ public sealed record NetworkAnswer(
     long BlocksFrom);
 
 /// <summary>The ledger's clock.</summary>
-/// <param name="Now">Ledger time at this answer.</param>
-/// <param name="Factor">Its speed against wall time, 1 or more.</param>
-/// <param name="Simulated">Whether the genesis says so.</param>
+/// <param name="Now">The ledger time of this response.</param>
+/// <param name="Factor">The speed of the ledger clock relative to wall time. At least 1.</param>
+/// <param name="Simulated">Whether the genesis allows a factor above 1.</param>
 public sealed record ClockAnswer(Timestamp Now, int Factor, bool Simulated);
 
-/// <summary>How the node is.</summary>
-/// <param name="Status">UP as long as the process answers; READY once it has read its whole
+/// <summary>The health of the node.</summary>
+/// <param name="Status">UP if the process is running. READY once the node has read its whole
 /// chain.</param>
 public sealed record StatusAnswer(string Status);

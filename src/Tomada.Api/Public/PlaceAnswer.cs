@@ -1,9 +1,9 @@
 namespace Tomada.Api.Public;
 
-/// <summary>A place of the company's road map.</summary>
-/// <param name="Id">As plan requests name it.</param>
-/// <param name="Name">For people.</param>
-/// <param name="State">Two letters; absent where the map does not say it.</param>
-/// <param name="Coordinates">Where it is.</param>
+/// <summary>A place on the company's road map.</summary>
+/// <param name="Id">The id to use in plan requests.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="State">The two-letter state code. Absent if the map has none.</param>
+/// <param name="Coordinates">The position.</param>
 public sealed record PlaceAnswer(
     string Id, string Name, string? State, CoordinatesAnswer Coordinates);

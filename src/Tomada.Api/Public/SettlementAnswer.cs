@@ -3,20 +3,20 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>A settlement period: what companies owe each other for it.</summary>
-/// <param name="Period">Its name, unique on the ledger: its number.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Currency">The first of its currencies; empty when there are none.</param>
-/// <param name="Currencies">Those of its positions.</param>
-/// <param name="From">Block time at which it opened.</param>
-/// <param name="Until">Block time of its cut-off; absent while it is open.</param>
-/// <param name="Positions">Positive when the company receives; they sum to zero in each
-/// currency.</param>
-/// <param name="Payments">The fewest that settle the positions.</param>
-/// <param name="Transaction">The ClosePeriod.</param>
-/// <param name="Debts">Who owed whom before netting, by debtor, creditor and currency. Absent in
-/// lists, until the period is netted, and where this node cannot make exactly its positions of
-/// them.</param>
+/// <summary>A settlement period and the amounts that companies owe for it.</summary>
+/// <param name="Period">The period number, as text.</param>
+/// <param name="State">The state of the period.</param>
+/// <param name="Currency">The first of `currencies`. Empty if there are none.</param>
+/// <param name="Currencies">The currencies of its positions.</param>
+/// <param name="From">The block time at which it opened.</param>
+/// <param name="Until">The block time at which it was cut off. Absent while it is open.</param>
+/// <param name="Positions">Each company's net position. A positive amount is received. The
+/// positions sum to zero in each currency.</param>
+/// <param name="Payments">The payments that settle the positions.</param>
+/// <param name="Transaction">The ClosePeriod transaction, if a member closed the period.</param>
+/// <param name="Debts">The debts before netting, by debtor, creditor and currency. Absent in lists,
+/// before the period is netted, and if the debts that this node computed do not add up to the
+/// positions.</param>
 public sealed record SettlementAnswer(
     string Period,
     PeriodState State,
@@ -29,18 +29,18 @@ public sealed record SettlementAnswer(
     TransactionId? Transaction,
     IEnumerable<DebtAnswer>? Debts);
 
-/// <summary>All that one company owed another in a period, in one currency.</summary>
+/// <summary>The total that one company owed another in one period and currency.</summary>
 /// <param name="From">The debtor.</param>
 /// <param name="To">The creditor.</param>
-/// <param name="Amount">Bills, penalties, fees and credits; above zero.</param>
+/// <param name="Amount">The sum of CDRs, penalties, fees and credits. Always positive.</param>
 public sealed record DebtAnswer(CompanyId From, CompanyId To, Money Amount);
 
-/// <summary>A payment between two companies; the money itself moves outside.</summary>
-/// <param name="Number">From 1.</param>
-/// <param name="From">Who pays.</param>
-/// <param name="To">Who is paid.</param>
-/// <param name="Amount">How much.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Reference">Digest of the payment's own reference.</param>
+/// <summary>A payment between two companies. The money is transferred outside Tomada.</summary>
+/// <param name="Number">The payment's number in its period, starting at 1.</param>
+/// <param name="From">The payer.</param>
+/// <param name="To">The payee.</param>
+/// <param name="Amount">The amount to pay.</param>
+/// <param name="State">The state of the payment.</param>
+/// <param name="Reference">The hash of the payment reference.</param>
 public sealed record PaymentAnswer(
     int Number, CompanyId From, CompanyId To, Money Amount, PaymentState State, Digest? Reference);

@@ -2,24 +2,26 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>What happened on the network's last days.</summary>
-/// <param name="Days">The oldest first; a day on which nothing happened is missing.</param>
-/// <param name="Uptime">Each company that has offered an EVSE, by id.</param>
-/// <param name="CountedFrom">The block from which on this node has counted; absent when it has
-/// counted all.</param>
-/// <param name="TreeSize">Entries of the log.</param>
+/// <summary>Daily statistics of the network.</summary>
+/// <param name="Days">The days, oldest first. Days without activity are omitted.</param>
+/// <param name="Uptime">The uptime of each company that has offered an EVSE, ordered by id.</param>
+/// <param name="CountedFrom">The first block that this node counted. Absent if it counted all
+/// blocks.</param>
+/// <param name="TreeSize">The number of log entries.</param>
 public sealed record StatisticsAnswer(
     DayAnswer[] Days, UptimeAnswer[] Uptime, long? CountedFrom, long TreeSize);
 
 /// <summary>A day of 24 hours in UTC, by the ledger clock.</summary>
-/// <param name="Day">Its beginning.</param>
-/// <param name="TripsConfirmed">Trips that became binding on all legs.</param>
-/// <param name="TripsExpired">Trips whose owners did not answer in time.</param>
-/// <param name="TripsServed">Trips that got from the waiting list what they waited for.</param>
-/// <param name="LegsUnused">Reservations to which nobody came.</param>
-/// <param name="Paid">What periods that closed on it left to pay after netting.</param>
-/// <param name="Netting">What netting saved in these periods, in each currency.</param>
-/// <param name="Companies">By id; who did nothing is missing.</param>
+/// <param name="Day">The start of the day.</param>
+/// <param name="TripsConfirmed">Trips that were confirmed.</param>
+/// <param name="TripsExpired">Trips that expired because a CPO did not respond in time.</param>
+/// <param name="TripsServed">Trips that were served from the waiting list.</param>
+/// <param name="LegsUnused">Reservations for which the driver did not show up.</param>
+/// <param name="Paid">The amounts left to pay after netting, for periods that closed on this
+/// day.</param>
+/// <param name="Netting">The effect of netting on those periods, in each currency.</param>
+/// <param name="Companies">The totals of each company, ordered by id. Inactive companies are
+/// omitted.</param>
 public sealed record DayAnswer(
     Timestamp Day,
     long TripsConfirmed,
@@ -30,27 +32,28 @@ public sealed record DayAnswer(
     NettingAnswer[] Netting,
     CompanyDayAnswer[] Companies);
 
-/// <summary>What companies owed one another before and after netting.</summary>
-/// <param name="Owed">Before: all debts together.</param>
-/// <param name="Debts">How many.</param>
-/// <param name="Paid">After: what was left to pay.</param>
-/// <param name="Payments">By how many payments.</param>
+/// <summary>The amounts that companies owed each other before and after netting.</summary>
+/// <param name="Owed">The total of all debts before netting.</param>
+/// <param name="Debts">The number of those debts.</param>
+/// <param name="Paid">The total left to pay after netting.</param>
+/// <param name="Payments">The number of payments after netting.</param>
 public sealed record NettingAnswer(Money Owed, long Debts, Money Paid, long Payments);
 
-/// <summary>What a company's stations and drivers did on a day.</summary>
-/// <param name="Company">Who.</param>
-/// <param name="Sessions">Charges that ended at its stations.</param>
-/// <param name="EnergyWh">Delivered there.</param>
-/// <param name="ChargingMs">For how long, in milliseconds.</param>
-/// <param name="RoamingSessions">Of the sessions, those of other companies' drivers.</param>
-/// <param name="RoamingEnergyWh">Delivered to them.</param>
-/// <param name="Revenue">What all of them cost.</param>
-/// <param name="RoamingRevenue">What other companies owe of it.</param>
-/// <param name="TripsAsked">Trips that it asked for, for its drivers.</param>
-/// <param name="TripsRefused">Of them, those that the rules refused, by cause.</param>
-/// <param name="TripsWaited">Of them, those that went on the waiting list.</param>
-/// <param name="LegsRefused">Reservations that it refused at its own stations, by cause.</param>
-/// <param name="LegsBroken">Reservations that it could not keep.</param>
+/// <summary>One company's totals for a day.</summary>
+/// <param name="Company">The company id.</param>
+/// <param name="Sessions">Sessions that ended at its charging stations.</param>
+/// <param name="EnergyWh">The energy of those sessions, in Wh.</param>
+/// <param name="ChargingMs">The duration of those sessions, in ms.</param>
+/// <param name="RoamingSessions">How many of those sessions were by other companies'
+/// drivers.</param>
+/// <param name="RoamingEnergyWh">The energy of the roaming sessions, in Wh.</param>
+/// <param name="Revenue">The price of all sessions.</param>
+/// <param name="RoamingRevenue">The part of the revenue that other companies owe.</param>
+/// <param name="TripsAsked">Trips that it proposed for its drivers.</param>
+/// <param name="TripsRefused">How many of those trips the rules rejected, by cause.</param>
+/// <param name="TripsWaited">How many of those trips joined the waiting list.</param>
+/// <param name="LegsRefused">Reservations that it rejected as CPO, by cause.</param>
+/// <param name="LegsBroken">Reservations that it failed to honor as CPO.</param>
 public sealed record CompanyDayAnswer(
     CompanyId Company,
     long Sessions,
@@ -66,20 +69,19 @@ public sealed record CompanyDayAnswer(
     CauseAnswer[] LegsRefused,
     long LegsBroken);
 
-/// <summary>How often something happened for one cause.</summary>
-/// <param name="Cause">As the ledger names it.</param>
-/// <param name="Count">How often.</param>
+/// <summary>A count for one cause.</summary>
+/// <param name="Cause">The ledger's name for the cause.</param>
+/// <param name="Count">The number of occurrences.</param>
 public sealed record CauseAnswer(string Cause, long Count);
 
 /// <summary>
-/// How much of the last 365 days a company's EVSEs were up (23 CFR 680.116): the time in which its
-/// owner said that one is out of order or switched off counts as an outage, and none is excused.
+/// The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). All time that the CPO
+/// published as out of order or inoperative counts as an outage.
 /// </summary>
-/// <param name="Company">Who.</param>
-/// <param name="Evses">EVSEs that were offered in that time.</param>
-/// <param name="OfferedMs">Time since each was first offered, all together, in
-/// milliseconds.</param>
-/// <param name="OutageMs">Of it, the outages.</param>
-/// <param name="BelowTarget">EVSEs that were up for less than 97 % of their time.</param>
+/// <param name="Company">The CPO.</param>
+/// <param name="Evses">The number of EVSEs that were offered in that time.</param>
+/// <param name="OfferedMs">The total time that they were offered, in ms.</param>
+/// <param name="OutageMs">The total outage time, in ms.</param>
+/// <param name="BelowTarget">The number of EVSEs with less than 97 % uptime.</param>
 public sealed record UptimeAnswer(
     CompanyId Company, int Evses, long OfferedMs, long OutageMs, int BelowTarget);

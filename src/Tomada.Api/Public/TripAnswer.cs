@@ -4,16 +4,16 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>A trip: what one transaction asked for, all or none.</summary>
-/// <param name="Id">The digits of its ProposeTrip.</param>
-/// <param name="Home">The company whose driver travels.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="ProposedAt">Block time.</param>
-/// <param name="DecideBy">From this block time on it expires undecided; absent of a trip that was
-/// never held.</param>
-/// <param name="Reason">Why it was refused.</param>
-/// <param name="Legs">In driving order; of a refused trip as they were asked for.</param>
-/// <param name="Transaction">Its ProposeTrip.</param>
+/// <summary>A trip, whose legs are reserved all together or not at all.</summary>
+/// <param name="Id">The trip id, which is the id of its ProposeTrip transaction.</param>
+/// <param name="Home">The driver's eMSP.</param>
+/// <param name="State">The state of the trip.</param>
+/// <param name="ProposedAt">The block time of the proposal.</param>
+/// <param name="DecideBy">The block time at which the trip expires if it is still undecided. Absent
+/// if it was never held.</param>
+/// <param name="Reason">The reason for a rejection.</param>
+/// <param name="Legs">The legs in driving order. For a rejected trip, the requested legs.</param>
+/// <param name="Transaction">The ProposeTrip transaction.</param>
 public sealed record TripAnswer(
     TripId Id,
     CompanyId Home,
@@ -24,23 +24,22 @@ public sealed record TripAnswer(
     IEnumerable<LegAnswer> Legs,
     TripId Transaction);
 
-/// <summary>One stop of a trip.</summary>
-/// <param name="Number">From 1.</param>
-/// <param name="Evse">company/name.</param>
-/// <param name="Owner">The company whose EVSE it is.</param>
-/// <param name="Location">The EVSE's site.</param>
-/// <param name="Window">When the EVSE is the car's.</param>
-/// <param name="EnergyWh">As asked for.</param>
-/// <param name="PriceCap">The most that it may cost.</param>
-/// <param name="EstimatedPrice">What the asked energy would cost over the whole window by the
+/// <summary>One charging stop of a trip.</summary>
+/// <param name="Number">The leg number, starting at 1.</param>
+/// <param name="Evse">The EVSE id, in the form company/name.</param>
+/// <param name="Owner">The CPO.</param>
+/// <param name="Location">The EVSE's location.</param>
+/// <param name="Window">The reservation window.</param>
+/// <param name="EnergyWh">The requested energy, in Wh.</param>
+/// <param name="PriceCap">The most that the leg can cost within its window.</param>
+/// <param name="EstimatedPrice">The price of the requested energy over the whole window, at the
 /// pinned tariff.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Transactions">What concerns this leg, in log order: its answer, its session, its
-/// end.</param>
-/// <param name="Session">Its newest session.</param>
-/// <param name="Cdr">What that session cost.</param>
-/// <param name="ReplacedBy">The trip that was confirmed in its place, also of a leg that broke or
-/// was given up. Edition 1 does not say it.</param>
+/// <param name="State">The state of the leg.</param>
+/// <param name="Transactions">The transactions that affect this leg, in log order.</param>
+/// <param name="Session">The leg's latest session.</param>
+/// <param name="Cdr">The CDR of that session.</param>
+/// <param name="ReplacedBy">The trip that replaced this leg, even if the leg had failed or was
+/// canceled late. Edition 1 does not record it.</param>
 public sealed record LegAnswer(
     int Number,
     EvseId Evse,
@@ -56,13 +55,14 @@ public sealed record LegAnswer(
     LegCdrAnswer? Cdr = null,
     TripId? ReplacedBy = null);
 
-/// <summary>A charging session in short.</summary>
-/// <param name="Id">trip/number/attempt.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="StartedAt">By its station's clock.</param>
-/// <param name="EndedAt">The same; absent while it runs.</param>
-/// <param name="EnergyWh">Charged so far.</param>
-/// <param name="Transaction">Its StartSession.</param>
+/// <summary>A summary of a charging session.</summary>
+/// <param name="Id">The session id, in the form trip/number/attempt.</param>
+/// <param name="State">The state of the session.</param>
+/// <param name="StartedAt">The start time, by the station's clock.</param>
+/// <param name="EndedAt">The end time, by the station's clock. Absent while the session is
+/// active.</param>
+/// <param name="EnergyWh">The energy delivered so far, in Wh.</param>
+/// <param name="Transaction">The StartSession transaction.</param>
 public record LegSessionAnswer(
     SessionId Id,
     SessionState State,
@@ -85,48 +85,50 @@ public sealed record SessionAnswer : LegSessionAnswer
     {
     }
 
-    /// <summary>trip/number.</summary>
+    /// <summary>The leg id, in the form trip/number.</summary>
     public required LegId Leg { get; init; }
 
-    /// <summary>Who pays.</summary>
+    /// <summary>The eMSP, which pays.</summary>
     public required CompanyId Home { get; init; }
 
-    /// <summary>Who is paid.</summary>
+    /// <summary>The CPO, which is paid.</summary>
     public required CompanyId Owner { get; init; }
 
-    /// <summary>Where: company/name.</summary>
+    /// <summary>The EVSE id, in the form company/name.</summary>
     public required EvseId Evse { get; init; }
 
-    /// <summary>The EVSE's site.</summary>
+    /// <summary>The EVSE's location.</summary>
     public string? Location { get; init; }
 
-    /// <summary>The meter at the start.</summary>
+    /// <summary>The meter reading at the start, in Wh.</summary>
     public required long MeterStartWh { get; init; }
 
-    /// <summary>The newest reading.</summary>
+    /// <summary>The latest meter reading, in Wh.</summary>
     public required long MeterWh { get; init; }
 
-    /// <summary>Its number; 0 at the start.</summary>
+    /// <summary>The sequence number of the latest reading. 0 at the start.</summary>
     public required int LastSequence { get; init; }
 
-    /// <summary>Its time, by the station's clock.</summary>
+    /// <summary>The time of the latest reading, by the station's clock.</summary>
     public required Timestamp LastAt { get; init; }
 
-    /// <summary>Id of its CDR, once there is one.</summary>
+    /// <summary>The id of its CDR, once it is issued.</summary>
     public SessionId? Cdr { get; init; }
 }
 
-/// <summary>What a session cost, in short.</summary>
-/// <param name="Id">That of its session.</param>
-/// <param name="Total">Taxes included.</param>
-/// <param name="EnergyWh">Delivered.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Transaction">The EndSession that made it; absent when the rules ended the
-/// session.</param>
+/// <summary>A summary of a charge detail record (CDR).</summary>
+/// <param name="Id">The id of its session.</param>
+/// <param name="Total">The price, including taxes.</param>
+/// <param name="EnergyWh">The delivered energy, in Wh.</param>
+/// <param name="State">The state of the CDR.</param>
+/// <param name="Transaction">The EndSession transaction that issued it. Absent if the rules ended
+/// the session.</param>
 public record LegCdrAnswer(
     SessionId Id, Money Total, long EnergyWh, CdrState State, TransactionId? Transaction);
 
-/// <summary>OCPI CDR: what a session cost. Every member computes it.</summary>
+/// <summary>
+/// An OCPI charge detail record (CDR), which every member computes from the session and the tariff.
+/// </summary>
 public sealed record CdrAnswer : LegCdrAnswer
 {
     [JsonConstructor]
@@ -140,37 +142,37 @@ public sealed record CdrAnswer : LegCdrAnswer
     {
     }
 
-    /// <summary>trip/number/attempt.</summary>
+    /// <summary>The session id, in the form trip/number/attempt.</summary>
     public required SessionId Session { get; init; }
 
-    /// <summary>Who pays.</summary>
+    /// <summary>The eMSP, which pays.</summary>
     public required CompanyId Home { get; init; }
 
-    /// <summary>Who is paid.</summary>
+    /// <summary>The CPO, which is paid.</summary>
     public required CompanyId Owner { get; init; }
 
-    /// <summary>Where: company/name.</summary>
+    /// <summary>The EVSE id, in the form company/name.</summary>
     public required EvseId Evse { get; init; }
 
-    /// <summary>The EVSE's site.</summary>
+    /// <summary>The EVSE's location.</summary>
     public string? Location { get; init; }
 
     /// <summary>Hash of the pinned tariff.</summary>
     public required Digest Tariff { get; init; }
 
-    /// <summary>From start to end of the session.</summary>
+    /// <summary>The time from the start to the end of the session.</summary>
     public required TimeWindow Period { get; init; }
 
-    /// <summary>What was priced.</summary>
+    /// <summary>The quantities that were priced.</summary>
     public required IEnumerable<LedgerRecord<CdrLine>> Lines { get; init; }
 
-    /// <summary>How it was priced, by a tariff with restrictions, limits or taxes.</summary>
+    /// <summary>The line items, for a tariff with restrictions, limits or taxes.</summary>
     public LedgerRecord<CdrPrice>? Price { get; init; }
 
-    /// <summary>Block time.</summary>
+    /// <summary>The block time at which the CDR was issued.</summary>
     public required Timestamp IssuedAt { get; init; }
 
-    /// <summary>When its home said that it has it; silence accepts from then on.</summary>
+    /// <summary>When the eMSP acknowledged it, which starts the acceptance deadline.</summary>
     public Timestamp? AcknowledgedAt { get; init; }
 
     /// <summary>The settlement period that netted it.</summary>

@@ -3,18 +3,19 @@ using Tomada.Primitives;
 
 namespace Tomada.Api.Public;
 
-/// <summary>A trip on the waiting list. Nothing of it is held.</summary>
-/// <param name="Place">From 1, among all that wait, or among those for the EVSE that was asked for.
-/// What becomes free goes to the lowest place that it makes whole.</param>
-/// <param name="Trip">The digits of its ProposeTrip.</param>
-/// <param name="Home">The company whose driver travels.</param>
-/// <param name="Class">Emergencies are served first, flexible trips last.</param>
-/// <param name="Since">Block time at which it joined; within a class the earlier goes first.
-/// </param>
-/// <param name="Until">From this block time on it is expired.</param>
-/// <param name="SnoozedUntil">Until then it takes no offer, and keeps its place.</param>
-/// <param name="Legs">Its first choice, in driving order.</param>
-/// <param name="OtherChoices">How many others would do; its ProposeTrip has them.</param>
+/// <summary>A trip on the waiting list. None of its legs is held.</summary>
+/// <param name="Place">The position in the list, or in the queue of the requested EVSE, starting at
+/// 1. Freed time goes to the first trip that can then reserve all its legs.</param>
+/// <param name="Trip">The trip id.</param>
+/// <param name="Home">The driver's eMSP.</param>
+/// <param name="Class">The priority. Emergencies are served first, and flexible trips last.</param>
+/// <param name="Since">The block time at which it joined. Within a class, earlier trips are served
+/// first.</param>
+/// <param name="Until">The block time at which it expires.</param>
+/// <param name="SnoozedUntil">The trip skips offers until this time, but keeps its place.</param>
+/// <param name="Legs">The legs of its first choice, in driving order.</param>
+/// <param name="OtherChoices">The number of alternatives, which its ProposeTrip transaction
+/// lists.</param>
 public sealed record WaitingAnswer(
     int Place,
     TripId Trip,
@@ -26,10 +27,10 @@ public sealed record WaitingAnswer(
     IEnumerable<WantedLegAnswer> Legs,
     int OtherChoices);
 
-/// <summary>A stop that a trip waits for.</summary>
-/// <param name="Evse">company/name.</param>
-/// <param name="Location">The EVSE's site.</param>
-/// <param name="Window">When the car wants it.</param>
-/// <param name="EnergyWh">As asked for.</param>
+/// <summary>A leg that a trip is waiting for.</summary>
+/// <param name="Evse">The EVSE id, in the form company/name.</param>
+/// <param name="Location">The EVSE's location.</param>
+/// <param name="Window">The requested window.</param>
+/// <param name="EnergyWh">The requested energy, in Wh.</param>
 public sealed record WantedLegAnswer(
     EvseId Evse, string? Location, TimeWindow Window, long EnergyWh);

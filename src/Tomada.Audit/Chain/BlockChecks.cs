@@ -50,7 +50,9 @@ internal sealed class BlockChecks(
         }
         else if (block.Seal.Certificate is not null)
         {
-            queue.Add(() => Of(block, "the first block follows none: its seal has a certificate"));
+            queue.Add(() => Of(
+                block,
+                "the header of the first block has a certificate, but there is no previous block"));
         }
 
         _before = block;
@@ -79,8 +81,9 @@ internal sealed class BlockChecks(
         {
             CompanyId company = transaction.Content.Company;
             string? wrong =
-                transaction.Content.Network != network ? "it is of another network"
-                : signer is null ? $"{company} is not a member, and never was one"
+                transaction.Content.Network != network
+                    ? "the transaction belongs to another network"
+                : signer is null ? $"{company} has never been a member"
                 : transaction.IsSignedBy(signer.IdentityKey, signatures.Verify) ? null
                 : $"not signed by {company}'s identity key";
             return wrong is null
@@ -92,12 +95,14 @@ internal sealed class BlockChecks(
     {
         if (block.Seal.Certificate is not { } bytes)
         {
-            return Of(before, $"the seal of block {block.Seal.Height} has no certificate of it");
+            return Of(
+                before,
+                $"the header of block {block.Seal.Height} has no certificate for this block");
         }
 
         if (!Certificate.Codec.TryDecode(bytes, out Certificate? certificate, out string? why))
         {
-            return Of(before, $"its certificate in the next seal: {why}");
+            return Of(before, $"the certificate in the next block header is invalid: {why}");
         }
 
         if (certificate.Height != before.Seal.Height || certificate.Digest != before.Digest
@@ -105,8 +110,8 @@ internal sealed class BlockChecks(
         {
             return Of(
                 before,
-                $"its certificate in the next seal is not {before.Members.Q} votes of its "
-                    + $"{before.Members.N} members for it");
+                "the certificate in the next block header does not have valid votes from "
+                    + $"{before.Members.Q} of the {before.Members.N} members");
         }
 
         return certificate.Ballot == 0 ? null : CheckFile(before);
@@ -119,7 +124,7 @@ internal sealed class BlockChecks(
         {
             return new Finding(
                 FindingClass.Missing,
-                $"{file} is not there: the certificate with its justification",
+                $"{file} is missing. Run 'tomada audit mirror' again to fetch it",
                 "I13",
                 block.Seal.Height);
         }
@@ -134,7 +139,7 @@ internal sealed class BlockChecks(
             ? null
             : Of(
                 block,
-                $"{file} is not {block.Members.Q} votes of its {block.Members.N} members for it, "
-                    + "with the promises that allowed them above ballot 0");
+                $"{file} does not have valid votes from {block.Members.Q} of the {block.Members.N} "
+                    + "members, or lacks the promises that a ballot above 0 needs");
     }
 }

@@ -70,7 +70,7 @@ internal sealed class ChainReader
                 {
                     _findings.Add(new Finding(
                         FindingClass.Chain,
-                        $"no seal in {_entries.Count} entries; a block has at most "
+                        $"no block header in {_entries.Count} entries; a block has at most "
                             + $"{LedgerLimits.BlockEntriesMax}",
                         Height: Height + 1,
                         Index: index));
@@ -96,7 +96,8 @@ internal sealed class ChainReader
         {
             _findings.Add(new Finding(
                 FindingClass.Chain,
-                "the log does not end with a seal; a checkpoint stands at the end of a block",
+                "the log does not end with a block header, but a checkpoint must cover whole "
+                    + "blocks",
                 Height: Height + 1,
                 Index: first));
         }
@@ -145,14 +146,14 @@ internal sealed class ChainReader
         transaction = null;
         if (!Entry.Codec.TryDecode(bytes, out Entry? entry, out string? why))
         {
-            Add(FindingClass.Encoding, $"not an entry: {why}", index);
+            Add(FindingClass.Encoding, $"invalid entry: {why}", index);
             return null;
         }
 
         if (entry is TransactionEntry each
             && !SignedTransaction.TryDecode(each.Transaction, out transaction, out why))
         {
-            Add(FindingClass.Encoding, $"not a transaction: {why}", index);
+            Add(FindingClass.Encoding, $"invalid transaction: {why}", index);
             return null;
         }
 
@@ -167,7 +168,8 @@ internal sealed class ChainReader
         {
             Add(
                 FindingClass.Chain,
-                $"seal {seal.Height} after {seal.Previous} does not follow block {Height} {_tip}",
+                $"header {seal.Height} has the parent {seal.Previous}, but it follows block "
+                    + $"{Height} ({_tip})",
                 index);
         }
 
@@ -175,14 +177,16 @@ internal sealed class ChainReader
         {
             Add(
                 FindingClass.Chain,
-                $"the seal says entries {seal.FirstIndex} + {seal.Count}; they are "
-                    + $"{first} + {_entries.Count - 1}",
+                $"the header claims {seal.Count} entries from index {seal.FirstIndex}, but the "
+                    + $"block has {_entries.Count - 1} from index {first}",
                 index);
         }
 
         if (seal.Time <= _time || seal.Time > LedgerLimits.BlockTimeMax)
         {
-            Add(FindingClass.Chain, $"time {seal.Time} is not after {_time}", index);
+            Add(
+                FindingClass.Chain,
+                $"the block time {seal.Time} is not after the previous one, {_time}", index);
         }
 
         if (seal.TransactionRoot != MerkleTree.Root(
@@ -190,7 +194,7 @@ internal sealed class ChainReader
         {
             Add(
                 FindingClass.Chain,
-                $"the entries have not the root {seal.TransactionRoot} that the seal says",
+                $"the entries do not hash to the header's transaction root {seal.TransactionRoot}",
                 index);
         }
 
@@ -224,8 +228,8 @@ internal sealed class ChainReader
         {
             _findings.Add(new Finding(
                 FindingClass.Membership,
-                $"the seal names the members {block.Seal.GovernanceRoot}; by the log they are "
-                    + $"{Trail.Deciders.Hash}",
+                $"the header has the membership root {block.Seal.GovernanceRoot}, but the log "
+                    + $"gives {Trail.Deciders.Hash}",
                 "I12",
                 block.Seal.Height,
                 last));

@@ -39,8 +39,8 @@ internal static class HeadPolicy
 
         return new Finding(
             FindingClass.Cosignature,
-            $"checkpoint: {refusal.Why} (of {chain.Trail.Members.Count} members "
-                + $"{Governance.QuorumOf(chain.Trail.Members.Count)} must)",
+            $"checkpoint: {refusal.Why} ({Governance.QuorumOf(chain.Trail.Members.Count)} of "
+                + $"{chain.Trail.Members.Count} members must cosign)",
             null,
             chain.Height);
     }

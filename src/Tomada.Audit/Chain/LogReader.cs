@@ -64,8 +64,8 @@ internal sealed class LogReader(MirrorFolder mirror, long size, FindingList find
             findings.Add(new Finding(
                 FindingClass.Log,
                 entriesAreRight
-                    ? $"{place} is not what the entries make, and the checkpoint agrees with them"
-                    : $"the entry is not the one that {place} names",
+                    ? $"{place} does not match the entries, although the checkpoint does"
+                    : $"the entry does not match its hash in {place}",
                 Index: index));
         }
 
@@ -73,7 +73,7 @@ internal sealed class LogReader(MirrorFolder mirror, long size, FindingList find
         {
             findings.Add(
                 FindingClass.Log,
-                $"the root of {size} entries is {_tiles.Root}; the checkpoint says {root}");
+                $"the root of {size} entries is {_tiles.Root}, but the checkpoint has {root}");
         }
     }
 
@@ -83,7 +83,7 @@ internal sealed class LogReader(MirrorFolder mirror, long size, FindingList find
         if (bytes is null)
         {
             findings.Add(new Finding(
-                FindingClass.Missing, $"{bundle} is not there", Index: bundle.Start));
+                FindingClass.Missing, $"{bundle} is missing", Index: bundle.Start));
             return null;
         }
 
@@ -101,7 +101,7 @@ internal sealed class LogReader(MirrorFolder mirror, long size, FindingList find
         byte[]? found = MirrorFolder.TryRead(mirror.FileOf(tile));
         if (found is null)
         {
-            findings.Add(FindingClass.Missing, $"{tile} is not there");
+            findings.Add(FindingClass.Missing, $"{tile} is missing");
             return;
         }
 

@@ -147,7 +147,7 @@ internal sealed class MembershipTrail
         };
         if (!isPossible)
         {
-            return $"{change.Kind} does not fit the members of that moment";
+            return $"{change.Kind} is not valid for the members at that height";
         }
 
         SortedSet<CompanyId> cast = _votes.GetValueOrDefault(concluded.Proposal) ?? [];
@@ -155,7 +155,7 @@ internal sealed class MembershipTrail
             .Count(each => Members.ContainsKey(each) && cast.Contains(each));
         return change.IsOwnWill || votes >= Governance.QuorumOf(Members.Count)
             ? null
-            : $"{change.Kind} has {votes} votes of members on the log, not "
+            : $"{change.Kind} has {votes} votes in the log, but needs "
                 + $"{Governance.QuorumOf(Members.Count)}";
     }
 

@@ -1,47 +1,51 @@
 using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using static Tomada.Common.Display;
 
 namespace Tomada.Audit;
 
 /// <summary>English.</summary>
-internal sealed class EnglishPhrases : IPhrases
+/// <param name="about">The trip that the reader is following; its id is left out.</param>
+internal sealed class EnglishPhrases(TripId? about) : IPhrases
 {
     public string Applied(string company, Deed deed, string effects) =>
         $"{company} {deed.Did} {deed.Rest}{(effects.Length == 0 ? "" : $": {effects}")}.";
 
     public string Refused(string company, Deed deed, string reason, string? detail) =>
-        $"{company} tried to {deed.Do} {deed.Rest}, which was refused because {reason}"
-            + $"{(detail is null ? "" : $" ({detail})")}.";
+        $"{company} tried to {deed.Do} {deed.Rest}, but this was rejected because "
+            + $"{reason}{(detail is null ? "" : $" ({detail})")}.";
 
     public string ByRules(string effects) =>
-        $"By the rules alone, as a deadline had passed: {effects}.";
+        $"A deadline passed: {effects}.";
 
     public string SealOf(Seal seal) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{seal.Proposer} made block {seal.Height} of {seal.Count} entries at {seal.Time}.");
+        $"{seal.Proposer} proposed block {seal.Height} with "
+            + $"{Count(seal.Count, "entry", "entries")} at {Time(seal.Time)}.");
 
-    private static Deed? TripDeedOf(Body body) => body switch
+    private Deed? TripDeedOf(Body body) => body switch
     {
-        ProposeTrip each => new("asked", "ask", TripOf(each)),
-        AnswerLeg { Accepted: true } each => new("accepted", "accept", $"the leg {each.Leg}"),
+        ProposeTrip each => new("asked", "ask", ProposalOf(each)),
+        AnswerLeg { Accepted: true } each => new("accepted", "accept", LegOf(each.Leg)),
         AnswerLeg each => new(
-            "refused", "refuse", $"the leg {each.Leg}, as {ReasonOf(each.Refused!.Value)}"),
+            "rejected", "reject", $"{LegOf(each.Leg)} because {ReasonOf(each.Refused!.Value)}"),
         AcceptLegs each => new(
             "accepted", "accept",
-            $"the {(each.Legs.Length == 1 ? "leg" : "legs")} {string.Join(", ", each.Legs)}"),
+            string.Join(", ", each.Legs.Select(LegOf))),
         CancelTrip each => new(
             "canceled", "cancel", each.Leg is { } leg
-                ? $"leg {leg} of the trip {each.Trip}"
-                : $"the trip {each.Trip}"),
+                ? LegOf(new LegId(each.Trip, leg))
+                : TripOf(each.Trip)),
         SnoozeTrip each => new(
-            "snoozed", "snooze", $"the waiting trip {each.Trip} until {each.Until}"),
-        ExtendLeg each => new("extended", "extend", $"the leg {each.Leg} until {each.Until}"),
+            "snoozed", "snooze", $"{TripOf(each.Trip)} until {Time(each.Until)}"),
+        ExtendLeg each => new("extended", "extend", $"{LegOf(each.Leg)} until {Time(each.Until)}"),
         BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
-            "freed", "free", $"{each.Evse}, because nobody came for the leg {each.Leg}"),
+            "freed", "free",
+            $"{each.Evse} because the driver did not show up for {LegOf(each.Leg)}"),
         BreakLeg { Break: var each } => new(
-            "broke", "break",
-            $"the leg {each.Leg} at {each.Evse}, as {ReasonOf(each.Reason)}"),
+            "could not honor", "withdraw from",
+            $"{LegOf(each.Leg)} at {each.Evse} because {ReasonOf(each.Reason)}"),
         _ => null,
     };
 
@@ -57,86 +61,90 @@ internal sealed class EnglishPhrases : IPhrases
     {
         ProposeMember each => new("proposed", "propose", $"to {ChangeOf(each.Change)}"),
         VoteMember { Approves: true } each => new(
-            "voted", "vote", $"for the change {each.Proposal.ToShortString()} of the members"),
+            "voted", "vote", $"for membership change {each.Proposal.ToShortString()}"),
         VoteMember each => new(
-            "took back", "take back",
-            $"its vote for the change {each.Proposal.ToShortString()} of the members"),
+            "withdrew", "withdraw",
+            $"its vote for membership change {each.Proposal.ToShortString()}"),
         RotateKey each => new("changed", "change", $"its {KeyOf(each.Key)}"),
-        Leave => new("asked", "ask", "to leave the members"),
-        PublishPage each => new("said", "say", $"that its pages are {PlaceOf(each)}"),
+        Leave => new("asked", "ask", "to leave the network"),
+        PublishPage each => new(
+            "announced", "announce", $"that its web address is {PlaceOf(each)}"),
         Ready each => new(
-            "said", "say",
-            $"that it is ready for the change {each.Proposal.ToShortString()} of the members"),
+            "announced", "announce",
+            $"that it is ready for membership change {each.Proposal.ToShortString()}"),
         SetRules each => new(
             "voted", "vote", $"for version {each.Rules.Version} of the network's rules"),
         ReportEquivocation each => new(
-            "brought", "bring",
-            $"evidence that {each.Evidence.Guilty} contradicted itself at height "
+            "submitted", "submit",
+            $"evidence that {each.Evidence.Guilty} signed conflicting votes at height "
                 + $"{each.Evidence.Height}"),
         ReportTwoHeads each => new(
-            "brought", "bring",
-            $"evidence that {each.Evidence.Guilty} cosigned two heads that cannot be of one log, "
-                + $"of {each.Evidence.First.Size} and {each.Evidence.Second.Size} entries"),
+            "submitted", "submit",
+            $"evidence that {each.Evidence.Guilty} cosigned conflicting checkpoints of "
+                + $"{each.Evidence.First.Size} and {each.Evidence.Second.Size} entries"),
         PutLocation each => new(
             "published", "publish", $"the location {each.Location}, {each.Name} in {each.City}"),
         PutEvse each => new(
             "published", "publish",
-            $"the EVSE {each.Evse} with {each.Connectors.Length} connectors"),
+            $"the EVSE {each.Evse} with {Count(each.Connectors.Length, "connector")}"),
         PutTariff each => new("published", "publish", $"the tariff {each.Id}"),
         PutOcpiTariff each => new("published", "publish", $"the tariff {each.Id}"),
         SetEvseAvailability each => new(
             "declared", "declare",
-            $"the EVSE {each.Evse} {StateOf(each.Availability)} until {each.ValidUntil}"),
+            $"the EVSE {each.Evse} {StateOf(each.Availability)} until {Time(each.ValidUntil)}"),
         _ when WithdrawnBy(body) is { } what => new("withdrew", "withdraw", what),
         _ when TripDeedOf(body) is { } deed => deed,
         StartSession each => new(
             "started", "start",
-            $"the session {each.Start.Session} at {each.Start.Evse} on the car's secret"),
+            SessionOf(each.Start.Session)),
         ReportMeter each => new(
             "reported", "report",
-            $"the meter of session {each.Reading.Session}: {each.Reading.MeterWh} Wh at "
-                + $"{each.Reading.At}"),
+            $"a meter reading of {each.Reading.MeterWh} Wh at {Time(each.Reading.At)} for "
+                + SessionOf(each.Reading.Session)),
         EndSession each => new(
-            "ended", "end", $"the session {each.End.Session} at {each.End.MeterWh} Wh"),
+            "ended", "end",
+            $"{SessionOf(each.End.Session)} with a meter reading of {each.End.MeterWh} Wh"),
         _ => ClearingDeedOf(body),
     };
 
     private static string PlaceOf(PublishPage said) =>
-        said.Page is { } page ? $"at {page}" : "nowhere any more";
+        said.Page is { } page ? page.ToString() : "no longer public";
 
-    private static Deed? ClearingDeedOf(Body body) => body switch
+    private Deed? ClearingDeedOf(Body body) => body switch
     {
-        AcknowledgeCdr each => new("acknowledged", "acknowledge", $"the CDR of {each.Session}"),
-        AcceptCdr each => new("accepted", "accept", $"the CDR of {each.Session}"),
-        ClosePeriod each => new("closed", "close", $"the settlement period {each.Period}"),
+        AcknowledgeCdr each => new(
+            "acknowledged", "acknowledge", $"the CDR for {SubjectOf(each.Session)}"),
+        AcceptCdr each => new("accepted", "accept", $"the CDR for {SubjectOf(each.Session)}"),
+        ClosePeriod each => new("closed", "close", $"settlement period {each.Period}"),
         ReportPayment each => new(
             "reported", "report",
-            $"that it has paid payment {each.Number} of period {each.Period}"),
+            $"that it sent payment {each.Number} of period {each.Period}"),
         ConfirmPayment each => new(
             "confirmed", "confirm",
-            $"that payment {each.Number} of period {each.Period} has come"),
+            $"that it received payment {each.Number} of period {each.Period}"),
         SetCreditLimit { Limit: { } most } each => new(
-            "let", "let",
-            $"{each.Debtor} owe it at most {new Money(most, each.Currency)}"),
+            "set", "set",
+            $"a credit limit of {new Money(most, each.Currency)} for {each.Debtor}"),
         SetCreditLimit each => new(
-            "lifted", "lift", $"its own limit of what {each.Debtor} may owe it in {each.Currency}"),
+            "removed", "remove", $"its {each.Currency} credit limit for {each.Debtor}"),
         DisputeCdr each => new(
             "disputed", "dispute",
-            $"the charge for {each.Session}, as {ReasonOf(each.Reason)}, and admits "
+            $"the charge for {SubjectOf(each.Session)} because {ReasonOf(each.Reason)}, admitting "
                 + $"{each.Admitted}"),
         WithdrawDispute each => new(
-            "withdrew", "withdraw", $"its dispute about the charge for {each.Session}"),
-        CreditCdr each => new("credited", "credit", $"the charge for {each.Session}"),
-        UpholdCdr each => new("stood", "stand", $"by the charge for {each.Session}"),
+            "withdrew", "withdraw", $"its dispute of the charge for {SubjectOf(each.Session)}"),
+        CreditCdr each => new("credited", "credit", $"the charge for {SubjectOf(each.Session)}"),
+        UpholdCdr each => new("upheld", "uphold", $"the charge for {SubjectOf(each.Session)}"),
         VoteDispute { Upholds: true } each => new(
-            "voted", "vote", $"that the charge for {each.Session} stands"),
-        VoteDispute each => new("voted", "vote", $"that the charge for {each.Session} is credited"),
+            "voted", "vote", $"to uphold the charge for {SubjectOf(each.Session)}"),
+        VoteDispute each => new(
+            "voted", "vote", $"to credit the charge for {SubjectOf(each.Session)}"),
         DenyPayment each => new(
-            "denied", "deny", $"that payment {each.Number} of period {each.Period} has come"),
+            "denied", "deny", $"that it received payment {each.Number} of period {each.Period}"),
         VotePayment { IsPaid: true } each => new(
-            "voted", "vote", $"that payment {each.Number} of period {each.Period} was done"),
+            "voted", "vote", $"that payment {each.Number} of period {each.Period} was made"),
         VotePayment each => new(
-            "voted", "vote", $"that payment {each.Number} of period {each.Period} was not done"),
+            "voted", "vote", $"that payment {each.Number} of period {each.Period} was not made"),
         VoteWriteOff { Approves: true } each => new(
             "voted", "vote", $"to write off payment {each.Number} of period {each.Period}"),
         VoteWriteOff each => new(
@@ -147,81 +155,84 @@ internal sealed class EnglishPhrases : IPhrases
 
     public string? EffectOf(Effect effect) => effect switch
     {
-        RulesChanged each => $"version {each.Rules.Version} of the rules holds from here on",
+        RulesChanged each => $"version {each.Rules.Version} of the rules is now in force",
         MemberProposed => "the change is open for votes",
-        MemberApproved => "a quorum stands behind the change",
-        MembersChanged each => $"the members changed, {ChangeOf(each.Concluded.Change)}",
-        DeadlineRan => "scheduled work of the rules ran",
-        WorkParked each => $"scheduled work failed and is parked: {each.Work}",
-        WorkReleased each => $"parked work is due again: {each.Work}",
-        MemberChangeWaits => "the change waits until enough are ready",
+        MemberApproved => "a quorum approved the change",
+        MembersChanged each => $"the change to {ChangeOf(each.Concluded.Change)} took effect",
+        DeadlineRan => "a scheduled task ran",
+        WorkParked each => $"a scheduled task failed and is suspended: {each.Work}",
+        WorkReleased each => $"a suspended task is scheduled again: {each.Work}",
+        MemberChangeWaits => "the change is waiting until enough members are ready",
         MemberProposalEnded each => $"the proposal ended as {each.End}",
-        EquivocationProven each => $"{each.Guilt.Guilty} is proven guilty",
-        TripWaits each => $"its time is taken, and the trip waits until {each.Until}",
-        TripServed each => $"the trip {each.Trip} has the time it waited for",
-        TripHeld each => $"every leg is held until {each.DecideBy}",
-        TripConfirmed => "the trip is confirmed on all its legs",
+        EquivocationProven each => $"{each.Guilt.Guilty} is proven faulty",
+        TripWaits each => $"a window is taken, so the trip waits until {Time(each.Until)}",
+        TripServed each => $"{TripOf(each.Trip)} got the windows that it was waiting for",
+        TripHeld each => $"every leg is held until {Time(each.DecideBy)}",
+        TripConfirmed => "the trip is confirmed",
         TripRefused each =>
-            $"the trip is refused at leg {each.Leg.Number} and every leg is released",
+            $"the trip is rejected at leg {each.Leg.Number}, and every leg is released",
         TripExpired => "the trip expired and every leg is released",
         LegEnded each =>
-            $"leg {each.Leg.Number} ended {EndOf(each.End)}",
-        LegPassedOver each => $"leg {each.Leg.Number} waited for no answer any more",
+            $"leg {each.Leg.Number} was {EndOf(each.End)}",
+        LegPassedOver each => $"leg {each.Leg.Number} no longer needed a response",
         LegGivenUp each =>
-            $"nobody comes to leg {each.Leg.Number}; its owner may free it",
-        LegExtended each => $"leg {each.Leg.Number} has the time until {each.Window.Until}",
+            $"leg {each.Leg.Number} is canceled late, and its CPO may free the EVSE",
+        LegExtended each => $"leg {each.Leg.Number} now ends at {Time(each.Window.Until)}",
         LegBroken { Broken: { Penalty.Amount: 0 } each } =>
             $"{each.Owner} owes nothing for leg {each.Leg.Number}",
         LegBroken { Broken: var each } =>
             $"{each.Claim.Debtor} owes {each.Claim.Creditor} {each.Penalty} "
                 + $"for leg {each.Leg.Number}",
-        TripEnded { End: TripState.Completed } => "the trip ended completed",
-        TripEnded { End: TripState.Canceled } => "the trip ended canceled",
-        TripEnded => "the trip ended in part",
-        SessionStarted each => $"the session runs at {each.Evse}",
+        TripEnded { End: TripState.Completed } => "the trip is completed",
+        TripEnded { End: TripState.Canceled } => "the trip is canceled",
+        TripEnded => "the trip is partly completed",
+        SessionStarted each => $"charging began at {each.Evse}",
         CdrIssued each =>
-            $"the rules price {each.Cdr.EnergyWh} Wh at {each.Cdr.Total}, which {each.Cdr.Home} "
-                + $"owes {each.Cdr.Owner}",
+            $"{each.Cdr.EnergyWh} Wh cost {each.Cdr.Total}, which {each.Cdr.Home} owes "
+                + $"{each.Cdr.Owner}",
         CdrPriced each =>
-            $"the tariff's {each.Price.Lines.Length} lines make {each.Price.BeforeTaxes} before "
-                + $"taxes and {each.Price.AfterTaxes} with them",
-        CdrAccepted each => $"the CDR of {each.Session} is accepted",
-        Posted each => $"{each.Postings.Length} postings move the money",
+            $"the price has {Count(each.Price.Lines.Length, "line item")} and is "
+                + $"{each.Price.BeforeTaxes} before taxes and {each.Price.AfterTaxes} after taxes",
+        CdrAccepted each => $"the CDR for {SubjectOf(each.Session)} is accepted",
+        Posted each => $"the accounts got {Count(each.Postings.Length, "posting")}",
         PeriodClosed each =>
-            $"{each.Period.Positions.Length} positions net to {each.Period.Payments.Length} "
-                + "payments",
-        PaymentConfirmed each => $"payment {each.Number} of period {each.Period} is done",
+            $"period {each.Period.Number} closed, and "
+                + $"{Count(each.Period.Positions.Length, "position")} netted to "
+                + $"{Count(each.Period.Payments.Length, "payment")}",
+        PaymentConfirmed each => $"payment {each.Number} of period {each.Period} is complete",
         PeriodFinal each => $"period {each.Period} is final",
         _ => ClearingEffectOf(effect),
     };
 
-    private static string? ClearingEffectOf(Effect effect) => effect switch
+    private string? ClearingEffectOf(Effect effect) => effect switch
     {
         CreditNearLimit each =>
             $"{each.Debtor} owes {each.Creditor} {new Money(each.Owed, each.Limit.Currency)}, near "
                 + $"the limit of {each.Limit}",
         DisputeWaits { State: DisputeState.AwaitsOwner } each =>
-            $"the creditor may answer until {each.Until}, and its silence credits",
+            $"the charge is credited unless the creditor responds by {Time(each.Until)}",
         DisputeWaits each =>
-            $"members that are no party may vote until {each.Until}, and without them the "
-                + "charge stands",
+            "the charge is upheld unless the other members vote to credit it by "
+                + $"{Time(each.Until)}",
         DisputeEnded { End: DisputeState.Credited } each =>
-            $"the charge for {each.Session} is credited, and {each.Owed} is owed instead",
+            $"the charge for {SubjectOf(each.Session)} is credited, and {each.Owed} is owed "
+                + "instead",
         DisputeEnded each =>
-            $"the dispute about the charge for {each.Session} is over, and {each.Owed} is owed",
+            $"the dispute of the charge for {SubjectOf(each.Session)} ended, and {each.Owed} is "
+                + "owed",
         PeriodCutOff each => $"period {each.Period} is cut off, and the next blocks net it",
         PaymentDenied each =>
-            $"members that are no party may vote until {each.Until}, and without them payment "
-                + $"{each.Number} of period {each.Period} counts as not done",
+            $"payment {each.Number} of period {each.Period} counts as unpaid unless the other "
+                + $"members vote that it was made by {Time(each.Until)}",
         PaymentWrittenOff each =>
             $"payment {each.Number} of period {each.Period} is written off, unpaid",
         LossesReturned each =>
-            $"what was not paid of period {each.Period} is the loss of those to whom its debtors "
-                + $"had owed it, and {CountOf(each)} payments stand for it",
+            $"the unpaid amounts of period {each.Period} become losses of the original creditors, "
+                + $"settled by {Count(CountOf(each), "payment")}",
         PaymentLate { State: PaymentState.Overdue } each =>
             $"payment {each.Number} of period {each.Period} is overdue",
         PaymentLate each =>
-            $"payment {each.Number} of period {each.Period} was reported, and nobody confirmed it",
+            $"payment {each.Number} of period {each.Period} was reported but not confirmed",
         _ => null,
     };
 
@@ -231,17 +242,17 @@ internal sealed class EnglishPhrases : IPhrases
     public string? WhyOf(OutcomeCode code) => code switch
     {
         OutcomeCode.Applied => "it was applied",
-        OutcomeCode.NotAllowed => "the company may not do it",
-        OutcomeCode.NotFound => "what it names does not exist",
-        OutcomeCode.AlreadyExists => "it exists with other content",
-        OutcomeCode.WrongState => "what it names is not in a state that allows it",
-        OutcomeCode.OutOfRules => "a value lies outside the network's rules",
+        OutcomeCode.NotAllowed => "the company is not permitted to do it",
+        OutcomeCode.NotFound => "a record that it refers to does not exist",
+        OutcomeCode.AlreadyExists => "the record already exists with different content",
+        OutcomeCode.WrongState => "a record that it refers to is in the wrong state",
+        OutcomeCode.OutOfRules => "a value is outside the network's rules",
         OutcomeCode.WindowTaken => "the window is taken",
-        OutcomeCode.NotAvailable => "the EVSE is not offered",
-        OutcomeCode.TariffChanged => "the pinned tariff is not the EVSE's",
-        OutcomeCode.LimitExceeded => "a limit does not cover it",
-        OutcomeCode.WrongSecret => "the secret is not the leg's",
-        OutcomeCode.WrongStationSignature => "the station did not sign it",
+        OutcomeCode.NotAvailable => "the EVSE is not available",
+        OutcomeCode.TariffChanged => "the EVSE's tariff has changed",
+        OutcomeCode.LimitExceeded => "it would exceed a limit",
+        OutcomeCode.WrongSecret => "the secret does not match the leg",
+        OutcomeCode.WrongStationSignature => "the station's signature is invalid",
         OutcomeCode.NotMonotonic => "a meter or a clock ran backwards",
         _ => null,
     };
@@ -252,8 +263,8 @@ internal sealed class EnglishPhrases : IPhrases
         MemberChange.Suspend each => $"suspend {each.Company}",
         MemberChange.Remove each => $"remove {each.Company}",
         MemberChange.Replace each =>
-            $"replace {each.Company} by {each.Successor.Member.Company}",
-        MemberChange.Depart each => $"let {each.Company} go",
+            $"replace {each.Company} with {each.Successor.Member.Company}",
+        MemberChange.Depart each => $"let {each.Company} leave",
         MemberChange.Rotate each => $"give {each.Company} a new {KeyOf(each.Key)}",
         _ => change.Kind,
     };
@@ -275,43 +286,53 @@ internal sealed class EnglishPhrases : IPhrases
     private static string EndOf(LegState end) => end switch
     {
         LegState.Fulfilled => "fulfilled",
-        LegState.Broken => "broken",
+        LegState.Broken => "not honored",
         LegState.Canceled => "canceled",
         LegState.Replaced => "replaced",
-        _ => "unused",
+        _ => "not used",
     };
 
-    private static string TripOf(ProposeTrip each) =>
-        $"for a trip of {each.Legs.Length} stops: "
-            + string.Join(", ", each.Legs.Select(leg => $"{leg.Evse} from {leg.Window.From}"))
-            + (each.Replaces is { } old ? $" instead of the trip {old}" : "")
-            + (each.Wait is { } wait ? $", or to wait until {wait.Until}" : "");
+    private string TripOf(TripId trip) => trip == about ? "the trip" : $"trip {trip}";
+
+    private string LegOf(LegId leg) => leg.Trip == about ? $"leg {leg.Number}" : $"leg {leg}";
+
+    private string SessionOf(SessionId session) =>
+        session.Leg.Trip == about ? $"the session of {LegOf(session.Leg)}" : $"session {session}";
+
+    private string SubjectOf(ChargeId charge) =>
+        charge.Leg.Trip == about ? LegOf(charge.Leg) : charge.ToString();
+
+    private string ProposalOf(ProposeTrip each) =>
+        $"to reserve {Count(each.Legs.Length, "leg")}: "
+            + string.Join(", ", each.Legs.Select(leg => $"{leg.Evse} at {Time(leg.Window.From)}"))
+            + (each.Replaces is { } old ? $" instead of {TripOf(old)}" : "")
+            + (each.Wait is { } wait ? $", or to wait until {Time(wait.Until)}" : "");
 
     private static string ReasonOf(DisputeReason reason) => reason switch
     {
-        DisputeReason.LessEnergy => "the car got less",
+        DisputeReason.LessEnergy => "the car received less energy",
         DisputeReason.LessTime => "the car was there for less time",
-        DisputeReason.CableLocked => "the station did not let the car go",
-        DisputeReason.OtherDriver => "somebody else charged",
+        DisputeReason.CableLocked => "the station did not release the cable",
+        DisputeReason.OtherDriver => "another driver charged",
         DisputeReason.OtherSide => "the other company caused it",
         _ => "the driver paid at the station",
     };
 
     private static string ReasonOf(BreakReason reason) => reason switch
     {
-        BreakReason.Occupied => "another car stands there",
-        BreakReason.Faulted => "it has a fault",
-        BreakReason.Inoperative => "it was switched off",
-        BreakReason.NotUsed => "nobody came",
-        _ => "the station cannot be reached",
+        BreakReason.Occupied => "another car occupied the EVSE",
+        BreakReason.Faulted => "the EVSE had a fault",
+        BreakReason.Inoperative => "the EVSE was switched off",
+        BreakReason.NotUsed => "the driver did not show up",
+        _ => "the station was unreachable",
     };
 
     private static string ReasonOf(RefusalReason reason) => reason switch
     {
-        RefusalReason.Occupied => "it is occupied",
-        RefusalReason.Faulted => "it is faulted",
-        RefusalReason.Inoperative => "it is inoperative",
-        RefusalReason.StationUnreachable => "the station cannot be reached",
-        _ => "the station refused",
+        RefusalReason.Occupied => "the EVSE was occupied",
+        RefusalReason.Faulted => "the EVSE had a fault",
+        RefusalReason.Inoperative => "the EVSE was inoperative",
+        RefusalReason.StationUnreachable => "the station was unreachable",
+        _ => "the station declined",
     };
 }

@@ -36,7 +36,7 @@ public static class EntryFinder
             System.Globalization.CultureInfo.InvariantCulture, out long index) && !isId)
         {
             throw new FormatException(
-                $"'{id}' is neither a transaction's id of 64 hexadecimal digits nor an index");
+                $"'{id}' is not a transaction id (64 hexadecimal digits) or a log index.");
         }
 
         MirrorHead head = MirrorHead.Read(mirror, null, verify ?? Ed25519.Verify);

@@ -3,48 +3,45 @@ using Tomada.Primitives;
 
 namespace Tomada.Audit;
 
-/// <summary>The words of a language; null where it has none for something new.</summary>
+/// <summary>The phrases of one language. A method returns null for an unknown kind.</summary>
 internal interface IPhrases
 {
-    /// <summary>A deed and what followed from it.</summary>
+    /// <summary>Describes an applied transaction and its effects.</summary>
     string Applied(string company, Deed deed, string effects);
 
-    /// <summary>A deed that a rule refused.</summary>
+    /// <summary>Describes a rejected transaction.</summary>
     string Refused(string company, Deed deed, string reason, string? detail);
 
-    /// <summary>What the rules did by themselves.</summary>
+    /// <summary>Describes an action of the rules.</summary>
     string ByRules(string effects);
 
-    /// <summary>The end of a block.</summary>
+    /// <summary>Describes a block header.</summary>
     string SealOf(Seal seal);
 
-    /// <summary>What a company asked for.</summary>
+    /// <summary>Describes the content of a transaction.</summary>
     Deed? DeedOf(Body body);
 
-    /// <summary>What an entry changed.</summary>
+    /// <summary>Describes an effect.</summary>
     string? EffectOf(Effect effect);
 
-    /// <summary>Why a rule said no.</summary>
+    /// <summary>Describes the class of a rejection.</summary>
     string? WhyOf(OutcomeCode code);
 }
 
 /// <summary>Any entry of the log as one sentence.</summary>
 public static class Explainer
 {
-    private static readonly EnglishPhrases s_english = new();
-    private static readonly PortuguesePhrases s_portuguese = new();
-
-    /// <summary>The sentence of an entry.</summary>
+    /// <summary>Describes an entry. Times are in this machine's time zone.</summary>
     /// <param name="entry">The entry.</param>
     /// <param name="transaction">The transaction in it, decoded; null for a rule's and a
     /// seal.</param>
     /// <param name="language">The language.</param>
-    /// <param name="about">The trip whose story is told: what the entry says of others that were
-    /// accepted with it is left out.</param>
+    /// <param name="about">The trip that the reader is following. Its id is left out, and so are
+    /// other trips that were accepted in the same entry.</param>
     public static string Explain(
         Entry entry, SignedTransaction? transaction, Language language, TripId? about = null)
     {
-        IPhrases words = WordsOf(language);
+        IPhrases words = WordsOf(language, about);
         switch (entry)
         {
             case TransactionEntry each when transaction is not null:
@@ -75,10 +72,10 @@ public static class Explainer
         }
     }
 
-    internal static IPhrases WordsOf(Language language) => language switch
+    internal static IPhrases WordsOf(Language language, TripId? about = null) => language switch
     {
-        Language.English => s_english,
-        Language.Portuguese => s_portuguese,
+        Language.English => new EnglishPhrases(about),
+        Language.Portuguese => new PortuguesePhrases(about),
         _ => throw new System.Diagnostics.UnreachableException(language.ToString()),
     };
 

@@ -1,47 +1,55 @@
 using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using static Tomada.Common.Display;
 
 namespace Tomada.Audit;
 
 /// <summary>Brazilian Portuguese.</summary>
-internal sealed class PortuguesePhrases : IPhrases
+/// <param name="about">The trip that the reader is following; its id is left out.</param>
+internal sealed class PortuguesePhrases(TripId? about) : IPhrases
 {
     public string Applied(string company, Deed deed, string effects) =>
         $"{company} {deed.Did} {deed.Rest}{(effects.Length == 0 ? "" : $": {effects}")}.";
 
     public string Refused(string company, Deed deed, string reason, string? detail) =>
-        $"{company} tentou {deed.Do} {deed.Rest}, o que foi recusado porque {reason}"
-            + $"{(detail is null ? "" : $" ({detail})")}.";
+        $"{company} tentou {deed.Do} {deed.Rest}, mas a transação foi recusada porque "
+            + $"{reason}{(detail is null ? "" : $" ({detail})")}.";
 
     public string ByRules(string effects) =>
-        $"Só pelas regras, porque um prazo passou: {effects}.";
+        $"Um prazo venceu: {effects}.";
 
     public string SealOf(Seal seal) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{seal.Proposer} fez o bloco {seal.Height}, de {seal.Count} entradas, às {seal.Time}.");
+        $"{seal.Proposer} propôs o bloco {seal.Height}, com {Count(seal.Count, "entrada")}, em "
+            + $"{Time(seal.Time)}.");
 
-    private static Deed? TripDeedOf(Body body) => body switch
+    private Deed? TripDeedOf(Body body) => body switch
     {
-        ProposeTrip each => new("pediu", "pedir", TripOf(each)),
-        AnswerLeg { Accepted: true } each => new("aceitou", "aceitar", $"o trecho {each.Leg}"),
+        ProposeTrip each => new("pediu", "pedir", ProposalOf(each)),
+        AnswerLeg { Accepted: true } each => new(
+            "aceitou", "aceitar", $"o trecho {IdOf(each.Leg)}"),
         AnswerLeg each => new(
-            "recusou", "recusar", $"o trecho {each.Leg}, porque {ReasonOf(each.Refused!.Value)}"),
+            "recusou", "recusar",
+            $"o trecho {IdOf(each.Leg)}, porque {ReasonOf(each.Refused!.Value)}"),
         AcceptLegs each => new(
             "aceitou", "aceitar",
-            (each.Legs.Length == 1 ? "o trecho " : "os trechos ") + string.Join(", ", each.Legs)),
+            (each.Legs.Length == 1 ? "o trecho " : "os trechos ")
+                + string.Join(", ", each.Legs.Select(IdOf))),
         CancelTrip each => new(
             "cancelou", "cancelar", each.Leg is { } leg
-                ? $"o trecho {leg} da viagem {each.Trip}"
-                : $"a viagem {each.Trip}"),
+                ? $"o trecho {IdOf(new LegId(each.Trip, leg))}"
+                : TripOf(each.Trip)),
         SnoozeTrip each => new(
-            "adiou", "adiar", $"a viagem em espera {each.Trip} até {each.Until}"),
-        ExtendLeg each => new("estendeu", "estender", $"o trecho {each.Leg} até {each.Until}"),
+            "adiou", "adiar", $"{TripOf(each.Trip)} até {Time(each.Until)}"),
+        ExtendLeg each => new(
+            "estendeu", "estender", $"o trecho {IdOf(each.Leg)} até {Time(each.Until)}"),
         BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
-            "liberou", "liberar", $"{each.Evse}, porque ninguém veio para o trecho {each.Leg}"),
+            "liberou", "liberar",
+            $"{each.Evse}, porque o motorista não compareceu ao trecho {IdOf(each.Leg)}"),
         BreakLeg { Break: var each } => new(
-            "quebrou", "quebrar",
-            $"o trecho {each.Leg} em {each.Evse}, porque {ReasonOf(each.Reason)}"),
+            "não pôde honrar", "desfazer",
+            $"o trecho {IdOf(each.Leg)} em {each.Evse}, porque {ReasonOf(each.Reason)}"),
         _ => null,
     };
 
@@ -63,50 +71,52 @@ internal sealed class PortuguesePhrases : IPhrases
             $"seu voto pela mudança {each.Proposal.ToShortString()} dos membros"),
         RotateKey each => new("trocou", "trocar", $"sua {KeyOf(each.Key)}"),
         Leave => new("pediu", "pedir", "para deixar de ser membro"),
-        PublishPage each => new("disse", "dizer", $"que suas páginas estão {PlaceOf(each)}"),
+        PublishPage each => new("anunciou", "anunciar", $"que seu endereço web {PlaceOf(each)}"),
         Ready each => new(
-            "disse", "dizer",
+            "anunciou", "anunciar",
             $"que está pronta para a mudança {each.Proposal.ToShortString()} dos membros"),
         SetRules each => new(
             "votou", "votar", $"pela versão {each.Rules.Version} das regras da rede"),
         ReportEquivocation each => new(
             "apresentou", "apresentar",
-            $"provas de que {each.Evidence.Guilty} se contradisse na altura "
+            $"provas de que {each.Evidence.Guilty} assinou votos conflitantes na altura "
                 + $"{each.Evidence.Height}"),
         ReportTwoHeads each => new(
             "apresentou", "apresentar",
-            $"provas de que {each.Evidence.Guilty} coassinou dois registros que se contradizem"),
+            $"provas de que {each.Evidence.Guilty} assinou dois checkpoints conflitantes"),
         PutLocation each => new(
             "publicou", "publicar", $"o local {each.Location}, {each.Name}, em {each.City}"),
         PutEvse each => new(
             "publicou", "publicar",
-            $"o EVSE {each.Evse} com {each.Connectors.Length} conectores"),
+            $"o EVSE {each.Evse} com {Count(each.Connectors.Length, "conector", "conectores")}"),
         PutTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
         PutOcpiTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
         SetEvseAvailability each => new(
             "declarou", "declarar",
-            $"o EVSE {each.Evse} {StateOf(each.Availability)} até {each.ValidUntil}"),
+            $"o EVSE {each.Evse} {StateOf(each.Availability)} até {Time(each.ValidUntil)}"),
         _ when WithdrawnBy(body) is { } what => new("retirou", "retirar", what),
         _ when TripDeedOf(body) is { } deed => deed,
         StartSession each => new(
             "iniciou", "iniciar",
-            $"a sessão {each.Start.Session} em {each.Start.Evse} com o segredo do carro"),
+            $"a sessão {SubjectOf(each.Start.Session)}"),
         ReportMeter each => new(
             "informou", "informar",
-            $"o medidor da sessão {each.Reading.Session}: {each.Reading.MeterWh} Wh às "
-                + $"{each.Reading.At}"),
+            $"a leitura de {each.Reading.MeterWh} Wh em {Time(each.Reading.At)} na sessão "
+                + $"{SubjectOf(each.Reading.Session)}"),
         EndSession each => new(
-            "encerrou", "encerrar", $"a sessão {each.End.Session} com {each.End.MeterWh} Wh"),
+            "encerrou", "encerrar",
+            $"a sessão {SubjectOf(each.End.Session)} com a leitura de {each.End.MeterWh} Wh"),
         _ => ClearingDeedOf(body),
     };
 
     private static string PlaceOf(PublishPage said) =>
-        said.Page is { } page ? $"em {page}" : "em lugar nenhum";
+        said.Page is { } page ? $"é {page}" : "deixou de ser público";
 
-    private static Deed? ClearingDeedOf(Body body) => body switch
+    private Deed? ClearingDeedOf(Body body) => body switch
     {
-        AcknowledgeCdr each => new("acusou", "acusar", $"o recebimento do CDR de {each.Session}"),
-        AcceptCdr each => new("aceitou", "aceitar", $"o CDR de {each.Session}"),
+        AcknowledgeCdr each => new(
+            "acusou", "acusar", $"o recebimento do CDR {SubjectOf(each.Session)}"),
+        AcceptCdr each => new("aceitou", "aceitar", $"o CDR {SubjectOf(each.Session)}"),
         ClosePeriod each => new("fechou", "fechar", $"o período de acerto {each.Period}"),
         ReportPayment each => new(
             "informou", "informar",
@@ -115,22 +125,23 @@ internal sealed class PortuguesePhrases : IPhrases
             "confirmou", "confirmar",
             $"que o pagamento {each.Number} do período {each.Period} chegou"),
         SetCreditLimit { Limit: { } most } each => new(
-            "deixou", "deixar",
-            $"{each.Debtor} dever-lhe até {new Money(most, each.Currency)}"),
+            "definiu", "definir",
+            $"um limite de crédito de {new Money(most, each.Currency)} para {each.Debtor}"),
         SetCreditLimit each => new(
             "retirou", "retirar",
-            $"seu próprio limite do que {each.Debtor} pode dever-lhe em {each.Currency}"),
+            $"o limite de crédito em {each.Currency} de {each.Debtor}"),
         DisputeCdr each => new(
             "contestou", "contestar",
-            $"a cobrança de {each.Session}, porque {ReasonOf(each.Reason)}, e admite "
+            $"a cobrança {SubjectOf(each.Session)}, porque {ReasonOf(each.Reason)}, reconhecendo "
                 + $"{each.Admitted}"),
         WithdrawDispute each => new(
-            "retirou", "retirar", $"sua contestação da cobrança de {each.Session}"),
-        CreditCdr each => new("estornou", "estornar", $"a cobrança de {each.Session}"),
-        UpholdCdr each => new("manteve", "manter", $"a cobrança de {each.Session}"),
+            "retirou", "retirar", $"sua contestação da cobrança {SubjectOf(each.Session)}"),
+        CreditCdr each => new("estornou", "estornar", $"a cobrança {SubjectOf(each.Session)}"),
+        UpholdCdr each => new("manteve", "manter", $"a cobrança {SubjectOf(each.Session)}"),
         VoteDispute { Upholds: true } each => new(
-            "votou", "votar", $"por manter a cobrança de {each.Session}"),
-        VoteDispute each => new("votou", "votar", $"por estornar a cobrança de {each.Session}"),
+            "votou", "votar", $"por manter a cobrança {SubjectOf(each.Session)}"),
+        VoteDispute each => new(
+            "votou", "votar", $"por estornar a cobrança {SubjectOf(each.Session)}"),
         DenyPayment each => new(
             "negou", "negar", $"que o pagamento {each.Number} do período {each.Period} chegou"),
         VotePayment { IsPaid: true } each => new(
@@ -150,80 +161,85 @@ internal sealed class PortuguesePhrases : IPhrases
     {
         RulesChanged each => $"a versão {each.Rules.Version} das regras vale daqui em diante",
         MemberProposed => "a mudança está aberta a votos",
-        MemberApproved => "um quórum apoia a mudança",
+        MemberApproved => "um quórum aprovou a mudança",
         MembersChanged each => $"os membros mudaram: {ChangeOf(each.Concluded.Change)}",
         DeadlineRan => "uma tarefa agendada das regras foi executada",
         WorkParked each => $"uma tarefa agendada falhou e foi suspensa: {each.Work}",
         WorkReleased each => $"uma tarefa suspensa volta a ser executada: {each.Work}",
-        MemberChangeWaits => "a mudança espera até que bastantes estejam prontos",
+        MemberChangeWaits => "a mudança aguarda membros suficientes ficarem prontos",
         MemberProposalEnded each => each.End switch
         {
             ProposalEnd.Expired => "a proposta expirou",
             ProposalEnd.Withdrawn => "a proposta foi retirada",
             _ => "a proposta ficou sem efeito",
         },
-        EquivocationProven each => $"a culpa de {each.Guilt.Guilty} está provada",
-        TripWaits each => $"o seu tempo está ocupado, e a viagem espera até {each.Until}",
-        TripServed each => $"a viagem {each.Trip} tem o tempo que esperava",
-        TripHeld each => $"todos os trechos estão retidos até {each.DecideBy}",
-        TripConfirmed => "a viagem está confirmada em todos os trechos",
+        EquivocationProven each =>
+            $"está provado que {each.Guilt.Guilty} assinou mensagens conflitantes",
+        TripWaits each => $"o horário está ocupado, e a viagem espera até {Time(each.Until)}",
+        TripServed each => $"{TripOf(each.Trip)} conseguiu os horários que aguardava",
+        TripHeld each => $"todos os trechos ficam pré-reservados até {Time(each.DecideBy)}",
+        TripConfirmed => "a viagem está confirmada",
         TripRefused each =>
             $"a viagem foi recusada no trecho {each.Leg.Number} e todos os trechos estão livres",
         TripExpired => "a viagem expirou e todos os trechos estão livres",
         LegEnded each =>
             $"o trecho {each.Leg.Number} terminou {EndOf(each.End)}",
-        LegPassedOver each => $"o trecho {each.Leg.Number} já não esperava resposta",
+        LegPassedOver each => $"o trecho {each.Leg.Number} não precisava mais de resposta",
         LegGivenUp each =>
-            $"ninguém vem ao trecho {each.Leg.Number}; o seu dono pode liberá-lo",
-        LegExtended each => $"o trecho {each.Leg.Number} tem o tempo até {each.Window.Until}",
+            $"o trecho {each.Leg.Number} foi cancelado fora do prazo, e a operadora pode liberá-lo",
+        LegExtended each => $"o trecho {each.Leg.Number} agora vai até {Time(each.Window.Until)}",
         LegBroken { Broken: { Penalty.Amount: 0 } each } =>
             $"{each.Owner} não deve nada pelo trecho {each.Leg.Number}",
         LegBroken { Broken: var each } =>
             $"{each.Claim.Debtor} deve a {each.Claim.Creditor} {each.Penalty} "
                 + $"pelo trecho {each.Leg.Number}",
-        TripEnded { End: TripState.Completed } => "a viagem terminou completa",
-        TripEnded { End: TripState.Canceled } => "a viagem terminou cancelada",
-        TripEnded => "a viagem terminou em parte",
-        SessionStarted each => $"a sessão corre em {each.Evse}",
+        TripEnded { End: TripState.Completed } => "a viagem foi concluída",
+        TripEnded { End: TripState.Canceled } => "a viagem foi cancelada",
+        TripEnded => "a viagem foi concluída em parte",
+        SessionStarted each => $"a recarga começou em {each.Evse}",
         CdrIssued each =>
             $"pelas regras, {each.Cdr.EnergyWh} Wh custam {each.Cdr.Total}, que {each.Cdr.Home} "
                 + $"deve a {each.Cdr.Owner}",
         CdrPriced each =>
-            $"as {each.Price.Lines.Length} linhas da tarifa somam {each.Price.BeforeTaxes} antes "
-                + $"dos impostos e {each.Price.AfterTaxes} com eles",
-        CdrAccepted each => $"o CDR de {each.Session} está aceito",
-        Posted each => $"{each.Postings.Length} lançamentos movem o dinheiro",
+            $"o preço tem {Count(each.Price.Lines.Length, "item", "itens")} e é de "
+                + $"{each.Price.BeforeTaxes} sem impostos e {each.Price.AfterTaxes} com impostos",
+        CdrAccepted each => $"o CDR {SubjectOf(each.Session)} está aceito",
+        Posted each => $"as contas receberam {Count(each.Postings.Length, "lançamento")}",
         PeriodClosed each =>
-            $"{each.Period.Positions.Length} posições se compensam em "
-                + $"{each.Period.Payments.Length} pagamentos",
-        PaymentConfirmed each => $"o pagamento {each.Number} do período {each.Period} está feito",
+            $"o período {each.Period.Number} fechou com "
+                + $"{Count(each.Period.Positions.Length, "posição", "posições")} e "
+                + $"{Count(each.Period.Payments.Length, "pagamento")}",
+        PaymentConfirmed each =>
+            $"o pagamento {each.Number} do período {each.Period} foi concluído",
         PeriodFinal each => $"o período {each.Period} está encerrado",
         _ => ClearingEffectOf(effect),
     };
 
-    private static string? ClearingEffectOf(Effect effect) => effect switch
+    private string? ClearingEffectOf(Effect effect) => effect switch
     {
         CreditNearLimit each =>
             $"{each.Debtor} deve {new Money(each.Owed, each.Limit.Currency)} a {each.Creditor}, "
                 + $"perto do limite de {each.Limit}",
         DisputeWaits { State: DisputeState.AwaitsOwner } each =>
-            $"a credora pode responder até {each.Until}, e o seu silêncio estorna",
+            $"a cobrança será estornada se a credora não responder até {Time(each.Until)}",
         DisputeWaits each =>
-            $"os membros que não são parte podem votar até {each.Until}, e sem eles a "
-                + "cobrança fica como está",
+            "a cobrança será mantida se os demais membros não votarem pelo estorno até "
+                + $"{Time(each.Until)}",
         DisputeEnded { End: DisputeState.Credited } each =>
-            $"a cobrança de {each.Session} foi estornada, e deve-se {each.Owed} em vez dela",
+            $"a cobrança {SubjectOf(each.Session)} foi estornada, e o valor devido passa a ser "
+                + $"{each.Owed}",
         DisputeEnded each =>
-            $"a contestação da cobrança de {each.Session} terminou, e deve-se {each.Owed}",
+            $"a contestação da cobrança {SubjectOf(each.Session)} terminou, e o valor devido é "
+                + $"{each.Owed}",
         PeriodCutOff each => $"o período {each.Period} terminou, e os próximos blocos o compensam",
         PaymentDenied each =>
-            $"os membros que não são parte podem votar até {each.Until}, e sem eles o pagamento "
-                + $"{each.Number} do período {each.Period} conta como não feito",
+            $"o pagamento {each.Number} do período {each.Period} conta como não feito se os demais "
+                + $"membros não o confirmarem até {Time(each.Until)}",
         PaymentWrittenOff each =>
             $"o pagamento {each.Number} do período {each.Period} foi baixado como perda",
         LossesReturned each =>
-            $"o que não foi pago do período {each.Period} é perda daqueles a quem os devedores o "
-                + $"deviam, e {CountOf(each)} pagamentos o substituem",
+            $"os valores não pagos do período {each.Period} viram perda dos credores originais, "
+                + $"acertada com {Count(CountOf(each), "pagamento")}",
         PaymentLate { State: PaymentState.Overdue } each =>
             $"o pagamento {each.Number} do período {each.Period} está em atraso",
         PaymentLate each =>
@@ -238,17 +254,17 @@ internal sealed class PortuguesePhrases : IPhrases
     public string? WhyOf(OutcomeCode code) => code switch
     {
         OutcomeCode.Applied => "foi aplicado",
-        OutcomeCode.NotAllowed => "a empresa não pode fazê-lo",
-        OutcomeCode.NotFound => "o que ele nomeia não existe",
+        OutcomeCode.NotAllowed => "a empresa não tem permissão",
+        OutcomeCode.NotFound => "um registro citado não existe",
         OutcomeCode.AlreadyExists => "já existe com outro conteúdo",
-        OutcomeCode.WrongState => "o que ele nomeia não está num estado que o permita",
+        OutcomeCode.WrongState => "o estado de um registro citado não permite a operação",
         OutcomeCode.OutOfRules => "um valor está fora das regras da rede",
         OutcomeCode.WindowTaken => "a janela está ocupada",
-        OutcomeCode.NotAvailable => "o EVSE não está oferecido",
-        OutcomeCode.TariffChanged => "a tarifa fixada não é a do EVSE",
-        OutcomeCode.LimitExceeded => "um limite não o cobre",
+        OutcomeCode.NotAvailable => "o EVSE não está disponível",
+        OutcomeCode.TariffChanged => "a tarifa do EVSE mudou",
+        OutcomeCode.LimitExceeded => "um limite seria excedido",
         OutcomeCode.WrongSecret => "o segredo não é o do trecho",
-        OutcomeCode.WrongStationSignature => "a estação não o assinou",
+        OutcomeCode.WrongStationSignature => "a assinatura da estação é inválida",
         OutcomeCode.NotMonotonic => "um medidor ou relógio andou para trás",
         _ => null,
     };
@@ -282,24 +298,31 @@ internal sealed class PortuguesePhrases : IPhrases
     private static string EndOf(LegState end) => end switch
     {
         LegState.Fulfilled => "cumprido",
-        LegState.Broken => "quebrado",
+        LegState.Broken => "sem ser honrado",
         LegState.Canceled => "cancelado",
         LegState.Replaced => "substituído",
         _ => "sem uso",
     };
 
-    private static string TripOf(ProposeTrip each) =>
-        $"uma viagem de {each.Legs.Length} paradas: "
+    private string TripOf(TripId trip) => trip == about ? "a viagem" : $"a viagem {trip}";
+
+    private string IdOf(LegId leg) => leg.Trip == about ? $"{leg.Number}" : leg.ToString();
+
+    private string SubjectOf(ChargeId charge) =>
+        charge.Leg.Trip == about ? $"do trecho {charge.Leg.Number}" : $"de {charge}";
+
+    private string ProposalOf(ProposeTrip each) =>
+        $"uma viagem de {Count(each.Legs.Length, "parada")}: "
             + string.Join(", ", each.Legs.Select(
-                leg => $"{leg.Evse} a partir de {leg.Window.From}"))
+                leg => $"{leg.Evse} a partir de {Time(leg.Window.From)}"))
             + (each.Replaces is { } old ? $" em vez da viagem {old}" : "")
-            + (each.Wait is { } wait ? $", ou esperar até {wait.Until}" : "");
+            + (each.Wait is { } wait ? $", ou esperar até {Time(wait.Until)}" : "");
 
     private static string ReasonOf(DisputeReason reason) => reason switch
     {
-        DisputeReason.LessEnergy => "o carro recebeu menos",
+        DisputeReason.LessEnergy => "o carro recebeu menos energia",
         DisputeReason.LessTime => "o carro ficou lá menos tempo",
-        DisputeReason.CableLocked => "a estação não soltou o carro",
+        DisputeReason.CableLocked => "a estação não liberou o cabo",
         DisputeReason.OtherDriver => "outra pessoa carregou",
         DisputeReason.OtherSide => "a outra empresa o causou",
         _ => "o motorista pagou na estação",
@@ -310,7 +333,7 @@ internal sealed class PortuguesePhrases : IPhrases
         BreakReason.Occupied => "outro carro está lá",
         BreakReason.Faulted => "está com defeito",
         BreakReason.Inoperative => "foi desligado",
-        BreakReason.NotUsed => "ninguém veio",
+        BreakReason.NotUsed => "o motorista não compareceu",
         _ => "a estação não responde",
     };
 

@@ -35,7 +35,8 @@ public static class ExportCheck
             {
                 findings.Add(
                     FindingClass.Missing,
-                    $"the export goes to entry {to}; the mirror ends at {head.Head.Size}");
+                    $"the export ends at entry {to}, but the mirror ends at {head.Head.Size}. "
+                        + "Update the mirror");
             }
             else
             {
@@ -118,8 +119,8 @@ public static class ExportCheck
             int same = lines.Row.AsSpan().CommonPrefixLength(expected);
             Add(
                 findings,
-                $"the row is not the log's from byte {same} on: {Excerpt(lines.Row, same)} "
-                    + $"instead of {Excerpt(expected, same)}",
+                $"the row differs from the log at byte {same}: {Excerpt(lines.Row, same)} instead "
+                    + $"of {Excerpt(expected, same)}",
                 index,
                 block);
         }
@@ -136,7 +137,7 @@ public static class ExportCheck
 
         if (lines.Broken is { } why)
         {
-            Add(findings, $"the file: {why}", null, null);
+            Add(findings, $"invalid export: {why}", null, null);
         }
     }
 
@@ -150,7 +151,8 @@ public static class ExportCheck
             {
                 Add(
                     findings,
-                    $"manifest: {each.Name} of the log is {each.Value.GetRawText()}",
+                    $"manifest: {each.Name} differs from the log, which has "
+                        + $"{each.Value.GetRawText()}",
                     null,
                     null);
             }
@@ -165,12 +167,12 @@ public static class ExportCheck
         && to.ValueKind == JsonValueKind.Number && to.TryGetInt64(out long end)
         && first >= 0 && end >= first
             ? (first, end)
-            : throw new JsonException("'from' and 'to' are log indexes, from 0, in order");
+            : throw new JsonException("'from' and 'to' must be log indexes with 0 <= from <= to");
 
     private static void AddStranger(IExportRows lines, FindingList findings) => findings.Add(
         new Finding(
             FindingClass.Export,
-            "a row that the log does not have there",
+            "the log has no transaction for this row",
             "I15",
             null,
             lines.Index));

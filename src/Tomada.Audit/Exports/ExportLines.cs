@@ -36,7 +36,7 @@ internal sealed class ExportLines(Stream file) : IExportRows
         Row = Row is [.. var header, (byte)'\r'] ? header : Row;
         if (!Row.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(ExportRows.CsvHeader)))
         {
-            Stop($"it is neither JSON lines nor CSV with the columns {ExportRows.CsvHeader}");
+            Stop($"expected JSON Lines, or CSV with the columns {ExportRows.CsvHeader}");
             return;
         }
 
@@ -50,14 +50,14 @@ internal sealed class ExportLines(Stream file) : IExportRows
         {
             if (each < 0)
             {
-                Stop(row.Length > 0 ? "it ends within a row" : null);
+                Stop(row.Length > 0 ? "the file ends in the middle of a row" : null);
                 return;
             }
 
             row.WriteByte((byte)each);
             if (row.Length > AuditLimits.ExportRowBytesMax)
             {
-                Stop($"a row has more than the {AuditLimits.ExportRowBytesMax} bytes allowed");
+                Stop($"a row exceeds the limit of {AuditLimits.ExportRowBytesMax} bytes");
                 return;
             }
         }
@@ -67,7 +67,7 @@ internal sealed class ExportLines(Stream file) : IExportRows
         {
             if (Row is not [.. var bare, (byte)'\r'])
             {
-                Stop("a row of CSV does not end with CR LF");
+                Stop("a CSV row does not end with CR LF");
                 return;
             }
 

@@ -7,7 +7,7 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Audit;
 
 /// <summary>
-/// A transaction as a row of an export, made from the log alone (docs/http-api.md, export). Written
+/// A transaction as a row of an export, made from the log alone (see the manual). Written
 /// apart from the node's own, so that one checks the other.
 /// </summary>
 internal static class ExportRows

@@ -38,7 +38,7 @@ internal sealed class ExportSums(Digest network, long from, long to)
         }
     }
 
-    /// <summary>The manifest as docs/http-api.md has it.</summary>
+    /// <summary>The manifest (docs/reference/audit-files.md).</summary>
     public byte[] ToJson() => ExportRows.Written(json =>
     {
         json.WriteStartObject();

@@ -59,8 +59,10 @@ internal sealed class ParquetRows(Stream file) : IExportRows
             string[] columns = [.. _reader.Schema.Fields.Select(NameOf)];
             Require(
                 columns.SequenceEqual(s_columns),
-                $"its columns are {string.Join(", ", columns)}");
-            Require(_reader.Metadata!.NumRows == rows, "it has not as many rows as it says");
+                $"unexpected columns: {string.Join(", ", columns)}");
+            Require(
+                _reader.Metadata!.NumRows == rows,
+                "the number of rows differs from the file's metadata");
         });
         Next();
     }
@@ -82,13 +84,13 @@ internal sealed class ParquetRows(Stream file) : IExportRows
 
     private static string NameOf(Field field) => field switch
     {
-        DataField { IsArray: true } => $"{field.Name} of many",
+        DataField { IsArray: true } => $"{field.Name} (array)",
         DateTimeDataField { DateTimeFormat: DateTimeFormat.Timestamp } time =>
             $"{time.Name} DateTime {(time.IsAdjustedToUTC ? "UTC" : "local")}",
         DataField data when data.ClrType == typeof(ReadOnlyMemory<char>) =>
             $"{data.Name} String{(data.IsNullable ? "?" : "")}",
         DataField data => $"{data.Name} {data.ClrType.Name}{(data.IsNullable ? "?" : "")}",
-        _ => $"{field.Name} of parts",
+        _ => $"{field.Name} (nested)",
     };
 
     private static void Require(bool condition, string otherwise)
@@ -119,8 +121,8 @@ internal sealed class ParquetRows(Stream file) : IExportRows
                 && group.RowGroup.TotalByteSize <= AuditLimits.ExportGroupBytesMax,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"a group has more than the {AuditLimits.ExportGroupRowsMax} rows or "
-                    + $"{AuditLimits.ExportGroupBytesMax} bytes allowed"));
+                $"a row group exceeds the limit of {AuditLimits.ExportGroupRowsMax} rows or "
+                    + $"{AuditLimits.ExportGroupBytesMax} bytes"));
         long[] index = Values<long>(group, "index");
         long[] height = Values<long>(group, "height");
         DateTime[] time = Values<DateTime>(group, "time");
@@ -193,7 +195,7 @@ internal sealed class ParquetRows(Stream file) : IExportRows
             && said?.DistinctCount is null
             && (said?.MinValue is null || Compare(said.MinValue, present.FirstOrDefault()) == 0)
             && (said?.MaxValue is null || Compare(said.MaxValue, present.LastOrDefault()) == 0);
-        Require(isTrue, $"what it says of a group's values of {field.Name} is not so");
+        Require(isTrue, $"a row group has wrong statistics for the column {field.Name}");
     }
 
     private static int Compare(object? one, object? other) => one is string text

@@ -64,10 +64,11 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
                 if (!busy || tried >= AuditLimits.TriesMax)
                 {
                     string why = answer.StatusCode == HttpStatusCode.Gone
-                        ? ": older blocks are not kept there, so begin the mirror at another member"
+                        ? ". That node has pruned old blocks, so start the mirror from another "
+                            + "member"
                         : string.Empty;
                     throw new LogUnreachableException(
-                        $"{http.BaseAddress}{path} answers {(int)answer.StatusCode}{why}");
+                        $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}{why}");
                 }
 
                 TimeSpan asked = answer.Headers.RetryAfter?.Delta ?? s_wait;
@@ -76,7 +77,9 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
             catch (HttpRequestException silent)
             {
                 throw new LogUnreachableException(
-                    $"{http.BaseAddress} does not answer: {silent.Message}", silent);
+                    $"Cannot reach {http.BaseAddress}: {silent.Message}. Check the address, or try "
+                        + "another member's node.",
+                    silent);
             }
         }
     }

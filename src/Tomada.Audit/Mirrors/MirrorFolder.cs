@@ -64,7 +64,7 @@ public sealed class MirrorFolder(string path)
     /// <summary>A file's bytes.</summary>
     /// <exception cref="MirrorException">There is none, or it is longer than is read.</exception>
     public static byte[] Read(string file) => TryRead(file)
-        ?? throw new MirrorException(FindingClass.Missing, $"{file} is not there");
+        ?? throw new MirrorException(FindingClass.Missing, $"{file} is missing");
 
     /// <summary>Reads hash tiles for proofs; keeps the newest few in memory.</summary>
     public ReadTile TileReader()
@@ -79,7 +79,7 @@ public sealed class MirrorFolder(string path)
                 if (bytes.Length != tile.Width * Primitives.Digest.Size)
                 {
                     throw new MirrorException(
-                        FindingClass.Encoding, $"{tile} has not 32 bytes for each hash");
+                        FindingClass.Encoding, $"{tile} does not have 32 bytes for each hash");
                 }
 
                 kept.Add(tile, bytes);

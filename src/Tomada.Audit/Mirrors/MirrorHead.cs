@@ -29,7 +29,7 @@ public sealed record MirrorHead(Genesis Genesis, SignedNote Note, Checkpoint Hea
         return head.Origin == origin
             ? new MirrorHead(genesis, note, head)
             : throw new MirrorException(
-                FindingClass.Log, $"checkpoint: is of {head.Origin}, not of {origin}");
+                FindingClass.Log, $"checkpoint: its origin is {head.Origin}, not {origin}");
     }
 
     /// <summary>Reads a checkpoint; no signature is checked.</summary>
@@ -59,7 +59,7 @@ public sealed record MirrorHead(Genesis Genesis, SignedNote Note, Checkpoint Hea
         {
             throw new MirrorException(
                 FindingClass.Chain,
-                $"genesis: is of network {genesis.NetworkId}, not of {expected}");
+                $"genesis: it belongs to network {genesis.NetworkId}, not {expected}");
         }
 
         return genesis.IsValid(verify)

@@ -43,7 +43,7 @@ public sealed class MirrorUpdate(
             {
                 _findings.Add(FindingClass.Missing, string.Create(
                     CultureInfo.InvariantCulture,
-                    $"the node has no votes of height {height}: members keep them for a day"));
+                    $"the node has no votes for height {height}; nodes keep votes for only a day"));
             }
 
             byte[] note = await NeedAsync("checkpoint", stop);
@@ -56,7 +56,7 @@ public sealed class MirrorUpdate(
             if (head.Origin != Checkpoint.OriginOf(genesis.NetworkId))
             {
                 throw new MirrorException(
-                    FindingClass.Log, $"checkpoint: is of {head.Origin}, not of this network");
+                    FindingClass.Log, $"checkpoint: its origin {head.Origin} is not this network");
             }
 
             Checkpoint? before = HeadBefore(genesis);
@@ -80,7 +80,7 @@ public sealed class MirrorUpdate(
 
     private async Task<byte[]> NeedAsync(string path, CancellationToken stop) =>
         await fetch(path, stop)
-            ?? throw new MirrorException(FindingClass.Missing, $"{path}: the node has none");
+            ?? throw new MirrorException(FindingClass.Missing, $"the node does not serve {path}");
 
     private async Task<Genesis> GenesisAsync(Digest? network, CancellationToken stop)
     {
@@ -108,9 +108,10 @@ public sealed class MirrorUpdate(
         {
             ReadNode own = Tiles.NodesOf(before.Size, mirror.TileReader());
             wrong = MerkleTree.Root(head.Size, own) == head.Root
-                ? $"the log has {head.Size} entries and had {before.Size}; they are the same ones, "
-                    + "so the node was set back or is behind"
-                : $"the log has {head.Size} entries, not the first of the {before.Size} it had";
+                ? $"the node's log shrank from {before.Size} to {head.Size} entries. They match "
+                    + "the mirror, so the node was restored from a backup or is behind"
+                : $"the node's log has {head.Size} entries, which are not a prefix of the "
+                    + $"{before.Size} in the mirror";
         }
         else
         {
@@ -124,12 +125,12 @@ public sealed class MirrorUpdate(
             if (MerkleTree.Root(head.Size, theirs) != head.Root)
             {
                 throw new MirrorException(
-                    FindingClass.Log, "the node's tiles do not make its checkpoint");
+                    FindingClass.Log, "the node's tiles do not match its checkpoint");
             }
 
             wrong = MerkleTree.Root(before.Size, theirs) == before.Root
                 ? null
-                : $"the first {before.Size} entries are not the ones that were here";
+                : $"the node's first {before.Size} entries differ from the mirror";
         }
 
         if (wrong is null)
@@ -142,8 +143,9 @@ public sealed class MirrorUpdate(
         MirrorFolder.Write(kept, note);
         _findings.Add(new Finding(
             FindingClass.Rollback,
-            $"{wrong}. The mirror is as it was; the other head is in {kept}. 'tomada audit mirror' "
-                + "into another folder and 'compare' name who signed both",
+            $"{wrong}. The mirror is unchanged, and the node's checkpoint is saved in {kept}. To "
+                + "find out who signed both, mirror the node into a new folder and run 'tomada "
+                + "audit compare'",
             "I14"));
         return false;
     }
@@ -186,7 +188,7 @@ public sealed class MirrorUpdate(
         if (MerkleTree.Root(head.Size, nodes) != head.Root)
         {
             throw new MirrorException(
-                FindingClass.Log, "the node's tiles do not make its checkpoint");
+                FindingClass.Log, "the node's tiles do not match its checkpoint");
         }
 
         await Parallel.ForEachAsync(bundles, options, Fetch);
@@ -233,7 +235,7 @@ public sealed class MirrorUpdate(
             {
                 throw new MirrorException(
                     FindingClass.Log,
-                    $"{bundle}: entry {bundle.Start + i} is not the one that the tile names");
+                    $"{bundle}: entry {bundle.Start + i} does not match its hash in the tile");
             }
         }
     }

@@ -48,7 +48,7 @@ public static class ReceiptCheck
         {
             findings.Add(
                 FindingClass.Missing,
-                "receipt: has no extra with the entry, and none was given");
+                "receipt: it does not contain the entry; pass the entry with --entry");
         }
         else if (!proof.TryVerify(
             MerkleTree.LeafHash(bytes), policy, verify ?? Ed25519.Verify,

@@ -41,7 +41,7 @@ public static class StateCheck
         {
             findings.Add(
                 FindingClass.Missing,
-                "state: the answer has no receipt; ask again when the block is cosigned");
+                "state: the response has no receipt; request it again with wait=5s");
         }
         else if (!StateReceipt.Codec.TryDecode(bytes, out StateReceipt? receipt, out string? why))
         {
@@ -57,7 +57,8 @@ public static class StateCheck
         {
             findings.Add(
                 FindingClass.Inclusion,
-                $"state: it speaks of path {receipt.Answer.Path}, and the row is at {wanted}");
+                $"state: the proof is for path {receipt.Answer.Path}, but the requested record is "
+                    + $"at {wanted}");
         }
         else
         {

@@ -30,7 +30,7 @@ internal sealed partial class Execution(
             || seal.Time > LedgerLimits.BlockTimeMax || !State.Members.ContainsKey(seal.Proposer))
         {
             // What is wrong is a finding already.
-            Stop(block, "the block cannot be run");
+            Stop(block, "the block cannot be executed");
             return;
         }
 
@@ -59,7 +59,7 @@ internal sealed partial class Execution(
         }
         catch (Exception error) when (Containment.IsRuleBug(error))
         {
-            Stop(block, $"this program cannot run the block: {Containment.Describe(error)}");
+            Stop(block, $"this program cannot execute the block: {Containment.Describe(error)}");
         }
     }
 

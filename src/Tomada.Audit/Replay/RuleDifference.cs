@@ -58,7 +58,7 @@ internal static class RuleDifference
         {
             return new Finding(
                 FindingClass.Rules,
-                $"{left.Content.Body.Kind} may not be in this block: {why}",
+                $"{left.Content.Body.Kind} is not allowed in this block: {why}",
                 why.StartsWith("signature", StringComparison.Ordinal) ? "I11" : null,
                 block.Seal.Height,
                 block.FirstIndex + at);
@@ -66,7 +66,7 @@ internal static class RuleDifference
 
         return new Finding(
             FindingClass.Rules,
-            $"the rules make {TextOf(own)} of it; the log has {TextOf(theirs)}",
+            $"replay gives {TextOf(own)}, but the log has {TextOf(theirs)}",
             new BrokenInvariant(parent, block.Seal.Time, block.Entries.Take(at))
                 .Of(own, theirs),
             block.Seal.Height,
@@ -76,9 +76,10 @@ internal static class RuleDifference
     private static Finding OfSeal(Seal own, LogBlock block, int at) => new(
         FindingClass.Rules,
         own.StateRoot != block.Seal.StateRoot
-            ? $"the rules lead to the state {own.StateRoot}; the seal says {block.Seal.StateRoot}"
-            : $"the rules lead to another seal: governance {own.GovernanceRoot}, transactions "
-                + $"{own.TransactionRoot}",
+            ? $"replay gives the state root {own.StateRoot}, but the header has "
+                + $"{block.Seal.StateRoot}"
+            : $"replay gives a different header: membership root {own.GovernanceRoot}, transaction "
+                + $"root {own.TransactionRoot}",
         null,
         block.Seal.Height,
         block.FirstIndex + at);
@@ -88,8 +89,8 @@ internal static class RuleDifference
         null => "nothing",
         TransactionEntry each =>
             $"{each.Outcome.Code} with {NamesOf(each.Effects)}",
-        RuleEntry each => $"the rules' own {NamesOf(each.Effects)}",
-        _ => "a seal",
+        RuleEntry each => $"a rule entry with {NamesOf(each.Effects)}",
+        _ => "a block header",
     };
 
     private static string NamesOf(ImmutableArray<Effect> effects) => effects.IsEmpty

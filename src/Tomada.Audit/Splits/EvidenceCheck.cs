@@ -34,7 +34,7 @@ public static class EvidenceCheck
 
         if (items.Count == 0)
         {
-            findings.Add(FindingClass.Evidence, "evidence: the file has no item");
+            findings.Add(FindingClass.Evidence, "evidence: the file has no items");
         }
 
         foreach (EvidenceFile item in items)
@@ -89,7 +89,8 @@ public static class EvidenceCheck
             bool isTheirs = item.Kind == EvidenceKind.TwoHeads
                 ? identities.Contains(item.Key)
                 : voting == item.Key;
-            return isTheirs ? null : "by the mirror the key is not the company's there";
+            return isTheirs ? null
+                : "according to the mirror, the key did not belong to the company at that height";
         }
         catch (MirrorException unreadable)
         {

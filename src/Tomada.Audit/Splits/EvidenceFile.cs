@@ -9,7 +9,7 @@ namespace Tomada.Audit;
 
 /// <summary>
 /// Evidence as a file that anybody can check with the key inside it: the form of the nodes' own
-/// download (docs/http-api.md), one or, under <c>items</c>, several.
+/// download (docs/reference/audit-files.md). It has one item, or several under <c>items</c>.
 /// </summary>
 public abstract record EvidenceFile
 {
@@ -83,7 +83,7 @@ public abstract record EvidenceFile
     private static EvidenceFile Read(JsonElement item)
     {
         byte[] bytes = Convert.FromHexString(Text(item, "bytes")
-            ?? throw new FormatException("evidence has 'bytes' in hexadecimal"));
+            ?? throw new FormatException("expected a field 'bytes' in hexadecimal"));
         string? why;
         if (Digest.TryParse(Text(item, "votingKey"), out Digest votingKey))
         {
@@ -102,7 +102,7 @@ public abstract record EvidenceFile
         }
 
         throw new FormatException(
-            "evidence has a 'votingKey' or an 'identityKey' of 64 hexadecimal digits");
+            "expected a 'votingKey' or an 'identityKey' of 64 hexadecimal digits");
     }
 
     private static string? Text(JsonElement item, string name) =>

@@ -84,7 +84,8 @@ internal sealed class Comparison(
         {
             throw new MirrorException(
                 FindingClass.Log,
-                $"{mirror.Path} is not one log; 'fsck' says where. Nothing can be said of it.");
+                $"{mirror.Path} is not a valid log and cannot be compared. Run 'tomada audit fsck' "
+                    + "on it.");
         }
 
         CompareConflicts(side);
@@ -121,7 +122,7 @@ internal sealed class Comparison(
                 side.Network, chain.Trail.Members.Values, note, side.Head.Note, side.Nodes);
             findings.Add(new Finding(
                 FindingClass.SplitView,
-                $"{file} is no head of this log. Proven guilty: "
+                $"{file} conflicts with this log. Proven faulty: "
                     + (Evidence.Guilty.Count == 0 ? "nobody" : string.Join(", ", Evidence.Guilty))
                     + ".",
                 "I14"));
@@ -134,8 +135,8 @@ internal sealed class Comparison(
         {
             findings.Add(
                 FindingClass.Chain,
-                $"{one.Mirror.Path} is of network {one.Network}, {other.Mirror.Path} of "
-                    + $"{other.Network}: they have no log in common");
+                $"{one.Mirror.Path} belongs to network {one.Network}, but {other.Mirror.Path} "
+                    + $"belongs to {other.Network}");
             return;
         }
 
@@ -152,8 +153,8 @@ internal sealed class Comparison(
         {
             throw new MirrorException(
                 FindingClass.Chain,
-                $"entry {first} differs, and not as blocks of one height do: 'fsck' says which "
-                    + "of the two is no chain");
+                $"entry {first} differs, but not because of two blocks at one height. Run 'tomada "
+                    + "audit fsck' on both mirrors to find the invalid one");
         }
 
         Blame(one, other, height, first);
@@ -187,7 +188,7 @@ internal sealed class Comparison(
         }
 
         throw new MirrorException(
-            FindingClass.Chain, $"{side.Mirror.Path}: no seal follows entry {index}");
+            FindingClass.Chain, $"{side.Mirror.Path}: no block header follows entry {index}");
     }
 
     private void Blame(Side one, Side other, long height, long index)
@@ -224,12 +225,12 @@ internal sealed class Comparison(
             : string.Join(", ", Evidence.Guilty);
         string missing = Evidence.Guilty.Count >= needed
             ? string.Empty
-            : " The others' proof is in votes that members keep for a day and these mirrors do not "
-                + $"have: 'tomada audit mirror URL --out DIR --votes {height}' fetches them.";
+            : " Evidence against the others is in votes that these mirrors lack. Fetch them within "
+                + $"a day with 'tomada audit mirror URL --out DIR --votes {height}'.";
         findings.Add(new Finding(
             FindingClass.SplitView,
-            $"{one.Mirror.Path} and {other.Mirror.Path} have different blocks here, which takes at "
-                + $"least {needed} liars. Proven guilty: {named}.{missing}",
+            $"{one.Mirror.Path} and {other.Mirror.Path} have different blocks at this height. At "
+                + $"least {needed} of the members equivocated. Proven faulty: {named}.{missing}",
             "I14",
             height,
             index));

@@ -222,14 +222,16 @@ public static class SettlementTrail
             foreach (SettledClaim each in Claims.Where(each => !receipts.IsIncluded(each.Receipt!)))
             {
                 findings.Add(new Finding(
-                    FindingClass.Inclusion, "the entry is not under the checkpoint's root",
+                    FindingClass.Inclusion, "the entry is not included in the checkpoint's tree",
                     Index: each.Index));
             }
 
             if (!Netting.Positions(Netting.WithPosition(Closed!, Claims.Select(each => each.Claim)))
                 .SequenceEqual(Closed!.Positions))
             {
-                findings.Add(FindingClass.Rules, $"period {number} does not net its claims");
+                findings.Add(
+                    FindingClass.Rules,
+                    $"the positions of period {number} do not match its claims");
             }
 
             findings.Count("claims", Claims.Length, "entries");

@@ -77,7 +77,8 @@ public static class TripTrail
             foreach (TrailStep step in steps.Where(each => !each.IsIncluded))
             {
                 findings.Add(new Finding(
-                    FindingClass.Inclusion, "the entry is not under the checkpoint's root", null,
+                    FindingClass.Inclusion,
+                    "the entry is not included in the checkpoint's tree", null,
                     step.Height, step.Index));
             }
 

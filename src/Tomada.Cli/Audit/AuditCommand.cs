@@ -7,24 +7,26 @@ internal static class AuditCommand
 {
     private const string Help =
         """
-        Verifies the public log from files alone. Only 'mirror' uses the network.
+        Verify the public log without trusting any node.
 
-        Exit codes: 0 passed, 2 usage, 3 file or folder, 4 unreachable, 130 interrupted; else the
-        class of what was found, of several the lowest:
-          10 log           entries, tiles and checkpoint are not one log
-          11 encoding      a file is not in its one form
-          12 missing       a file that must be there is not
-          13 chain         the seals do not hang together
-          14 certificate   a block without a quorum behind it (I13)
-          15 signature     a transaction that its company did not sign (I11)
-          16 membership    members that changed without votes (I12)
-          17 cosignature   a checkpoint without the signatures that the policy asks for
-          18 rules         the rules make something else of the log (replay)
-          19 inclusion     a receipt whose entry is not in the log, or a row not in the state
-          20 rollback      a log that became shorter, or another one, since it was mirrored
-          21 split view    two mirrors that show different logs (I14)
-          22 evidence      evidence that proves nobody's guilt
-          23 export        an export whose rows, sums or root are not the log's (I15)
+        Copy the log with 'mirror'. All other audit commands work offline.
+
+        Exit codes: 0 passed, 2 invalid usage, 3 unusable file or folder, 4 node unreachable,
+        130 interrupted. If a check fails, the code is the lowest class among the findings:
+          10 log           The entries, tiles and checkpoint do not form one log.
+          11 encoding      A file is malformed or is not in canonical form.
+          12 missing       A required file or entry is missing.
+          13 chain         The block headers do not form a chain.
+          14 certificate   A block was not certified by a quorum.
+          15 signature     A transaction was not signed by its company.
+          16 membership    The members changed without enough votes.
+          17 cosignature   A checkpoint lacks the signatures that the policy requires.
+          18 rules         Replaying a block gives a different result from the log.
+          19 inclusion     A receipt or state proof does not match its checkpoint.
+          20 rollback      The node's log is shorter than the mirror, or differs from it.
+          21 split-view    Two mirrors contain conflicting logs.
+          22 evidence      An evidence file does not prove equivocation.
+          23 export        An export's rows, totals or root differ from the log.
         """;
 
     public static Command Create() => new("audit", Help)

@@ -15,25 +15,24 @@ internal static class AuditOptions
 
     public static Argument<DirectoryInfo> Folder() => new("dir")
     {
-        Description = "A mirror made by 'tomada audit mirror'.",
+        Description = "A folder created by 'tomada audit mirror'.",
     };
 
     public static Argument<FileInfo> File(string what) => new("file") { Description = what };
 
     public static Option<FileInfo?> Json() => new("--json")
     {
-        Description = "Writes what was found to this file, for programs.",
+        Description = "Also write the result to this file as JSON.",
     };
 
     public static Option<FileInfo?> Policy() => new("--policy")
     {
-        Description = "Whose signatures count, and how many (C2SP tlog-policy).",
+        Description = "A file with the trusted keys and the quorum (C2SP tlog-policy).",
     };
 
     public static Option<Digest?> Network() => new("--network")
     {
-        Description = "The network's id: anything else is refused. Without it the genesis' word "
-            + "is taken.",
+        Description = "Reject the log unless it has this network id. Default: accept any network.",
         CustomParser = result => OptionValue.Parse<Digest?>(result, text => Digest.Parse(text)),
     };
 
@@ -47,7 +46,7 @@ internal static class AuditOptions
     {
         Option<string> option = new("--lang")
         {
-            Description = "Language of the sentences: en or pt.",
+            Description = "The language of the descriptions: en or pt.",
             DefaultValueFactory = _ => "en",
         };
         option.Validators.Add(Validate);
@@ -60,11 +59,18 @@ internal static class AuditOptions
     /// <exception cref="UserException">There is no such folder.</exception>
     public static MirrorFolder Open(DirectoryInfo folder) => folder.Exists
         ? new MirrorFolder(folder.FullName)
-        : throw UserException.Configuration($"{folder} is not a folder.");
+        : throw UserException.Configuration(
+            $"The folder {folder} does not exist. Create a mirror with 'tomada audit mirror URL "
+                + $"--out {folder}'.");
 
     /// <exception cref="UserException">There is no such file, or it cannot be read.</exception>
     public static byte[] Read(FileInfo file)
     {
+        if (!file.Exists)
+        {
+            throw UserException.Configuration($"The file {file} does not exist. Check the path.");
+        }
+
         try
         {
             return MirrorFolder.Read(file.FullName);
@@ -72,7 +78,7 @@ internal static class AuditOptions
         catch (Exception wrong) when (wrong is MirrorException or IOException
             or UnauthorizedAccessException)
         {
-            throw UserException.Configuration(wrong.Message);
+            throw UserException.Configuration($"Cannot read {file}: {wrong.Message}");
         }
     }
 
@@ -80,13 +86,14 @@ internal static class AuditOptions
     public static TlogPolicy ReadPolicy(FileInfo file) =>
         TlogPolicy.TryParse(Read(file), out TlogPolicy? policy, out string? why)
             ? policy
-            : throw UserException.Configuration($"{file}: {why}");
+            : throw UserException.Configuration(
+                $"{file} is not a valid policy: {why}. A node serves one at /v1/network/policy.");
 
     private static void Validate(OptionResult result)
     {
         if (result.Tokens is [{ Value: var given }] && !s_languages.Contains(given))
         {
-            result.AddError("--lang is en or pt.");
+            result.AddError($"Unknown language '{given}'. Use --lang en or --lang pt.");
         }
     }
 }

@@ -3,10 +3,11 @@ using System.Text.Json;
 using Spectre.Console;
 using Tomada.Audit;
 using Tomada.Common;
+using Tomada.Demo;
 
 namespace Tomada.Cli.Audit;
 
-/// <summary>What an audit found, for people and for programs.</summary>
+/// <summary>Prints the results of an audit, and writes them as JSON.</summary>
 internal static class AuditOutput
 {
     private static readonly JsonWriterOptions s_indented = new() { Indented = true };
@@ -16,36 +17,36 @@ internal static class AuditOutput
         ? AnsiConsole.Progress().AutoClear(true).Start(context => check(new Bar(context)))
         : check(null);
 
-    /// <summary>The same for one that waits for others.</summary>
+    /// <summary>Runs an asynchronous check under a progress bar.</summary>
     public static Task<T> WithBarAsync<T>(Func<IProgress<AuditProgress>?, Task<T>> check) =>
         IsTerminal
             ? AnsiConsole.Progress().AutoClear(true)
                 .StartAsync(context => check(new Bar(context)))
             : check(null);
 
-    /// <summary>Tells the findings and writes the file; the exit code.</summary>
+    /// <summary>Prints the findings, writes the JSON file and returns the exit code.</summary>
     /// <param name="command">As "audit fsck".</param>
     /// <param name="report">What was found.</param>
     /// <param name="json">Where to write it for programs; null for nowhere.</param>
-    /// <param name="passed">What to say when nothing is wrong.</param>
+    /// <param name="passed">The message to print if there are no findings.</param>
     public static int End(string command, AuditReport report, FileInfo? json, string passed)
     {
         foreach (Finding finding in report.Findings)
         {
-            Console.Out.WriteLine(finding);
+            TextLayout.WriteLine(finding.ToString(), hanging: 2);
         }
 
         if (report.Untold > 0)
         {
             Console.Out.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"and {report.Untold} more"));
+                CultureInfo.InvariantCulture, $"({report.Untold} more findings are not shown)"));
         }
 
         string counts = string.Join(", ", report.Counts.Select(each =>
             string.Create(CultureInfo.InvariantCulture, $"{each.Id} {each.Measured}")));
-        Console.Out.WriteLine(report.Passed
-            ? $"passed: {passed} ({counts})"
-            : $"failed: {(FindingClass)report.ExitCode} ({counts})");
+        string verdict =
+            report.Passed ? $"passed: {passed}" : $"failed: {(FindingClass)report.ExitCode}";
+        TextLayout.WriteLine(counts.Length == 0 ? verdict : $"{verdict} ({counts})", hanging: 2);
         if (json is not null)
         {
             Write(json, command, report);
@@ -54,7 +55,12 @@ internal static class AuditOutput
         return report.ExitCode;
     }
 
-    /// <summary>Writes what an entry is, for programs.</summary>
+    /// <summary>Names the time zone of the printed times.</summary>
+    public static string DescribeZone(Language language) => language == Language.Portuguese
+        ? $"Fuso horário: {TimeZoneInfo.Local.Id}"
+        : $"Time zone: {TimeZoneInfo.Local.Id}";
+
+    /// <summary>Writes the description of an entry as JSON.</summary>
     /// <param name="file">Where to.</param>
     /// <param name="id">What was looked for.</param>
     /// <param name="found">The entry; null when it is not in the log.</param>
@@ -86,7 +92,7 @@ internal static class AuditOutput
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw UserException.Configuration(refused.Message);
+            throw UserException.Configuration($"Cannot write {file}: {refused.Message}");
         }
     }
 

@@ -10,17 +10,22 @@ internal static class ExportCommands
     public static Command VerifyExport()
     {
         Argument<FileInfo> file = AuditOptions.File(
-            "An export of transactions as the node wrote it: CSV, JSON lines or Parquet.");
+            "An unmodified transaction export: CSV, JSON Lines or Parquet.");
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(
-            "The mirror that it must be equal to.", true);
+            "The mirror to compare the export with.", true);
         Option<FileInfo?> manifest = new("--manifest")
         {
-            Description = "The node's /v1/export/transactions/manifest of the same part: sums, "
-                + "root, and where the export ends.",
+            Description = "The manifest for the same range, from /v1/export/transactions/manifest.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new(
-            "verify-export", "Checks that an export's rows, sums and root equal the log's (I15).")
+        Command command = new("verify-export", """
+            Verify a transaction export against a mirror.
+
+            Without --manifest, the export must start at entry 0, and rows that are missing at
+            its end are not detected.
+
+            Example: tomada audit verify-export transactions.csv --mirror mirror
+            """)
         {
             file, mirror, manifest, json,
         };
@@ -38,11 +43,12 @@ internal static class ExportCommands
                     null,
                     progress));
                 return AuditOutput.End(
-                    "audit verify-export", report, parsed.GetValue(json), "the log says the same");
+                    "audit verify-export", report, parsed.GetValue(json),
+                    "the export matches the log");
             }
             catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException)
             {
-                throw UserException.Configuration(wrong.Message);
+                throw UserException.Configuration($"Cannot read the export: {wrong.Message}");
             }
         });
         return command;

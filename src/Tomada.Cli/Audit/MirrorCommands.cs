@@ -22,22 +22,30 @@ internal static class MirrorCommands
     {
         Argument<Uri> url = new("url")
         {
-            Description = "A node's public address, as http://127.0.0.1:8080.",
+            Description = "The address of a node's public API, such as http://127.0.0.1:8080.",
             CustomParser = Options.Address,
         };
         Option<DirectoryInfo> to = new("--out")
         {
-            Description = "The folder; made when it is not there, brought up to date when it is.",
+            Description = "The mirror folder. It is created or updated.",
             Required = true,
         };
         Option<Digest?> network = AuditOptions.Network();
         Option<long?> votes = new("--votes")
         {
-            Description = "Also fetches the votes that the node kept of this height, for a day; "
-                + "'compare' asks for them when two mirrors do not show who lied.",
+            Description =
+                "Also fetch the votes for this block height, if 'compare' asks for them. Nodes "
+                    + "keep votes for one day.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new("mirror", "Copies a node's public log, or what is new of it.")
+        Command command = new("mirror", """
+            Copy a node's public log, or update an earlier copy.
+
+            You can interrupt the command, and the next run resumes. If the node's log conflicts
+            with the copy, the command reports a finding and leaves the copied log unchanged.
+
+            Example: tomada audit mirror http://127.0.0.1:8080 --out mirror
+            """)
         {
             url, to, network, votes, json,
         };
@@ -55,15 +63,29 @@ internal static class MirrorCommands
 
     public static Command Fsck() => OfMirror(
         "fsck",
-        "Checks that a mirror is one whole log that its members decided.",
+        """
+        Check a mirror's structure, certificates and signatures.
+
+        This checks that the log is complete and that a quorum decided every block. It does not
+        execute transactions; use 'replay' for that.
+
+        Example: tomada audit fsck mirror
+        """,
         ChainFsck.Run,
-        "one whole log, decided by its members");
+        "the log is complete and signed by its members");
 
     public static Command Replay() => OfMirror(
         "replay",
-        "Runs the whole log again: every outcome, effect, state root and invariant.",
+        """
+        Execute every block of a mirror and compare the results.
+
+        This runs all checks of 'fsck', then verifies every outcome, effect, state root and
+        invariant. It stops at the first block that differs.
+
+        Example: tomada audit replay mirror
+        """,
         LogReplay.Run,
-        "the rules make this log, to the last state root");
+        "every block gives the recorded result");
 
     private static Command OfMirror(string name, string what, Check check, string passed)
     {
@@ -106,19 +128,21 @@ internal static class MirrorCommands
                 new MirrorUpdate(
                     new MirrorFolder(to.FullName), log.FetchAsync, Ed25519.Verify, progress)
                     .RunAsync(network, stop, votes));
-            return AuditOutput.End("audit mirror", report, json, $"{to} holds the node's log");
+            return AuditOutput.End("audit mirror", report, json, $"{to} is up to date");
         }
         catch (LogUnreachableException silent)
         {
             throw UserException.Unreachable(silent.Message);
         }
-        catch (TaskCanceledException slow) when (!stop.IsCancellationRequested)
+        catch (TaskCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw UserException.Unreachable($"{url} does not answer: {slow.Message}");
+            throw UserException.Unreachable(
+                $"{url} did not respond within {s_timeout.TotalSeconds} seconds. Retry, or use "
+                    + "another member's node.");
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw UserException.Configuration(refused.Message);
+            throw UserException.Configuration($"Cannot write to {to}: {refused.Message}");
         }
     }
 }

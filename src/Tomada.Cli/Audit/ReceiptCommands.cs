@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Audit;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
@@ -13,14 +14,21 @@ internal static class ReceiptCommands
         Argument<FileInfo> file = AuditOptions.File("A receipt (c2sp.org/tlog-proof@v1).");
         Option<FileInfo?> policy = AuditOptions.Policy();
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(
-            "Takes the policy from the members of this mirror, after checking it wholly.", false);
+            "Verify this mirror and use its members as the policy.", false);
         Option<FileInfo?> entry = new("--entry")
         {
-            Description = "The entry's bytes, for a receipt that does not hold them.",
+            Description = "A file with the entry's bytes, if the receipt does not contain them.",
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new("verify-receipt", "Checks a receipt and says what it proves.")
+        Command command = new("verify-receipt", """
+            Verify a receipt and describe the entry that it proves.
+
+            The trusted keys come from --mirror, from --policy, or from a file named 'policy' next
+            to the receipt, in that order.
+
+            Example: tomada audit verify-receipt TRIP.tlog-proof --policy mirror/policy
+            """)
         {
             file, policy, mirror, entry, language, json,
         };
@@ -45,12 +53,12 @@ internal static class ReceiptCommands
                 parsed.GetValue(entry) is { } bytes ? AuditOptions.Read(bytes) : null);
             if (proven is { Entry: { } content })
             {
-                Console.Out.WriteLine(Explainer.Explain(
+                TextLayout.WriteLine(Explainer.Explain(
                     content,
                     proven.Transaction,
                     AuditOptions.LanguageOf(parsed.GetRequiredValue(language))));
                 Console.Out.WriteLine(
-                    $"entry {proven.Index} of {proven.Head.Size}, cosigned by "
+                    $"Entry {proven.Index} of {proven.Head.Size}, cosigned by "
                         + string.Join(", ", proven.Cosigners));
             }
 
@@ -77,8 +85,8 @@ internal static class ReceiptCommands
             receipt.DirectoryName ?? ".", MirrorFolder.PolicyName));
         FileInfo given = policy ?? (beside.Exists ? beside : throw new UserException(
             ExitCodes.Usage,
-            "whose signatures count? Give --policy, --mirror, or a file 'policy' beside the "
-                + "receipt."));
+            $"No policy was found for {receipt}. Pass --policy or --mirror, or put a file named "
+                + "'policy' next to the receipt."));
         return AuditOptions.ReadPolicy(given);
     }
 
@@ -87,11 +95,15 @@ internal static class ReceiptCommands
         Argument<FileInfo> file = AuditOptions.File("A signed checkpoint (C2SP tlog-checkpoint).");
         Option<FileInfo> policy = new("--policy")
         {
-            Description = "Whose signatures count, and how many (C2SP tlog-policy).",
+            Description = "A file with the trusted keys and the quorum (C2SP tlog-policy).",
             Required = true,
         };
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new("verify-checkpoint", "Checks a checkpoint by a policy.")
+        Command command = new("verify-checkpoint", """
+            Verify a checkpoint's signatures against a policy.
+
+            Example: tomada audit verify-checkpoint mirror/checkpoint --policy mirror/policy
+            """)
         {
             file, policy, json,
         };
@@ -105,7 +117,7 @@ internal static class ReceiptCommands
                 "audit verify-checkpoint",
                 report,
                 parsed.GetValue(json),
-                $"{accepted?.Checkpoint.Size} entries under {accepted?.Checkpoint.Root}");
+                $"{accepted?.Checkpoint.Size} entries, root {accepted?.Checkpoint.Root}");
         });
         return command;
     }

@@ -1,13 +1,14 @@
 using System.Globalization;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Audit;
 
 /// <summary>
-/// A settlement as a story whose money adds up: who owed whom and for what, what is left of it for
-/// each company, and how that was paid.
+/// Describes a settlement period: the debts and their causes, each company's net position, and the
+/// payments.
 /// </summary>
 internal static class SettlementStory
 {
@@ -18,8 +19,9 @@ internal static class SettlementStory
             ? SettlementWords.Portuguese
             : SettlementWords.English;
         yield return Text(
-            words.Opening, period.Number, period.From, period.Until, settlement.ClosedAt,
-            settlement.Claims.Length);
+            words.Opening, period.Number, Display.Time(period.From),
+            Display.Time(period.Until!.Value), settlement.ClosedAt, settlement.Claims.Length);
+        yield return AuditOutput.DescribeZone(language);
         foreach (var pair in settlement.Claims
             .GroupBy(each => (each.Claim.Debtor, each.Claim.Creditor, each.Claim.Amount.Currency)))
         {
@@ -125,44 +127,44 @@ internal sealed record SettlementWords(
     string WrittenOff)
 {
     public static SettlementWords English { get; } = new(
-        "Period {0} was open from {1} until {2}. Entry {3} closed it, with {4} claims.",
+        "Period {0} ran from {1} to {2}. Entry {3} closed it. Claims: {4}.",
         "{0} owes {1} {2}:",
-        "{0} charged at its own stations for {2}, which moves no money:",
-        "{0} for {1:0.0} kWh at {2}: session {3}, entry {4}",
-        "{0} because a reserved leg could not be kept: {1}, entry {2}",
-        "{0} because nobody came to a reserved leg: {1}, entry {2}",
-        "{0} instead of a disputed charge: {1}, entry {2}",
-        "{0} back from a disputed charge of period {3}: {1}, entry {2}",
-        "{0} is owed {1} and owes {2}: it gets {3}.",
-        "{0} is owed {1} and owes {2}: it pays {3}.",
-        "What some pay is what the others get.",
+        "Drivers of {0} charged at its own stations for {2}, which needs no payment:",
+        "{0} for {1:0.0} kWh at {2} (entry {4})\n    session {3}",
+        "{0} as a penalty for a reservation that was not honored (entry {2})\n    leg {1}",
+        "{0} as a fee for an unused reservation (entry {2})\n    leg {1}",
+        "{0} as the admitted part of a disputed charge (entry {2})\n    charge {1}",
+        "{0} as a refund of a disputed charge from period {3} (entry {2})\n    charge {1}",
+        "{0} is owed {1} and owes {2}, so it receives {3}.",
+        "{0} is owed {1} and owes {2}, so it pays {3}.",
+        "The net amounts sum to zero.",
         "{0} pays {1} {2}:",
-        "reported by entry {0}, confirmed by entry {1}.",
-        "reported by entry {0}, not confirmed yet.",
+        "reported in entry {0}, confirmed in entry {1}.",
+        "reported in entry {0}, not confirmed yet.",
         "not reported yet.",
-        "not paid in time; it is the loss of those to whom {0} had owed it.",
-        "its share of what was not paid; not reported yet.",
-        "makes whole whom netting had paired with a debtor that did not pay; not reported yet.",
+        "not paid in time; the loss falls on the original creditors of {0}.",
+        "its share of an unpaid debt; not reported yet.",
+        "compensation for a netted payment that failed; not reported yet.",
         "not paid; written off by a quorum in entry {0}.");
 
     public static SettlementWords Portuguese { get; } = new(
-        "O período {0} ficou aberto de {1} a {2}. A entrada {3} o fechou, com {4} lançamentos.",
+        "O período {0} foi de {1} a {2}. A entrada {3} o fechou. Lançamentos: {4}.",
         "{0} deve {2} a {1}:",
-        "{0} recarregou nas próprias estações por {2}, o que não move dinheiro:",
-        "{0} por {1:0.0} kWh em {2}: sessão {3}, entrada {4}",
-        "{0} porque uma parada reservada não pôde ser mantida: {1}, entrada {2}",
-        "{0} porque ninguém veio a uma parada reservada: {1}, entrada {2}",
-        "{0} em vez de uma cobrança contestada: {1}, entrada {2}",
-        "{0} de volta de uma cobrança contestada do período {3}: {1}, entrada {2}",
+        "Motoristas de {0} recarregaram nas estações dela por {2}, sem gerar pagamento:",
+        "{0} por {1:0.0} kWh em {2} (entrada {4})\n    sessão {3}",
+        "{0} de multa por reserva não honrada (entrada {2})\n    trecho {1}",
+        "{0} de taxa por reserva não utilizada (entrada {2})\n    trecho {1}",
+        "{0} da parte reconhecida de uma cobrança contestada (entrada {2})\n    cobrança {1}",
+        "{0} de estorno de uma cobrança contestada do período {3} (entrada {2})\n    cobrança {1}",
         "{0} tem {1} a receber e deve {2}: recebe {3}.",
         "{0} tem {1} a receber e deve {2}: paga {3}.",
-        "O que uns pagam é o que os outros recebem.",
+        "Os saldos líquidos somam zero.",
         "{0} paga {2} a {1}:",
         "informado na entrada {0}, confirmado na entrada {1}.",
         "informado na entrada {0}, ainda não confirmado.",
         "ainda não informado.",
-        "não pago no prazo; é perda daqueles a quem {0} o devia.",
-        "a sua parte do que não foi pago; ainda não informado.",
-        "cobre quem a compensação ligou a um devedor que não pagou; ainda não informado.",
+        "não pago no prazo; a perda fica com os credores originais de {0}.",
+        "sua parte de uma dívida não paga; ainda não informado.",
+        "cobertura de um pagamento compensado que falhou; ainda não informado.",
         "não pago; baixado como perda por um quórum na entrada {0}.");
 }

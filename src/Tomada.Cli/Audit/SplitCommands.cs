@@ -5,24 +5,30 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Audit;
 
-/// <summary>Commands about forks and who is guilty of them.</summary>
+/// <summary>Commands that detect forks and verify evidence.</summary>
 internal static class SplitCommands
 {
     public static Command Compare()
     {
         Argument<DirectoryInfo[]> folders = new("dirs")
         {
-            Description = "Two or more mirrors of one network, taken from different places.",
+            Description = "Two or more mirrors of one network, copied from different members.",
             Arity = new ArgumentArity(2, 100),
         };
         Option<FileInfo?> to = new("--out")
         {
-            Description = "Where to write the evidence, when there is some; default "
-                + "evidence.json in the first mirror's folder 'evidence'.",
+            Description =
+                "The file for any evidence. Default: evidence/evidence.json in the first mirror.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new(
-            "compare", "Looks for a split view, and names the guilty by their own signatures.")
+        Command command = new("compare", """
+            Compare mirrors to detect a fork and identify its signers.
+
+            If the mirrors conflict, the command writes evidence against the members that signed
+            both sides. Compare within a day of a fork, while nodes still keep their votes.
+
+            Example: tomada audit compare mirror another-mirror
+            """)
         {
             folders, to, json,
         };
@@ -38,11 +44,12 @@ internal static class SplitCommands
                     Path.Combine(MirrorFolder.EvidenceName, "evidence.json"));
                 MirrorFolder.Write(file, EvidenceFile.Encode(split.Evidence));
                 Console.Out.WriteLine(
-                    $"evidence against {string.Join(", ", split.Guilty)}: {file}");
+                    $"Wrote evidence against {string.Join(", ", split.Guilty)} to {file}");
             }
 
             return AuditOutput.End(
-                "audit compare", split.Report, parsed.GetValue(json), "one log");
+                "audit compare", split.Report, parsed.GetValue(json),
+                "the mirrors contain the same log");
         });
         return command;
     }
@@ -52,11 +59,15 @@ internal static class SplitCommands
         Argument<FileInfo> file = AuditOptions.File(
             "Evidence from 'compare' or from a node's /v1/evidence.");
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(
-            "A mirror that says whose key it was at that height; without it the file's word is "
-                + "taken.",
+            "Check in this mirror that the key belonged to the company. Default: trust the key in "
+                + "the file.",
             false);
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new("evidence", "Checks evidence of guilt, without any node.")
+        Command command = new("evidence", """
+            Verify evidence that a member signed conflicting messages.
+
+            Example: tomada audit evidence evidence.json
+            """)
         {
             file, mirror, json,
         };
@@ -72,8 +83,9 @@ internal static class SplitCommands
                 "audit evidence",
                 report,
                 parsed.GetValue(json),
-                $"guilty: {string.Join(", ", guilty)}"
-                    + (parsed.GetValue(mirror) is null ? ", if the keys are theirs" : ""));
+                $"proven faulty: {string.Join(", ", guilty)}"
+                    + (parsed.GetValue(mirror) is null
+                        ? "; add --mirror to check who owns the keys" : ""));
         });
         return command;
     }

@@ -9,29 +9,35 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Audit;
 
-/// <summary>The command about a row of the state.</summary>
+/// <summary>The command that verifies a state record.</summary>
 internal static class StateCommand
 {
     public static Command Create()
     {
         Argument<FileInfo> file = AuditOptions.File(
-            "A StateReceipt, or the answer of /v1/state that has one in it.");
+            "A response of /v1/state, or the StateReceipt inside it.");
         Option<FileInfo> policy = new("--policy")
         {
-            Description = "Whose signatures count, and how many (C2SP tlog-policy).",
+            Description = "A file with the trusted keys and the quorum (C2SP tlog-policy).",
             Required = true,
         };
         Option<string?> table = new("--table")
         {
-            Description = "The table that you mean (spec/encoding.md, State tree); with --key.",
+            Description = "The table of the expected record (spec/encoding.md). Needs --key.",
         };
         Option<string?> key = new("--key")
         {
-            Description = "The row that you mean: an id as it is, anything else in JSON.",
+            Description = "The key of the expected record: an id, or any other key as JSON.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new(
-            "verify-state", "Checks what the state had, or had not, after a block.")
+        Command command = new("verify-state", """
+            Verify a state record, or its absence, after a block.
+
+            Pass --table and --key to check that the proof is for the record that you expect, and
+            to print the record as JSON.
+
+            Example: tomada audit verify-state state.json --policy mirror/policy
+            """)
         {
             file, policy, table, key, json,
         };
@@ -49,7 +55,7 @@ internal static class StateCommand
             }
 
             return AuditOutput.End(
-                "audit verify-state", report, parsed.GetValue(json), "the state says so");
+                "audit verify-state", report, parsed.GetValue(json), "the proof is valid");
         });
         return command;
     }
@@ -61,27 +67,36 @@ internal static class StateCommand
             return (null, null);
         }
 
+        if (table is null || key is null)
+        {
+            throw new UserException(ExitCodes.Usage, "Pass both --table and --key, or neither.");
+        }
+
         Table[] all = [.. Tables.All.Where(each => each.IsProven)];
         Table rows = all.FirstOrDefault(each => each.Name == table)
             ?? throw new UserException(
                 ExitCodes.Usage,
-                $"--table is one of {string.Join(", ", all.Select(each => each.Name))}.");
-        return key is not null && rows.TryPathOf(key, out Digest path)
+                $"Unknown table '{table}'. Set --table to one of: "
+                    + $"{string.Join(", ", all.Select(each => each.Name))}.");
+        return rows.TryPathOf(key, out Digest path)
             ? (rows, path)
-            : throw new UserException(ExitCodes.Usage, $"--key is {rows.KeyAllowed}.");
+            : throw new UserException(
+                ExitCodes.Usage, $"Invalid key '{key}'. Set --key to {rows.KeyAllowed}.");
     }
 
     private static string Sentence(ProvenAnswer proven, Table? rows)
     {
         StateAnswer answer = proven.Answer;
         string what = answer.Value is null
-            ? "nothing"
+            ? "does not exist"
             : Json(rows, answer.Value) ?? Convert.ToHexStringLower(answer.Value);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
-            after block {proven.Seal.Height} ({proven.Seal.Time}) at {answer.Path}: {what}
-            seal of {proven.Head.Size} entries, cosigned by {string.Join(", ", proven.Cosigners)}
+            Block:  {proven.Seal.Height}, at {Display.Time(proven.Seal.Time)}
+            Path:   {answer.Path}
+            Record: {what}
+            Signed: {string.Join(", ", proven.Cosigners)} (log of {proven.Head.Size} entries)
             """);
     }
 

@@ -2,27 +2,34 @@ using System.CommandLine;
 using Tomada.Audit;
 using Tomada.Cli.Clearing;
 using Tomada.Common;
+using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
 
-/// <summary>Commands that tell what the log says.</summary>
+/// <summary>Commands that describe the log in sentences.</summary>
 internal static class StoryCommands
 {
-    private const string MirrorHelp = "The mirror that it is looked for in.";
+    private const string MirrorHelp = "The mirror to search.";
 
     public static Command Explain()
     {
         Argument<string> id = new("id")
         {
-            Description = "A transaction's id, or an index in the log.",
+            Description = "A transaction id or a log index.",
         };
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(MirrorHelp, true);
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new("explain", "Says in one sentence what an entry of the log is.")
+        Command command = new("explain", """
+            Describe a log entry in one sentence.
+
+            Times are in this machine's time zone.
+
+            Example: tomada audit explain 1234 --mirror mirror
+            """)
         {
             id, mirror, language, json, Settlement(),
         };
@@ -49,7 +56,8 @@ internal static class StoryCommands
                 if (found is null)
                 {
                     Console.Error.WriteLine(
-                        $"tomada: {parsed.GetRequiredValue(id)} is not in this log.");
+                        $"tomada: {parsed.GetRequiredValue(id)} is not in this log. If it is "
+                            + "recent, update the mirror.");
                     return (int)FindingClass.Missing;
                 }
 
@@ -75,15 +83,17 @@ internal static class StoryCommands
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(MirrorHelp, true);
         Option<DirectoryInfo?> to = new("--out")
         {
-            Description = "Writes the receipt of each claim into this folder.",
+            Description = "Write a receipt for each claim to this folder.",
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
         Command command = new("settlement", """
-            Tells a settlement period: who owed whom for which sessions, what is left for each
-            company, and how it was paid. The log is run again up to its end, so that nothing is
-            taken on trust.
-            Example: tomada audit explain settlement 3 --mirror m
+            Show the debts and payments of a settlement period.
+
+            The command replays the log, lists each debt with its cause, and checks that the debts
+            add up to the period's net positions.
+
+            Example: tomada audit explain settlement 3 --mirror mirror
             """)
         {
             period, mirror, to, language, json,
@@ -117,7 +127,7 @@ internal static class StoryCommands
 
             return AuditOutput.End(
                 "audit explain settlement", found.Report, parsed.GetValue(json),
-                "every claim is in the log, and the sums are its own");
+                "every claim is in the log, and the totals match");
         });
         return command;
     }
@@ -126,19 +136,22 @@ internal static class StoryCommands
     {
         Argument<TripId> trip = new("trip")
         {
-            Description = "The trip's id.",
+            Description = "The trip id.",
             CustomParser = result => OptionValue.Parse(
                 result, text => new TripId(Digest.Parse(text))),
         };
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(MirrorHelp, true);
         Option<DirectoryInfo?> to = new("--out")
         {
-            Description = "Writes the receipt of each step into this folder.",
+            Description = "Write a receipt for each step to this folder.",
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new(
-            "follow", "Follows a trip from reservation to payment, each step with its proof.")
+        Command command = new("follow", """
+            Follow a trip from reservation to payment and prove each step.
+
+            Example: tomada audit follow TRIP --mirror mirror --out receipts
+            """)
         {
             trip, mirror, to, language, json,
         };
@@ -150,11 +163,18 @@ internal static class StoryCommands
                 AuditOptions.LanguageOf(parsed.GetRequiredValue(language)),
                 null,
                 progress));
+            if (!trail.Steps.IsEmpty)
+            {
+                Console.Out.WriteLine(AuditOutput.DescribeZone(
+                    AuditOptions.LanguageOf(parsed.GetRequiredValue(language))));
+            }
+
             foreach (TrailStep step in trail.Steps)
             {
                 Console.Out.WriteLine(
-                    $"{step.Time} {step.Stage,-11} entry {step.Index}, block {step.Height}: "
-                        + step.Sentence);
+                    $"{Display.Time(step.Time)}  {step.Stage,-11}  entry {step.Index}, "
+                        + $"block {step.Height}");
+                TextLayout.WriteLine("  " + step.Sentence, hanging: 2);
                 if (parsed.GetValue(to) is { } folder)
                 {
                     MirrorFolder.Write(

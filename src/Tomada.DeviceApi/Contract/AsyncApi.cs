@@ -80,9 +80,9 @@ public static class AsyncApi
         ["title"] = "Tomada device interface",
         ["version"] = $"{DeviceAddress.Major}.{Envelope.Version}",
         ["description"] =
-            "What cars and stations say to their company over MQTT 5 or 3.1.1. A device "
-            + "publishes below its own up/ and subscribes below its own dn/, and nowhere else. "
-            + "See docs/devices.md.",
+            "The messages that cars and charging stations exchange with their company's node over "
+                + "MQTT 5 or 3.1.1. A device publishes only under its own up/ and subscribes only "
+                + "under its own dn/. See docs/reference/mqtt-api.md.",
         ["license"] = new JsonObject { ["name"] = "MIT" },
     };
 
@@ -101,17 +101,17 @@ public static class AsyncApi
     {
         JsonObject all = new()
         {
-            ["company"] = Described("The device's company, as br-abc."),
+            ["company"] = Described("The id of the device's company, such as br-abc."),
             ["kind"] = new JsonObject
             {
-                ["description"] = "What the device is.",
+                ["description"] = "The kind of device.",
                 ["enum"] = Kinds(message.Kinds),
             },
             ["id"] = Described("The device's id: 1 to 40 characters of a-z, 0-9 and '-'."),
         };
         if (message.Path.Contains("{uid}", StringComparison.Ordinal))
         {
-            all["uid"] = Described("The EVSE's name without the company.");
+            all["uid"] = Described("The EVSE id without the company.");
         }
 
         if (message.Path.Contains("{session}", StringComparison.Ordinal))

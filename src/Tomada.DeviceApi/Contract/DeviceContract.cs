@@ -60,7 +60,7 @@ public static class DeviceContract
         object? body = Of(topic).Read(envelope, out why);
         if (topic is UpTopic.Session at && body is SessionBody session && session.Session != at.Id)
         {
-            why = $"body.session: {session.Session}; the topic says {at.Id}";
+            why = $"body.session: {session.Session}; expected {at.Id}, as in the topic";
             return null;
         }
 
@@ -74,91 +74,92 @@ public static class DeviceContract
     [
         Up<StateBody>(
             "state", new UpTopic.State(), s_both,
-            "Birth, goodbye, and as the will: death. One topic, so that none overtakes another."),
+            "Birth message, goodbye and will. They share a topic so that they stay in order."),
         Up<EvseStateBody>(
             "evse-state", new UpTopic.EvseState("{uid}"), s_station,
-            "What an EVSE shows and where its transaction stands; UNKNOWN after validUntil."),
+            "The status and charging phase of an EVSE. It becomes UNKNOWN after validUntil."),
         Up<MeterBody>(
-            "meter", new UpTopic.Meter("{uid}"), s_station, "A periodic sample of a meter."),
+            "meter", new UpTopic.Meter("{uid}"), s_station, "A periodic meter sample."),
         Up<SessionBody>(
             "session", "session/{session}", new UpTopic.Session(default), s_station,
-            "A step of a charging session, signed, in the order of txSeq, never lost."),
+            "A signed start, reading or end of a session. Send each one, in the order of txSeq."),
         Up<HeartbeatBody>(
             "heartbeat", new UpTopic.Heartbeat(), s_both,
-            "A sign of life when nothing else was sent for the interval."),
+            "Sent when the device has sent nothing else for the heartbeat interval."),
         Up<PositionBody>(
             "position", new UpTopic.Position(), s_car, "State of charge and range."),
         .. Enum.GetValues<CommandOp>().Select(op => Up<Reply>(
             "ack-" + OpNames.Of(op), new UpTopic.Ack(op), s_station,
-            $"The answer to command {OpNames.Of(op)}.")),
+            $"The acknowledgement of the {OpNames.Of(op)} command.")),
     ];
 
     private static IEnumerable<DeviceMessage> Asked() =>
     [
-        Ask<BootRequest>(RequestOp.Boot, s_both, "The device introduces itself."),
+        Ask<BootRequest>(RequestOp.Boot, s_both, "Register after each connection."),
         Answer<BootReply>(RequestOp.Boot, s_both),
-        Ask<EnrollRequest>(RequestOp.Enroll, s_both, "A token is exchanged for a credential."),
+        Ask<EnrollRequest>(RequestOp.Enroll, s_both, "Exchange a token for a credential."),
         Answer<EnrollReply>(RequestOp.Enroll, s_both),
-        Ask<PlanRequest>(RequestOp.Plan, s_car, "Asks for plans of a journey."),
+        Ask<PlanRequest>(RequestOp.Plan, s_car, "Plan a journey with charging stops."),
         Answer<PlanReply>(RequestOp.Plan, s_car),
-        Ask<ReserveRequest>(RequestOp.Reserve, s_car, "Asks for all stops of a trip, or none."),
+        Ask<ReserveRequest>(RequestOp.Reserve, s_car, "Reserve all legs of a trip, or none."),
         Answer<ReserveReply>(RequestOp.Reserve, s_car),
-        Ask<CancelRequest>(RequestOp.Cancel, s_car, "Takes back a trip, or one leg of it."),
+        Ask<CancelRequest>(RequestOp.Cancel, s_car, "Cancel a trip or one of its legs."),
         Answer<ReservationBody>(RequestOp.Cancel, s_car),
         Ask<ReplaceRequest>(
-            RequestOp.Replace, s_car, "Asks for a trip in place of a confirmed or broken one."),
+            RequestOp.Replace, s_car, "Replace a trip or a leg with a new trip."),
         Answer<ReserveReply>(RequestOp.Replace, s_car),
         Ask<SnoozeRequest>(
-            RequestOp.Snooze, s_car, "A trip on the waiting list takes nothing for a while."),
+            RequestOp.Snooze, s_car, "Pause a waiting trip without losing its place."),
         Answer<ReservationBody>(RequestOp.Snooze, s_car),
         Ask<ExtendRequest>(
-            RequestOp.Extend, s_car, "Asks for more time or energy at a stop of this car."),
+            RequestOp.Extend, s_car, "Add time or energy to a leg."),
         Answer<ExtendReply>(RequestOp.Extend, s_car),
         Ask<CostsRequest>(
-            RequestOp.Costs, s_car, "What can still be done with a trip, and what each costs."),
+            RequestOp.Costs, s_car, "List the possible changes to a trip and their costs."),
         Answer<CostsReply>(RequestOp.Costs, s_car),
-        Ask<HistoryRequest>(RequestOp.History, s_car, "Asks for the car's trips."),
+        Ask<HistoryRequest>(RequestOp.History, s_car, "List the car's latest trips."),
         Answer<HistoryReply>(RequestOp.History, s_car),
-        Ask<ReceiptRequest>(RequestOp.Receipt, s_car, "Asks for the proof of a confirmed trip."),
+        Ask<ReceiptRequest>(RequestOp.Receipt, s_car, "Get the receipt of a confirmed trip."),
         Answer<ReceiptBody>(RequestOp.Receipt, s_car),
         Ask<ChargeRequest>(
-            RequestOp.Charge, s_car, "The driver stands at a plug and wants to charge now."),
+            RequestOp.Charge, s_car, "Reserve an EVSE from now on, to charge at once."),
         Answer<ReserveReply>(RequestOp.Charge, s_car),
         Ask<StartRequest>(
-            RequestOp.Start, s_both, "Somebody without a reservation wants to charge."),
+            RequestOp.Start, s_both, "Start ad hoc charging without a reservation."),
         Answer<StartReply>(RequestOp.Start, s_both),
-        Ask<StopRequest>(RequestOp.Stop, s_car, "The driver ends his session from afar."),
+        Ask<StopRequest>(RequestOp.Stop, s_car, "Stop a session remotely."),
         Answer<ReservationBody>(RequestOp.Stop, s_car),
     ];
 
     private static IEnumerable<DeviceMessage> Told() =>
     [
-        Command<HoldCommand>(CommandOp.Hold, "Can the window be kept? The ack decides."),
-        Command<ReserveCommand>(CommandOp.Reserve, "The window belongs to the leg."),
-        Command<ReleaseCommand>(CommandOp.Release, "The window need not be kept."),
+        Command<HoldCommand>(CommandOp.Hold, "Acknowledge with OK if the window can be reserved."),
+        Command<ReserveCommand>(CommandOp.Reserve, "Store a confirmed reservation."),
+        Command<ReleaseCommand>(CommandOp.Release, "Remove a reservation."),
         Command<ResendCommand>(
-            CommandOp.Resend, "Messages of a session, or of a start, are missing."),
-        Command<StartCommand>(CommandOp.Start, "Who plugs in next may charge."),
-        Command<StopCommand>(CommandOp.Stop, "What charges there ends."),
+            CommandOp.Resend, "Resend missing messages of a session or a boot."),
+        Command<StartCommand>(CommandOp.Start, "Authorize the next car that plugs in."),
+        Command<StopCommand>(CommandOp.Stop, "Stop charging at an EVSE."),
         Command<AvailabilityCommand>(
-            CommandOp.Availability, "An EVSE is switched off, or on again."),
+            CommandOp.Availability, "Make an EVSE inoperative or operative."),
         Down<ReservationBody>(
             "event-reservation", new DownTopic.ReservationEvent(), s_car,
             "A reservation of this car changed."),
         Down<ReceiptBody>(
             "event-receipt", new DownTopic.ReceiptEvent(), s_car,
-            "The proof that a trip of this car is confirmed."),
+            "The receipt that proves that a trip of this car is confirmed."),
         Down<LegBrokenBody>(
             "event-leg-broken", new DownTopic.LegBrokenEvent(), s_car,
-            "An owner could not keep a leg; what is near and free, for request/replace."),
+            "A CPO cannot honor a leg. Lists nearby alternatives for request/replace."),
         Down<PlanAdviceBody>(
             "event-plan-advice", new DownTopic.PlanAdviceEvent(), s_car,
-            "A reserved stop does not work now; what is near and free instead."),
+            "A reserved EVSE is currently not working. Lists nearby alternatives."),
         Down<PriceBody>(
-            "event-price", new DownTopic.PriceEvent(), s_car, "What a stop of this car cost."),
+            "event-price", new DownTopic.PriceEvent(), s_car,
+            "The price of a session of this car."),
         Down<NodeBody>(
             "node", new DownTopic.Node(), s_both,
-            "The node's presence and the ledger clock; while offline, devices keep their queues."),
+            "The node's presence and the ledger clock. Queue your messages while it is offline."),
     ];
 
     private static DeviceMessage<T> Up<T>(
@@ -206,6 +207,7 @@ public static class DeviceContract
             Kinds = kinds,
             Qos = 1,
             IsRetained = false,
-            Summary = $"The answer to request {OpNames.Of(op)}; after PENDING exactly one more.",
+            Summary =
+                $"The reply to the {OpNames.Of(op)} request. One final reply follows PENDING.",
         };
 }

@@ -71,7 +71,7 @@ public sealed class BodyRules<T> : BodyRules
     public BodyRules<T> Long(string field, Func<T, long?> read, long min, long max) => Add(
         new FieldBound(field, BoundKind.Number, min, max),
         value => read(value) is { } number && (number < min || number > max)
-            ? $"{field}: {number}; allowed is {min} to {max}"
+            ? $"{field}: {number}; expected {min} to {max}"
             : null);
 
     /// <summary>
@@ -80,7 +80,7 @@ public sealed class BodyRules<T> : BodyRules
     public BodyRules<T> Count(string field, Func<T, int> read, int min, int max) => Add(
         new FieldBound(field, BoundKind.Count, min, max),
         value => read(value) is var count && (count < min || count > max)
-            ? $"{field}: {count} of them; allowed are {min} to {max}"
+            ? $"{field}: {count} items; expected {min} to {max}"
             : null);
 
     /// <summary>A text of 1 to so many characters; an absent one passes.</summary>
@@ -88,7 +88,7 @@ public sealed class BodyRules<T> : BodyRules
         string field, Func<T, string?> read, int max = DeviceLimits.TextMax) => Add(
         new FieldBound(field, BoundKind.Text, 1, max),
         value => read(value) is { } text && (text.Length == 0 || text.Length > max)
-            ? $"{field}: {text.Length} characters; allowed are 1 to {max}"
+            ? $"{field}: {text.Length} characters; expected 1 to {max}"
             : null);
 
     /// <summary>A value that this version knows; an absent one passes.</summary>
@@ -99,7 +99,7 @@ public sealed class BodyRules<T> : BodyRules
         return Add(
             new FieldBound(field, BoundKind.Known, 0, 0) { Values = values },
             value => read(value) is { } known && known.Equals(default(TEnum))
-                ? $"{field}: unknown; allowed are {string.Join(", ", values)}"
+                ? $"{field}: unknown value; expected one of {string.Join(", ", values)}"
                 : null);
     }
 

@@ -83,7 +83,7 @@ public sealed record ResendCommand(
         .Long("untilSeq", x => x.UntilSeq, 1, DeviceLimits.CounterMax)
         .Also(x => x.IsOfSession != x.IsOfStart
             ? null
-            : "session: allowed are session with fromTxSeq, or bs with fromSeq and untilSeq");
+            : "session: expected session with fromTxSeq, or bs with fromSeq and untilSeq");
 
     private bool IsOfSession => Session is not null && FromTxSeq is not null;
 

@@ -60,13 +60,13 @@ public sealed record Envelope(
         envelope = null;
         if (payload.Length > DeviceLimits.PayloadBytesMax)
         {
-            why = $"payload: {payload.Length} bytes; allowed are {DeviceLimits.PayloadBytesMax}";
+            why = $"payload: {payload.Length} bytes; the limit is {DeviceLimits.PayloadBytesMax}";
             return false;
         }
 
         if (!System.Text.Unicode.Utf8.IsValid(payload.Span))
         {
-            why = "payload: not UTF-8; allowed is one UTF-8 JSON object";
+            why = "payload: not UTF-8; expected one UTF-8 JSON object";
             return false;
         }
 
@@ -74,7 +74,7 @@ public sealed record Envelope(
         {
             envelope = JsonSerializer.Deserialize(payload.Span, DeviceJson.Default.Envelope);
             why = envelope is null
-                ? "payload: null; allowed is one JSON object"
+                ? "payload: null; expected one JSON object"
                 : Rules.WhyNot(envelope);
         }
         catch (JsonException malformed)
@@ -101,7 +101,7 @@ public sealed record Envelope(
         try
         {
             body = element.Deserialize(T.Json);
-            string? problem = body is null ? "null; allowed is an object" : T.Rules.WhyNot(body);
+            string? problem = body is null ? "null; expected an object" : T.Rules.WhyNot(body);
             why = problem is null ? null : $"{name}.{problem}";
         }
         catch (JsonException malformed)
@@ -127,5 +127,5 @@ public sealed record Envelope(
         .Long("seq", x => x.Seq, 0, DeviceLimits.CounterMax)
         .Also(x => x.Body.ValueKind == JsonValueKind.Object
             ? null
-            : $"body: {x.Body.ValueKind}; allowed is an object");
+            : $"body: {x.Body.ValueKind}; expected an object");
 }

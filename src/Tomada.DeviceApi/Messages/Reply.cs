@@ -80,7 +80,7 @@ public sealed record Reply(
         }
 
         body = null;
-        why = "body.body: absent; allowed is an object";
+        why = "body.body: missing; expected an object";
         return false;
     }
 

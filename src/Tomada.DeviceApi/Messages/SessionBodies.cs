@@ -63,13 +63,13 @@ public sealed record SessionBody(
         .Also(x => x switch
         {
             { Event: SessionEvent.Started, TxSeq: not 0 } =>
-                $"txSeq: {x.TxSeq}; a start has 0",
+                $"txSeq: {x.TxSeq}; expected 0 for STARTED",
             { Event: SessionEvent.Started, Secret: null } =>
-                "secret: absent; a start carries 32 bytes",
+                "secret: missing; expected 32 bytes for STARTED",
             { Event: not SessionEvent.Started, TxSeq: 0 } =>
-                "txSeq: 0; what follows a start has 1 and above",
+                "txSeq: 0; expected 1 or more for UPDATED and ENDED",
             { Event: SessionEvent.Ended, Reason: null } =>
-                "reason: absent; allowed are DRIVER, COMPLETE, WINDOW_ENDED, FAULT",
+                "reason: missing; expected one of DRIVER, COMPLETE, WINDOW_ENDED, FAULT",
             _ => null,
         });
 }

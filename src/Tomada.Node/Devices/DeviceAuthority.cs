@@ -83,7 +83,7 @@ public sealed class DeviceAuthority : IDisposable
             using ECDsa? key = asked.PublicKey.GetECDsaPublicKey();
             if (key is null || key.ExportParameters(false).Curve.Oid.Value != P256)
             {
-                why = "csr: allowed is an ECDSA P-256 key";
+                why = "csr: expected an ECDSA P-256 key";
                 return null;
             }
 
@@ -94,7 +94,7 @@ public sealed class DeviceAuthority : IDisposable
         }
         catch (Exception malformed) when (malformed is CryptographicException or ArgumentException)
         {
-            why = "csr: allowed is one PKCS #10 request in PEM with a good signature";
+            why = "csr: expected one PKCS #10 request in PEM with a valid signature";
             return null;
         }
     }

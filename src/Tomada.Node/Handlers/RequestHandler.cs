@@ -45,7 +45,7 @@ internal sealed class RequestHandler(
         {
             // Last: what was taken in time is answered as it ended, however late it is asked again.
             Send(message, request.Op, Reply.Refused(
-                id, ReplyCode.Expired, $"exp: {exp} has passed"));
+                id, ReplyCode.Expired, $"exp: {exp} has passed; send a new request"));
         }
         else
         {
@@ -60,7 +60,7 @@ internal sealed class RequestHandler(
         {
             BrokerMetrics.Refused("conflict");
             Send(message, op, Reply.Refused(
-                id, ReplyCode.Conflict, "id: used before with another body"));
+                id, ReplyCode.Conflict, "id: already used with a different body; use a new id"));
         }
         else if (kept.Reply is { } bytes)
         {

@@ -66,7 +66,8 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
 
     /// <summary>What a request is told while the index is behind the chain.</summary>
     private ApiProblem StillReading() =>
-        ApiProblem.Busy(store.History.Failure ?? "The node still reads its chain.");
+        ApiProblem.Busy(
+            store.History.Failure ?? "The node is still reading its chain. Retry later.");
 
     /// <summary>The first block that this node keeps.</summary>
     public long KeptHeight => store.Chain.KeptHeight;
@@ -95,7 +96,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
                 : store.History.Hole(part, from - 1) is { } hole && hole.From < KeptHeight;
             throw new ApiProblemException(isLost
                 ? ApiProblem.Gone(FormattableString.Invariant(
-                    $"This node's history begins at block {from}; ask another member."))
+                    $"This node's history begins at block {from}. Use another member's node."))
                 : ApiProblem.Unmade(from));
         }
     }
@@ -215,7 +216,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     private ApiProblemException Missing(long height)
     {
         store.Chain.RequireKept(height);
-        return new ApiProblemException(ApiProblem.Damaged("The block is missing here."));
+        return new ApiProblemException(ApiProblem.Damaged("The block is missing on this node."));
     }
 
     private ApiProblemException MissingEntry(long index)

@@ -32,7 +32,8 @@ internal sealed class PublicRoutes(
     ConsensusEndpoints consensus,
     LiveSources? live)
 {
-    private const string SessionName = "trip/number/attempt; its slashes may stand as they are.";
+    private const string SessionName =
+        "The session id: trip/number/attempt. The slashes need no encoding.";
 
     /// <summary>Every route there is.</summary>
     public void Map(IEndpointRouteBuilder builder)
@@ -50,7 +51,7 @@ internal sealed class PublicRoutes(
 
     private void MapStatistics(ApiRoutes routes)
     {
-        ApiParameter days = new("days", typeof(int), "How many, today included.")
+        ApiParameter days = new("days", typeof(int), "The number of days, including today.")
         {
             Min = 1,
             Max = PublicApiLimits.DaysMax,
@@ -58,11 +59,12 @@ internal sealed class PublicRoutes(
         };
         routes.Json(
             new("/v1/statistics", "getStatistics",
-                "Energy, money, refusals and waiting of the last days, and a year's uptime.", days),
+                "Get daily totals for energy, money, rejections and waiting, and a year's uptime.",
+                days),
             statistics.ReadAsync);
         routes.Text(
             new("/v1/export/statistics.csv", "exportStatistics",
-                "The same numbers of each day and company as CSV (RFC 4180).", days),
+                "Export the daily totals as CSV (RFC 4180).", days),
             "text/csv",
             statistics.CsvAsync);
     }
@@ -71,48 +73,56 @@ internal sealed class PublicRoutes(
     {
         NetworkEndpoints network = new(desk, chronicle, log, live);
         routes.Json(
-            new("/v1/network", "getNetwork", "The network and how much it withstands."),
+            new("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);
         routes.Json(
             new("/v1/consensus", "getConsensus",
-                "Who takes part in deciding now, and how long it takes, as this node sees it."),
+                "Get each member's participation in consensus and the latency, as this node sees "
+                    + "them."),
             consensus.Read);
         routes.Json(
-            new("/v1/locations", "listLocations", "Sites with their EVSEs, by id; not cut."),
+            new(
+                "/v1/locations", "listLocations",
+                "List all locations with their EVSEs, ordered by id."),
             network.LocationsAsync);
         routes.Json(
-            new("/v1/tariffs", "listTariffs", "Price lists in force, by id; not cut."),
+            new("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
             network.Tariffs);
         routes.Json(
             new("/v1/places", "listPlaces",
-                "Places that this company plans journeys between: by name, the best match first, "
-                + "or by id, in the order asked for.",
+                "Find places on this company's road map. A search by name returns the best match "
+                    + "first. A lookup by id returns the places in the requested order.",
                 new("name", typeof(string),
-                    "How a word of the name begins; accents do not matter."),
-                new("id", typeof(string), "Ids with commas between them.")),
+                    "The start of a word in the name. Accents are ignored."),
+                new("id", typeof(string), "Comma-separated place ids.")),
             places.Find);
         routes.Json(
-            new("/healthz", "getHealth", "Whether the process answers."), NetworkEndpoints.Health);
+            new(
+                "/healthz", "getHealth",
+                "Check that the process is running."), NetworkEndpoints.Health);
         routes.Json(
-            new("/readyz", "getReadiness", "Whether the node has read its chain; 503 until then."),
+            new(
+                "/readyz", "getReadiness",
+                "Check that the node has read its chain. Returns 503 until then."),
             network.ReadinessAsync);
         routes.Text(
-            new("/openapi/v1.json", "getOpenApi", "This document."),
+            new("/openapi/v1.json", "getOpenApi", "Get this OpenAPI document."),
             ApiJson.MediaType,
             NetworkEndpoints.OpenApiAsync);
         GovernanceEndpoints governance = new(desk, chronicle);
         routes.JsonOfBlock(
-            new("/v1/companies", "listCompanies", "Members by id, then who was one; not cut."),
+            new("/v1/companies", "listCompanies", "List all members by id, then former members."),
             governance.CompaniesAsync);
         routes.Json(
-            new("/v1/companies/{id}", "getCompany", "One company.", Id("As br-abc.")),
+            new("/v1/companies/{id}", "getCompany", "Get a company.", Id(
+                "The company id, such as br-abc.")),
             governance.CompanyAsync);
         routes.Json(
             new("/v1/governance/proposals", "listProposals",
-                "Open changes of the members, the oldest first; not cut."),
+                "List all pending membership changes, oldest first."),
             governance.Proposals);
         routes.Json(
-            new("/v1/governance/proposals/{id}", "getProposal", "One open change of the members.",
+            new("/v1/governance/proposals/{id}", "getProposal", "Get a pending membership change.",
                 DigestId),
             governance.Proposal);
     }
@@ -121,33 +131,36 @@ internal sealed class PublicRoutes(
     {
         BlockEndpoints blocks = new(desk, chronicle, reads);
         routes.JsonOfBlock(
-            new("/v1/blocks", "listBlocks", "Blocks, newest first.", Limit, Before),
+            new("/v1/blocks", "listBlocks", "List blocks, newest first.", Limit, Before),
             blocks.ListAsync);
         routes.JsonForEver(
-            new("/v1/blocks/{height}", "getBlock", "One block with its entries.", Number("height")),
+            new(
+                "/v1/blocks/{height}", "getBlock",
+                "Get a block with its entries.", Number("height")),
             blocks.One);
         routes.Json(
             new("/v1/blocks/{height}/certificate", "getCertificate",
-                "What proves that the block was decided, as this node has it.", Number("height")),
+                "Get this node's certificate, which proves that the block was decided.",
+                Number("height")),
             blocks.Certificate);
         routes.Json(
             new("/v1/blocks/{height}/votes", "getHeardVotes",
-                "The votes of a height that this node heard, unchecked. They are there some "
-                + "seconds after the block and for a day; after a fork they hold what no "
-                + "certificate shows.",
+                "Get the unverified votes that this node received for a height. They are available "
+                    + "from a few seconds after the block until a day later. After a fork, they "
+                    + "can contain evidence that is in no certificate.",
                 Number("height")),
             blocks.Votes);
         routes.JsonOfBlock(
             new("/v1/transactions", "listTransactions",
-                "Transactions, newest first; kind, outcome and company narrow the list together.",
+                "List transactions, newest first. A transaction must match all given filters.",
                 Limit,
                 Before,
-                new("kind", typeof(string), "As ProposeTrip."),
+                new("kind", typeof(string), "Filter by kind, such as ProposeTrip."),
                 Outcome,
-                new("company", typeof(string), "Who asked.")),
+                new("company", typeof(string), "Filter by the company that signed.")),
             blocks.TransactionsAsync);
         routes.Json(
-            new("/v1/transactions/{id}", "getTransaction", "One transaction.", DigestId, Wait)
+            new("/v1/transactions/{id}", "getTransaction", "Get a transaction.", DigestId, Wait)
             {
                 MayBePending = true,
             },
@@ -158,30 +171,34 @@ internal sealed class PublicRoutes(
     {
         TripEndpoints trips = new(chronicle);
         routes.Json(
-            new("/v1/trips", "listTrips", "Trips, newest first.", Limit, Before), trips.ListAsync);
+            new(
+                "/v1/trips", "listTrips",
+                "List trips, newest first.", Limit, Before), trips.ListAsync);
         routes.Json(
-            new("/v1/trips/{id}", "getTrip", "One trip with its legs.", DigestId), trips.OneAsync);
+            new(
+                "/v1/trips/{id}", "getTrip",
+                "Get a trip with its legs.", DigestId), trips.OneAsync);
         routes.Json(
             new("/v1/waiting", "listWaiting",
-                "Trips on the waiting list, in the order in which they are served.",
+                "List waiting trips in the order in which they are served.",
                 Limit,
                 Before,
                 new("evse", typeof(string),
-                    "company/name: only trips that have this EVSE in one of their choices.")),
+                    "Return only trips that have this EVSE in one of their choices.")),
             new WaitingEndpoints(desk).List);
         routes.Json(
-            new("/v1/sessions/{**id}", "getSession", "One charging session.", Id(SessionName)),
+            new("/v1/sessions/{**id}", "getSession", "Get a charging session.", Id(SessionName)),
             trips.SessionAsync);
         routes.Json(
-            new("/v1/cdrs/{**id}", "getCdr", "What a session cost.", Id(SessionName)),
+            new("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).", Id(SessionName)),
             trips.CdrAsync);
         SettlementEndpoints settlements = new(chronicle);
         routes.Json(
-            new("/v1/settlements", "listSettlements", "Settlement periods, newest first.",
+            new("/v1/settlements", "listSettlements", "List settlement periods, newest first.",
                 Limit, Before),
             settlements.ListAsync);
         routes.Json(
-            new("/v1/settlements/{period}", "getSettlement", "One settlement period.",
+            new("/v1/settlements/{period}", "getSettlement", "Get a settlement period.",
                 Number("period")),
             settlements.OneAsync);
     }
@@ -190,35 +207,37 @@ internal sealed class PublicRoutes(
     {
         routes.Text(
             new("/checkpoint", "getCheckpoint",
-                "The newest head that a quorum cosigned (C2SP tlog-checkpoint)."),
+                "Get the latest checkpoint that a quorum cosigned (C2SP tlog-checkpoint)."),
             LogEndpoints.TextType,
             log.CheckpointAsync);
         routes.Text(
             new("/tile/{**path}", "getTile",
-                "A tile of hashes or a bundle of entries (C2SP tlog-tiles).",
+                "Get a tile of hashes or a bundle of entries (C2SP tlog-tiles).",
                 InPath("path", typeof(string),
-                    "Level or entries, and index, as 0/x001/234 or entries/001.p/7.")),
+                    "The tile's level and index, such as 0/x001/234 or entries/001.p/7.")),
             LogEndpoints.BinaryType,
             log.TileAsync);
         routes.Json(
             new("/v1/network/genesis", "getGenesis",
-                "The network's beginning, signed by all founders; its draft's hash is the "
-                + "network's id."),
+                "Get the genesis, signed by all founders. The hash of its draft is the network "
+                    + "id."),
             log.Genesis);
         routes.Text(
             new("/v1/network/policy", "getPolicy",
-                "The quorum of companies that a head needs (C2SP tlog-policy)."),
+                "Get the keys and the quorum that a checkpoint needs (C2SP tlog-policy)."),
             LogEndpoints.TextType,
             log.PolicyAsync);
         routes.Json(
             new("/v1/proofs/consistency", "getConsistency",
-                "That the log of one size begins that of another.",
-                new("from", typeof(long), "Entries of the older log.") { IsRequired = true },
-                new("to", typeof(long), "Of the newer one; by default the newest cosigned.")),
+                "Get a proof that an older log is a prefix of a newer one.",
+                new("from", typeof(long), "The size of the older log.") { IsRequired = true },
+                new(
+                    "to", typeof(long),
+                    "The size of the newer log. Default: the latest checkpoint.")),
             log.Consistency);
         routes.Post(
             new(WitnessEndpoint.Path, "addCheckpoint",
-                "Cosigns a head of this log (C2SP tlog-witness)."),
+                "Cosign a checkpoint of this log (C2SP tlog-witness)."),
             LogEndpoints.TextType,
             witness.AddAsync);
     }
@@ -228,7 +247,7 @@ internal sealed class PublicRoutes(
         ReceiptEndpoints receipts = new(chronicle, log);
         routes.Text(
             new("/v1/transactions/{id}/receipt", "getTransactionReceipt",
-                "A receipt of a transaction (c2sp.org/tlog-proof@v1).", DigestId, Wait)
+                "Get a receipt for a transaction (c2sp.org/tlog-proof@v1).", DigestId, Wait)
             {
                 MayBePending = true,
             },
@@ -236,14 +255,14 @@ internal sealed class PublicRoutes(
             receipts.TransactionAsync);
         routes.Text(
             new("/v1/trips/{id}/receipt", "getTripReceipt",
-                "A receipt of the entry that confirmed a trip.", DigestId, Wait)
+                "Get a receipt for the entry that confirmed a trip.", DigestId, Wait)
             {
                 MayBePending = true,
             },
             LogEndpoints.TextType,
             receipts.TripAsync);
         routes.Text(
-            new("/v1/log/{index}/receipt", "getEntryReceipt", "A receipt of an entry of the log.",
+            new("/v1/log/{index}/receipt", "getEntryReceipt", "Get a receipt for a log entry.",
                 InPath("index", typeof(long), "Log index.") with { Min = 0 }, Wait)
             {
                 MayBePending = true,
@@ -252,12 +271,14 @@ internal sealed class PublicRoutes(
             log.EntryAsync);
         routes.Json(
             new("/v1/state", "getStateRow",
-                "A row of the state after a block, or its absence, with the proof.",
-                new("table", typeof(string), "A table of spec/encoding.md, State tree.")
+                "Get a state record after a block, or its absence, with a proof.",
+                new("table", typeof(string), "A table name (spec/encoding.md, State tree).")
                 {
                     IsRequired = true,
                 },
-                new("key", typeof(string), "The row's key: an id as it is, anything else in JSON.")
+                new(
+                    "key", typeof(string),
+                    "The record's key: an id unchanged, or any other key as JSON.")
                 {
                     IsRequired = true,
                 },
@@ -266,7 +287,7 @@ internal sealed class PublicRoutes(
             states.RowAsync);
         routes.Json(
             new("/v1/state/{path}", "getState",
-                "What the state after a block has at a path, or that it has nothing there.",
+                "Get the state record at a path after a block, or its absence, with a proof.",
                 InPath("path", typeof(Digest), "SHA-256(table, 00, key), spec/encoding.md."),
                 AtHeight,
                 Wait),
@@ -274,20 +295,21 @@ internal sealed class PublicRoutes(
         EvidenceEndpoints evidence = new(chronicle);
         routes.Json(
             new("/v1/evidence", "listEvidence",
-                "Members proven to have contradicted themselves, by id; not cut."),
+                "List all evidence of equivocation, ordered by id."),
             evidence.List);
         routes.Json(
             new("/v1/evidence/{id}", "getEvidence",
-                "One proof, as a file that verifies offline.", Id("company.kind.height.ballot.")),
+                "Download evidence as a file that can be verified offline.",
+                Id("company.kind.height.ballot.")),
             evidence.One);
     }
 
     private void MapStreams(ApiRoutes routes)
     {
         routes.Stream(
-            new("/v1/events", "streamEvents", "Blocks as server-sent events.",
+            new("/v1/events", "streamEvents", "Stream blocks as server-sent events.",
                 new("from", typeof(long), "Log index to start at.") { Min = 0 },
-                new("Last-Event-ID", typeof(long), "The last id received; wins over from.")
+                new("Last-Event-ID", typeof(long), "The last id received. Overrides from.")
                 {
                     Place = ParameterPlace.Header,
                     Min = 0,
@@ -295,23 +317,29 @@ internal sealed class PublicRoutes(
             "text/event-stream",
             events.ServeAsync);
         routes.Text(
-            new("/v1/export/transactions.csv", "exportCsv", "Transactions as CSV (RFC 4180).",
+            new(
+                "/v1/export/transactions.csv", "exportCsv",
+                "Export transactions as CSV (RFC 4180).",
                 ApiParameter.Range),
             "text/csv",
             exports.CsvAsync);
         routes.Text(
-            new("/v1/export/transactions.jsonl", "exportJsonLines", "Transactions as JSON lines.",
+            new(
+                "/v1/export/transactions.jsonl", "exportJsonLines",
+                "Export transactions as JSON Lines.",
                 ApiParameter.Range),
             "application/jsonl",
             exports.JsonLinesAsync);
         routes.Text(
-            new("/v1/export/transactions.parquet", "exportParquet", "Transactions as Parquet.",
+            new(
+                "/v1/export/transactions.parquet", "exportParquet",
+                "Export transactions as Parquet.",
                 ApiParameter.Range),
             Exports.ParquetType,
             exports.ParquetAsync);
         routes.Json(
             new("/v1/export/transactions/manifest", "exportManifest",
-                "What an export of the same part must hold.", ApiParameter.Range),
+                "Get the totals that an export of the same range must match.", ApiParameter.Range),
             exports.ManifestAsync);
     }
 }

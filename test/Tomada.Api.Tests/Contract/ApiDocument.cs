@@ -93,7 +93,7 @@ internal static class ApiDocument
 
             document.AddComponent("Problem", new OpenApiResponse
             {
-                Description = "Refused (RFC 9457).",
+                Description = "An error (RFC 9457).",
                 Content = new Dictionary<string, OpenApiMediaType>
                 {
                     [ApiProblem.MediaType] =
@@ -104,8 +104,8 @@ internal static class ApiDocument
             {
                 Title = "Tomada public API",
                 Version = "1",
-                Description = "Read-only, no login; every node serves it. What it is for, and what "
-                    + "holds for all routes, is in docs/http-api.md.",
+                Description = "The read-only API that every node serves without a login. For the "
+                    + "rules that apply to all routes, see docs/reference/public-api.md.",
                 License = new OpenApiLicense { Name = "MIT", Identifier = "MIT" },
             };
             document.Tags?.Clear();

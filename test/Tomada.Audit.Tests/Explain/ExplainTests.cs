@@ -61,10 +61,10 @@ public class ExplainTests
         TransactionEntry entry = new(
             answer.Bytes.ToArray(), Outcome.Applied, [new TripConfirmed(Sample.Trip)]);
         Assert.Equal(
-            $"br-bbb accepted the leg {Sample.Leg}: the trip is confirmed on all its legs.",
+            $"br-bbb accepted leg {Sample.Leg}: the trip is confirmed.",
             Explainer.Explain(entry, answer, Language.English));
         Assert.Equal(
-            $"br-bbb aceitou o trecho {Sample.Leg}: a viagem está confirmada em todos os trechos.",
+            $"br-bbb aceitou o trecho {Sample.Leg}: a viagem está confirmada.",
             Explainer.Explain(entry, answer, Language.Portuguese));
     }
 
@@ -78,14 +78,14 @@ public class ExplainTests
             Outcome.Applied,
             [new TripConfirmed(Sample.Trip), new LegPassedOver(other)]);
         Assert.Equal(
-            $"br-bbb accepted the legs {Sample.Leg}, {other}: ({Sample.Trip}) the trip is "
-                + $"confirmed on all its legs; ({other.Trip}) leg 2 waited for no answer any more.",
+            $"br-bbb accepted leg {Sample.Leg}, leg {other}: ({Sample.Trip}) the trip is "
+                + $"confirmed; ({other.Trip}) leg 2 no longer needed a response.",
             Explainer.Explain(entry, answer, Language.English));
         Assert.Equal(
-            $"br-bbb accepted the leg {Sample.Leg}: the trip is confirmed on all its legs.",
+            $"br-bbb accepted leg {Sample.Leg.Number}: the trip is confirmed.",
             Explainer.Explain(entry, answer, Language.English, Sample.Trip));
         Assert.Equal(
-            $"br-bbb aceitou o trecho {other}: o trecho 2 já não esperava resposta.",
+            "br-bbb aceitou o trecho 2: o trecho 2 não precisava mais de resposta.",
             Explainer.Explain(entry, answer, Language.Portuguese, other.Trip));
     }
 

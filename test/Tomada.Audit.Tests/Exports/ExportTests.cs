@@ -84,7 +84,7 @@ public sealed class ExportTests : IDisposable
         using MemoryStream half = new(whole[..^5]);
         AuditReport report = ExportCheck.Run(half, _mirror.Folder, verify: TestMirror.Verify);
         Assert.Contains(report.Findings, each =>
-            each.What.Contains("ends within a row", StringComparison.Ordinal));
+            each.What.Contains("ends in the middle of a row", StringComparison.Ordinal));
     }
 
     [Theory]

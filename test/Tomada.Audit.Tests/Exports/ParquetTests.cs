@@ -70,7 +70,7 @@ public sealed class ParquetTests : IDisposable
         int at = file.AsSpan().LastIndexOf("br-"u8);
         file[at + 3] ^= 1;
         Assert.Contains(
-            "what it says of a group's values",
+            "a row group has wrong statistics",
             Assert.Single(Check(file)).What,
             StringComparison.Ordinal);
     }

@@ -111,7 +111,7 @@ public sealed class MirrorUpdateTests : IDisposable
             ]);
         AuditReport grown = await UpdateAsync(longer);
         Assert.Equal(FindingClass.Rollback, (FindingClass)grown.ExitCode);
-        Assert.Contains("are not the ones", grown.Findings[0].What, StringComparison.Ordinal);
+        Assert.Contains("differ from the mirror", grown.Findings[0].What, StringComparison.Ordinal);
     }
 
     [Fact]

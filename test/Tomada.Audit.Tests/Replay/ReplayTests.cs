@@ -54,7 +54,7 @@ public class ReplayTests
             2, block => Forger.Reseal(block, seal => seal with { StateRoot = Digest.Of([9]) }));
         Assert.Equal(FindingClass.Rules, finding.Class);
         Assert.Equal(3, finding.Height);
-        Assert.Contains("the rules lead to the state", finding.What, StringComparison.Ordinal);
+        Assert.Contains("replay gives the state root", finding.What, StringComparison.Ordinal);
     }
 
     [Fact]

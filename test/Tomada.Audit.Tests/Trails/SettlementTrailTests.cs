@@ -66,14 +66,15 @@ public sealed class SettlementTrailTests : IDisposable
         string[] english = [.. SettlementStory.Tell(told, Language.English)];
         Assert.Contains("br-aaa owes br-bbb 20.00 BRL:", english);
         Assert.Contains(english, each => each.StartsWith(
-            "  5.00 BRL for 20.0 kWh at br-aaa/dc-1: session ", StringComparison.Ordinal)
-            && each.EndsWith("/1/1, entry 72", StringComparison.Ordinal));
+            "  5.00 BRL for 20.0 kWh at br-aaa/dc-1 (entry 72)\n    session ",
+            StringComparison.Ordinal) && each.EndsWith("/1/1", StringComparison.Ordinal));
         Assert.Contains(
-            "br-aaa charged at its own stations for 3.00 BRL, which moves no money:", english);
+            "Drivers of br-aaa charged at its own stations for 3.00 BRL, which needs no payment:",
+            english);
         Assert.Contains(
-            "br-aaa is owed 5.00 BRL and owes 20.00 BRL: it pays 15.00 BRL.", english);
+            "br-aaa is owed 5.00 BRL and owes 20.00 BRL, so it pays 15.00 BRL.", english);
         Assert.Equal(
-            "br-aaa pays br-bbb 15.00 BRL: reported by entry 95, not confirmed yet.", english[^1]);
+            "br-aaa pays br-bbb 15.00 BRL: reported in entry 95, not confirmed yet.", english[^1]);
         Assert.Equal(
             "br-aaa paga 15.00 BRL a br-bbb: informado na entrada 95, ainda não confirmado.",
             SettlementStory.Tell(told, Language.Portuguese).Last());

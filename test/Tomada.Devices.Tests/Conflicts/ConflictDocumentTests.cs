@@ -5,14 +5,14 @@ using Tomada.Node.Handlers.Conflicts;
 namespace Tomada.Devices.Tests.Conflicts;
 
 /// <summary>
-/// The tables of docs/devices.md are those of the code. REWRITE=1 writes them anew.
+/// The tables in docs/reference/mqtt-api.md match the code. REWRITE=1 regenerates them.
 /// </summary>
 public partial class ConflictDocumentTests
 {
     [Fact]
     public void The_tables_for_readers_are_those_of_the_code()
     {
-        string path = Path.Combine(FindRoot(), "docs", "devices.md");
+        string path = Path.Combine(FindRoot(), "docs", "reference", "mqtt-api.md");
         string written = File.ReadAllText(path);
         string made = Table().Replace(written, match =>
             $"<!-- made {match.Groups[1].Value} -->\n{Make(match.Groups[1].Value)}<!-- end -->");
@@ -31,14 +31,14 @@ public partial class ConflictDocumentTests
     private static string Make(string table) => table switch
     {
         "legs" => Lines(
-            ["conflict", "ledger says", "station says", "when", "what is done"],
+            ["Case", "Ledger", "Station status", "When", "Action of the node"],
             ConflictTable.Rows.Select(row => (string[])
                 [row.Name, row.Ledger, row.Device, row.When, row.Does])),
         "walk-ins" => Lines(
-            ["case", "when", "the station is answered"],
+            ["Case", "When", "Reply"],
             WalkInTable.Rows.Select(row => (string[])[row.Name, row.When, row.Does])),
         "clocks" => Lines(
-            ["case", "when", "what is done"],
+            ["Case", "When", "Action of the node"],
             ClockTable.Rows.Select(row => (string[])[row.Name, row.When, row.Does])),
         _ => throw new InvalidOperationException($"'{table}' is nothing that can be made."),
     };

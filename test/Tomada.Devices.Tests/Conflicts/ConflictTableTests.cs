@@ -16,14 +16,14 @@ public class ConflictTableTests
     /// </summary>
     public static TheoryData<LegState, EvseStatus, bool, int, int, string> Cases => new()
     {
-        { LegState.Confirmed, EvseStatus.Charging, true, 1, 600, "their own car stands there" },
-        { LegState.Confirmed, EvseStatus.Blocked, true, 59, 600, "their own car stands there" },
-        { LegState.Confirmed, EvseStatus.Unknown, false, 30, 600, "the station is silent" },
+        { LegState.Confirmed, EvseStatus.Charging, true, 1, 600, "the reserved car has arrived" },
+        { LegState.Confirmed, EvseStatus.Blocked, true, 59, 600, "the reserved car has arrived" },
+        { LegState.Confirmed, EvseStatus.Unknown, false, 30, 600, "the station does not respond" },
         { LegState.Confirmed, EvseStatus.OUTOFORDER, false, -15, 10, Fault },
         { LegState.Confirmed, EvseStatus.OUTOFORDER, true, 59, 10, Fault },
         { LegState.Confirmed, EvseStatus.OUTOFORDER, false, -16, 600, Mended },
         { LegState.Confirmed, EvseStatus.OUTOFORDER, false, 0, 9, Mended },
-        { LegState.Confirmed, EvseStatus.OUTOFORDER, false, 60, 600, "the car did not come" },
+        { LegState.Confirmed, EvseStatus.OUTOFORDER, false, 60, 600, "the car did not show up" },
         { LegState.Confirmed, EvseStatus.Inoperative, false, 0, 10, Off },
         { LegState.Confirmed, EvseStatus.Inoperative, false, -60, 10, Mended },
         { LegState.Confirmed, EvseStatus.Charging, false, 5, 10, Taken },
@@ -34,17 +34,17 @@ public class ConflictTableTests
         { LegState.Confirmed, EvseStatus.Reserved, false, 0, 600, "the car is late" },
         { LegState.Confirmed, EvseStatus.Available, false, 59, 600, "the car is late" },
         { LegState.Confirmed, EvseStatus.Reserved, false, -10, 600, "no conflict" },
-        { LegState.Confirmed, EvseStatus.Available, false, 60, 600, "the car did not come" },
+        { LegState.Confirmed, EvseStatus.Available, false, 60, 600, "the car did not show up" },
         { LegState.Charging, EvseStatus.Charging, true, 30, 600, "no conflict" },
         { LegState.Charging, EvseStatus.OUTOFORDER, false, 30, 600, "no conflict" },
-        { LegState.Charging, EvseStatus.Charging, true, 60, 600, "a car that stays" },
-        { LegState.Charging, EvseStatus.Unknown, false, 90, 600, "a car that stays" },
+        { LegState.Charging, EvseStatus.Charging, true, 60, 600, "the car overstays" },
+        { LegState.Charging, EvseStatus.Unknown, false, 90, 600, "the car overstays" },
     };
 
-    private const string Fault = "a fault under a reservation";
-    private const string Mended = "a fault that may be mended in time";
-    private const string Off = "switched off under a reservation";
-    private const string Taken = "another car in somebody's window";
+    private const string Fault = "a fault during a reservation";
+    private const string Mended = "a fault that may be repaired in time";
+    private const string Off = "switched off during a reservation";
+    private const string Taken = "another car occupies the window";
     private const string Before = "another car just before or at the start";
 
     [Theory]
@@ -81,8 +81,8 @@ public class ConflictTableTests
     [Theory]
     [InlineData(EvseStatus.Available, null, 0, ReplyCode.Ok, "free")]
     [InlineData(EvseStatus.Unknown, null, 0, ReplyCode.Ok, "free")]
-    [InlineData(EvseStatus.OUTOFORDER, null, 0, ReplyCode.Unavailable, "out of order")]
-    [InlineData(EvseStatus.Charging, null, 0, ReplyCode.Occupied, "somebody charges")]
+    [InlineData(EvseStatus.OUTOFORDER, null, 0, ReplyCode.Unavailable, "the EVSE is out of order")]
+    [InlineData(EvseStatus.Charging, null, 0, ReplyCode.Occupied, "another car is charging")]
     [InlineData(EvseStatus.Available, 120, 105, ReplyCode.Ok, "before a reservation")]
     [InlineData(EvseStatus.Available, 25, 10, ReplyCode.Ok, "before a reservation")]
     [InlineData(EvseStatus.Available, 24, 0, ReplyCode.Occupied, "too close to a reservation")]
@@ -105,16 +105,16 @@ public class ConflictTableTests
     }
 
     [Theory]
-    [InlineData(0, "a clock that is right")]
-    [InlineData(1_000, "a clock that is right")]
-    [InlineData(1_001, "a clock that runs ahead")]
-    [InlineData(-1_000, "a clock that is right")]
-    [InlineData(-1_001, "a clock that is behind")]
+    [InlineData(0, "the clock is correct")]
+    [InlineData(1_000, "the clock is correct")]
+    [InlineData(1_001, "the clock is ahead")]
+    [InlineData(-1_000, "the clock is correct")]
+    [InlineData(-1_001, "the clock is behind")]
     public void A_wrong_clock_is_told_the_time(int aheadMs, string row)
     {
         ClockRow found = ClockTable.Decide(TimeSpan.FromMilliseconds(aheadMs));
         Assert.Equal(row, found.Name);
-        Assert.Equal(row != "a clock that is right", found.TellsTime);
+        Assert.Equal(row != "the clock is correct", found.TellsTime);
     }
 
     private static Situation At(

@@ -48,7 +48,7 @@ internal static class ClosedBooks
         Assert.Equal(2, period["debts"]!.AsArray().Count);
         Assert.All(period["debts"]!.AsArray(), debt => Assert.Matches(
             $"(?s){debt!["from"]} owes {debt["to"]} {Sum(debt)}:.*{debt["from"]} pays {debt["to"]} "
-            + $@"{Sum(debt)}: reported by entry \d+, confirmed by entry",
+            + $@"{Sum(debt)}: reported in entry \d+, confirmed in entry",
             told.Output));
 
         JsonNode driven = (await network.C.GetAsync($"/v1/trips/{trip}", stop)).Json;

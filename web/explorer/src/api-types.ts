@@ -11,7 +11,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The network and how much it withstands. */
+        /** Get the network and its fault tolerance. */
         get: operations["getNetwork"];
         put?: never;
         post?: never;
@@ -28,7 +28,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who takes part in deciding now, and how long it takes, as this node sees it. */
+        /** Get each member's participation in consensus and the latency, as this node sees them. */
         get: operations["getConsensus"];
         put?: never;
         post?: never;
@@ -45,7 +45,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sites with their EVSEs, by id; not cut. */
+        /** List all locations with their EVSEs, ordered by id. */
         get: operations["listLocations"];
         put?: never;
         post?: never;
@@ -62,7 +62,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Price lists in force, by id; not cut. */
+        /** List all current tariffs, ordered by id. */
         get: operations["listTariffs"];
         put?: never;
         post?: never;
@@ -79,7 +79,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Places that this company plans journeys between: by name, the best match first, or by id, in the order asked for. */
+        /** Find places on this company's road map. A search by name returns the best match first. A lookup by id returns the places in the requested order. */
         get: operations["listPlaces"];
         put?: never;
         post?: never;
@@ -96,7 +96,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether the process answers. */
+        /** Check that the process is running. */
         get: operations["getHealth"];
         put?: never;
         post?: never;
@@ -113,7 +113,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether the node has read its chain; 503 until then. */
+        /** Check that the node has read its chain. Returns 503 until then. */
         get: operations["getReadiness"];
         put?: never;
         post?: never;
@@ -130,7 +130,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This document. */
+        /** Get this OpenAPI document. */
         get: operations["getOpenApi"];
         put?: never;
         post?: never;
@@ -147,7 +147,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Members by id, then who was one; not cut. */
+        /** List all members by id, then former members. */
         get: operations["listCompanies"];
         put?: never;
         post?: never;
@@ -164,7 +164,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One company. */
+        /** Get a company. */
         get: operations["getCompany"];
         put?: never;
         post?: never;
@@ -181,7 +181,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Open changes of the members, the oldest first; not cut. */
+        /** List all pending membership changes, oldest first. */
         get: operations["listProposals"];
         put?: never;
         post?: never;
@@ -198,7 +198,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One open change of the members. */
+        /** Get a pending membership change. */
         get: operations["getProposal"];
         put?: never;
         post?: never;
@@ -215,7 +215,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Blocks, newest first. */
+        /** List blocks, newest first. */
         get: operations["listBlocks"];
         put?: never;
         post?: never;
@@ -232,7 +232,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One block with its entries. */
+        /** Get a block with its entries. */
         get: operations["getBlock"];
         put?: never;
         post?: never;
@@ -249,7 +249,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What proves that the block was decided, as this node has it. */
+        /** Get this node's certificate, which proves that the block was decided. */
         get: operations["getCertificate"];
         put?: never;
         post?: never;
@@ -266,7 +266,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The votes of a height that this node heard, unchecked. They are there some seconds after the block and for a day; after a fork they hold what no certificate shows. */
+        /** Get the unverified votes that this node received for a height. They are available from a few seconds after the block until a day later. After a fork, they can contain evidence that is in no certificate. */
         get: operations["getHeardVotes"];
         put?: never;
         post?: never;
@@ -283,7 +283,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Transactions, newest first; kind, outcome and company narrow the list together. */
+        /** List transactions, newest first. A transaction must match all given filters. */
         get: operations["listTransactions"];
         put?: never;
         post?: never;
@@ -300,7 +300,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One transaction. */
+        /** Get a transaction. */
         get: operations["getTransaction"];
         put?: never;
         post?: never;
@@ -317,7 +317,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Trips, newest first. */
+        /** List trips, newest first. */
         get: operations["listTrips"];
         put?: never;
         post?: never;
@@ -334,7 +334,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One trip with its legs. */
+        /** Get a trip with its legs. */
         get: operations["getTrip"];
         put?: never;
         post?: never;
@@ -351,7 +351,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Trips on the waiting list, in the order in which they are served. */
+        /** List waiting trips in the order in which they are served. */
         get: operations["listWaiting"];
         put?: never;
         post?: never;
@@ -368,7 +368,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One charging session. */
+        /** Get a charging session. */
         get: operations["getSession"];
         put?: never;
         post?: never;
@@ -385,7 +385,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a session cost. */
+        /** Get a charge detail record (CDR). */
         get: operations["getCdr"];
         put?: never;
         post?: never;
@@ -402,7 +402,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Settlement periods, newest first. */
+        /** List settlement periods, newest first. */
         get: operations["listSettlements"];
         put?: never;
         post?: never;
@@ -419,7 +419,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One settlement period. */
+        /** Get a settlement period. */
         get: operations["getSettlement"];
         put?: never;
         post?: never;
@@ -436,7 +436,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The newest head that a quorum cosigned (C2SP tlog-checkpoint). */
+        /** Get the latest checkpoint that a quorum cosigned (C2SP tlog-checkpoint). */
         get: operations["getCheckpoint"];
         put?: never;
         post?: never;
@@ -453,7 +453,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A tile of hashes or a bundle of entries (C2SP tlog-tiles). */
+        /** Get a tile of hashes or a bundle of entries (C2SP tlog-tiles). */
         get: operations["getTile"];
         put?: never;
         post?: never;
@@ -470,7 +470,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The network's beginning, signed by all founders; its draft's hash is the network's id. */
+        /** Get the genesis, signed by all founders. The hash of its draft is the network id. */
         get: operations["getGenesis"];
         put?: never;
         post?: never;
@@ -487,7 +487,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The quorum of companies that a head needs (C2SP tlog-policy). */
+        /** Get the keys and the quorum that a checkpoint needs (C2SP tlog-policy). */
         get: operations["getPolicy"];
         put?: never;
         post?: never;
@@ -504,7 +504,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** That the log of one size begins that of another. */
+        /** Get a proof that an older log is a prefix of a newer one. */
         get: operations["getConsistency"];
         put?: never;
         post?: never;
@@ -523,7 +523,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Cosigns a head of this log (C2SP tlog-witness). */
+        /** Cosign a checkpoint of this log (C2SP tlog-witness). */
         post: operations["addCheckpoint"];
         delete?: never;
         options?: never;
@@ -538,7 +538,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A receipt of a transaction (c2sp.org/tlog-proof@v1). */
+        /** Get a receipt for a transaction (c2sp.org/tlog-proof@v1). */
         get: operations["getTransactionReceipt"];
         put?: never;
         post?: never;
@@ -555,7 +555,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A receipt of the entry that confirmed a trip. */
+        /** Get a receipt for the entry that confirmed a trip. */
         get: operations["getTripReceipt"];
         put?: never;
         post?: never;
@@ -572,7 +572,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A receipt of an entry of the log. */
+        /** Get a receipt for a log entry. */
         get: operations["getEntryReceipt"];
         put?: never;
         post?: never;
@@ -589,7 +589,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A row of the state after a block, or its absence, with the proof. */
+        /** Get a state record after a block, or its absence, with a proof. */
         get: operations["getStateRow"];
         put?: never;
         post?: never;
@@ -606,7 +606,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the state after a block has at a path, or that it has nothing there. */
+        /** Get the state record at a path after a block, or its absence, with a proof. */
         get: operations["getState"];
         put?: never;
         post?: never;
@@ -623,7 +623,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Members proven to have contradicted themselves, by id; not cut. */
+        /** List all evidence of equivocation, ordered by id. */
         get: operations["listEvidence"];
         put?: never;
         post?: never;
@@ -640,7 +640,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One proof, as a file that verifies offline. */
+        /** Download evidence as a file that can be verified offline. */
         get: operations["getEvidence"];
         put?: never;
         post?: never;
@@ -657,7 +657,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Blocks as server-sent events. */
+        /** Stream blocks as server-sent events. */
         get: operations["streamEvents"];
         put?: never;
         post?: never;
@@ -674,7 +674,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Transactions as CSV (RFC 4180). */
+        /** Export transactions as CSV (RFC 4180). */
         get: operations["exportCsv"];
         put?: never;
         post?: never;
@@ -691,7 +691,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Transactions as JSON lines. */
+        /** Export transactions as JSON Lines. */
         get: operations["exportJsonLines"];
         put?: never;
         post?: never;
@@ -708,7 +708,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Transactions as Parquet. */
+        /** Export transactions as Parquet. */
         get: operations["exportParquet"];
         put?: never;
         post?: never;
@@ -725,7 +725,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What an export of the same part must hold. */
+        /** Get the totals that an export of the same range must match. */
         get: operations["exportManifest"];
         put?: never;
         post?: never;
@@ -742,7 +742,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Energy, money, refusals and waiting of the last days, and a year's uptime. */
+        /** Get daily totals for energy, money, rejections and waiting, and a year's uptime. */
         get: operations["getStatistics"];
         put?: never;
         post?: never;
@@ -759,7 +759,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same numbers of each day and company as CSV (RFC 4180). */
+        /** Export the daily totals as CSV (RFC 4180). */
         get: operations["exportStatistics"];
         put?: never;
         post?: never;
@@ -773,11 +773,11 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description A sign of life of the event stream. */
+        /** @description A heartbeat of the event stream. */
         Alive: {
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
             /** @description Ledger time. */
@@ -787,338 +787,338 @@ export interface components {
         Block: {
             /**
              * Format: int64
-             * @description Log index of its first entry.
+             * @description The log index of its first entry.
              */
             firstIndex: number;
             /** @description Its entries, in order. */
             log: components["schemas"]["Entry"][];
-            /** @description The seal as decoded from its bytes. */
+            /** @description The decoded block header. */
             seal: components["schemas"]["LedgerSeal"];
             /**
              * Format: int64
-             * @description From 1.
+             * @description The height of the block, starting at 1.
              */
             height: number;
-            /** @description The hash of its seal. */
+            /** @description The hash of the block header. */
             digest: components["schemas"]["Digest"];
-            /** @description Ledger time. */
+            /** @description The block time. */
             time: components["schemas"]["Time"];
-            /** @description Who made the value. */
+            /** @description The company that proposed the block. */
             proposer: string;
             /**
              * Format: int32
-             * @description In which it was decided, as this node's certificate has it; 0 is the first attempt.
+             * @description The ballot of this node's certificate for the block. 0 is the first attempt.
              */
             ballot: number;
             /**
              * Format: int32
-             * @description Log entries, the seal included.
+             * @description The number of log entries, including the header.
              */
             entries: number;
             /**
              * Format: int32
-             * @description How many of them.
+             * @description The number of transactions.
              */
             transactions: number;
             /**
              * Format: int32
-             * @description How many of the transactions.
+             * @description The number of rejected transactions.
              */
             refused: number;
-            /** @description Root of the state after it. */
+            /** @description The Merkle root of the state after the block. */
             stateRoot: components["schemas"]["Digest"];
-            /** @description Root of its transactions. */
+            /** @description The Merkle root of the block's transactions. */
             transactionRoot: components["schemas"]["Digest"];
-            /** @description Digest of the block before; of the first, the network's id. */
+            /** @description The digest of the previous block, or the network id for block 1. */
             previous: components["schemas"]["Digest"];
-            /** @description Companies of this node's certificate of the block. */
+            /** @description The companies that signed this node's certificate for the block. */
             signers: string[];
         };
-        /** @description A block in short. */
+        /** @description A summary of a block. */
         BlockSummary: {
             /**
              * Format: int64
-             * @description From 1.
+             * @description The height of the block, starting at 1.
              */
             height: number;
-            /** @description The hash of its seal. */
+            /** @description The hash of the block header. */
             digest: components["schemas"]["Digest"];
-            /** @description Ledger time. */
+            /** @description The block time. */
             time: components["schemas"]["Time"];
-            /** @description Who made the value. */
+            /** @description The company that proposed the block. */
             proposer: string;
             /**
              * Format: int32
-             * @description In which it was decided, as this node's certificate has it; 0 is the first attempt.
+             * @description The ballot of this node's certificate for the block. 0 is the first attempt.
              */
             ballot: number;
             /**
              * Format: int32
-             * @description Log entries, the seal included.
+             * @description The number of log entries, including the header.
              */
             entries: number;
             /**
              * Format: int32
-             * @description How many of them.
+             * @description The number of transactions.
              */
             transactions: number;
             /**
              * Format: int32
-             * @description How many of the transactions.
+             * @description The number of rejected transactions.
              */
             refused: number;
-            /** @description Root of the state after it. */
+            /** @description The Merkle root of the state after the block. */
             stateRoot: components["schemas"]["Digest"];
-            /** @description Root of its transactions. */
+            /** @description The Merkle root of the block's transactions. */
             transactionRoot: components["schemas"]["Digest"];
-            /** @description Digest of the block before; of the first, the network's id. */
+            /** @description The digest of the previous block, or the network id for block 1. */
             previous: components["schemas"]["Digest"];
-            /** @description Companies of this node's certificate of the block. */
+            /** @description The companies that signed this node's certificate for the block. */
             signers: string[];
         };
         /** @description A page of a list. */
         BlockSummaryPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["BlockSummary"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description How often something happened for one cause. */
+        /** @description A count for one cause. */
         Cause: {
-            /** @description As the ledger names it. */
+            /** @description The ledger's name for the cause. */
             cause: string;
             /**
              * Format: int64
-             * @description How often.
+             * @description The number of occurrences.
              */
             count: number;
         };
-        /** @description OCPI CDR: what a session cost. Every member computes it. */
+        /** @description An OCPI charge detail record (CDR), which every member computes from the session and the tariff. */
         Cdr: {
-            /** @description trip/number/attempt. */
+            /** @description The session id, in the form trip/number/attempt. */
             session: string;
-            /** @description Who pays. */
+            /** @description The eMSP, which pays. */
             home: string;
-            /** @description Who is paid. */
+            /** @description The CPO, which is paid. */
             owner: string;
-            /** @description Where: company/name. */
+            /** @description The EVSE id, in the form company/name. */
             evse: string;
-            /** @description The EVSE's site. */
+            /** @description The EVSE's location. */
             location?: string;
             /** @description Hash of the pinned tariff. */
             tariff: components["schemas"]["Digest"];
-            /** @description From start to end of the session. */
+            /** @description The time from the start to the end of the session. */
             period: components["schemas"]["Window"];
-            /** @description What was priced. */
+            /** @description The quantities that were priced. */
             lines: components["schemas"]["LedgerCdrLine"][];
-            /** @description How it was priced, by a tariff with restrictions, limits or taxes. */
+            /** @description The line items, for a tariff with restrictions, limits or taxes. */
             price?: components["schemas"]["LedgerCdrPrice"];
-            /** @description Block time. */
+            /** @description The block time at which the CDR was issued. */
             issuedAt: components["schemas"]["Time"];
-            /** @description When its home said that it has it; silence accepts from then on. */
+            /** @description When the eMSP acknowledged it, which starts the acceptance deadline. */
             acknowledgedAt?: components["schemas"]["Time"];
             /** @description The settlement period that netted it. */
             settledIn?: string;
-            /** @description That of its session. */
+            /** @description The id of its session. */
             id: string;
-            /** @description Taxes included. */
+            /** @description The price, including taxes. */
             total: components["schemas"]["Money"];
             /**
              * Format: int64
-             * @description Delivered.
+             * @description The delivered energy, in Wh.
              */
             energyWh: number;
-            /** @description Where it stands. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
+            /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession that made it; absent when the rules ended the session. */
+            /** @description The EndSession transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
         };
         /** @description The ledger's clock. */
         Clock: {
-            /** @description Ledger time at this answer. */
+            /** @description The ledger time of this response. */
             now: components["schemas"]["Time"];
             /**
              * Format: int32
-             * @description Its speed against wall time, 1 or more.
+             * @description The speed of the ledger clock relative to wall time. At least 1.
              */
             factor: number;
-            /** @description Whether the genesis says so. */
+            /** @description Whether the genesis allows a factor above 1. */
             simulated: boolean;
         };
-        /** @description A company that is or was a member. */
+        /** @description A current or former member. */
         Company: {
-            /** @description As cc-ppp. */
+            /** @description The company id, in the form cc-ppp. */
             id: string;
-            /** @description As it calls itself. */
+            /** @description The name that the company chose. */
             name: string;
-            /** @description Names the company and signs for it. */
+            /** @description The public key that identifies the company and signs its transactions. */
             identityKey: components["schemas"]["Digest"];
-            /** @description Signs its votes. */
+            /** @description The public key that signs its consensus votes. */
             votingKey: components["schemas"]["Digest"];
-            /** @description Of the key that its node shows other nodes. */
+            /** @description The hash of the TLS key that its node presents to other nodes. */
             tlsKeyHash: components["schemas"]["Digest"];
             /**
              * Format: int32
-             * @description How many it has that are not retired.
+             * @description The number of its locations that are not retired.
              */
             locations: number;
             /**
              * Format: int32
-             * @description How many it has that are not retired.
+             * @description The number of its EVSEs that are not retired.
              */
             evses: number;
-            /** @description False after it left. */
+            /** @description False if the company has left. */
             member: boolean;
             /**
-             * @description What it is.
+             * @description Its membership status.
              * @enum {string}
              */
             status: "MEMBER" | "LEFT" | "SUSPENDED" | "REMOVED" | "REPLACED";
-            /** @description When it left; absent of a member. */
+            /** @description When it left. Absent for a member. */
             since?: components["schemas"]["Time"];
-            /** @description Whether a leg or a balance of it has not come to its end; absent of a member. */
+            /** @description Whether it still has an unfinished leg or a balance. Absent for a member. */
             open?: boolean;
             /**
              * Format: int64
-             * @description Its answers as an owner, since genesis.
+             * @description The number of legs that it has accepted as CPO since the genesis.
              */
             legsAccepted: number;
             /**
              * Format: int64
-             * @description The same.
+             * @description The number of legs that it has rejected as CPO since the genesis.
              */
             legsRefused: number;
             /**
              * Format: int64
-             * @description The block that the two counts begin at, while the node makes the index of its history again.
+             * @description The first block that those two counts cover. Present only while the node rebuilds its history index.
              */
             legsCountedFrom?: number;
-            /** @description How it kept its word in the last 30 days of the ledger. */
+            /** @description Its reliability in the last 30 days of ledger time. */
             conduct: components["schemas"]["Conduct"];
-            /** @description Where people open its pages, as https://aratu.example: there its node serves this API too. Absent when it has not said so. */
+            /** @description The public address of its web apps and of this API, such as https://aratu.example. Absent if it has not published one. */
             page?: string;
         };
-        /** @description What a company's stations and drivers did on a day. */
+        /** @description One company's totals for a day. */
         CompanyDay: {
-            /** @description Who. */
+            /** @description The company id. */
             company: string;
             /**
              * Format: int64
-             * @description Charges that ended at its stations.
+             * @description Sessions that ended at its charging stations.
              */
             sessions: number;
             /**
              * Format: int64
-             * @description Delivered there.
+             * @description The energy of those sessions, in Wh.
              */
             energyWh: number;
             /**
              * Format: int64
-             * @description For how long, in milliseconds.
+             * @description The duration of those sessions, in ms.
              */
             chargingMs: number;
             /**
              * Format: int64
-             * @description Of the sessions, those of other companies' drivers.
+             * @description How many of those sessions were by other companies' drivers.
              */
             roamingSessions: number;
             /**
              * Format: int64
-             * @description Delivered to them.
+             * @description The energy of the roaming sessions, in Wh.
              */
             roamingEnergyWh: number;
-            /** @description What all of them cost. */
+            /** @description The price of all sessions. */
             revenue: components["schemas"]["Money"][];
-            /** @description What other companies owe of it. */
+            /** @description The part of the revenue that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];
             /**
              * Format: int64
-             * @description Trips that it asked for, for its drivers.
+             * @description Trips that it proposed for its drivers.
              */
             tripsAsked: number;
-            /** @description Of them, those that the rules refused, by cause. */
+            /** @description How many of those trips the rules rejected, by cause. */
             tripsRefused: components["schemas"]["Cause"][];
             /**
              * Format: int64
-             * @description Of them, those that went on the waiting list.
+             * @description How many of those trips joined the waiting list.
              */
             tripsWaited: number;
-            /** @description Reservations that it refused at its own stations, by cause. */
+            /** @description Reservations that it rejected as CPO, by cause. */
             legsRefused: components["schemas"]["Cause"][];
             /**
              * Format: int64
-             * @description Reservations that it could not keep.
+             * @description Reservations that it failed to honor as CPO.
              */
             legsBroken: number;
         };
         /** @description A page of a list. */
         CompanyPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Company"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description How a company kept its word, as the ledger counts it. */
+        /** @description A company's reliability, as counted by the ledger. */
         Conduct: {
             /**
              * Format: int64
-             * @description Legs at its EVSEs that it accepted.
+             * @description Legs that it accepted as CPO.
              */
             accepted: number;
             /**
              * Format: int64
-             * @description Legs there that it refused.
+             * @description Legs that it rejected as CPO.
              */
             refused: number;
             /**
              * Format: int64
-             * @description Legs there that it did not answer in time.
+             * @description Legs that it did not respond to in time as CPO.
              */
             silent: number;
             /**
              * Format: int64
-             * @description Promised legs there at which a car charged.
+             * @description Confirmed legs at its EVSEs on which a car charged.
              */
             served: number;
             /**
              * Format: int64
-             * @description Promised legs there that it did not keep.
+             * @description Confirmed legs at its EVSEs that it failed to honor.
              */
             broken: number;
             /**
              * Format: int64
-             * @description Trips of its own drivers that were confirmed.
+             * @description Confirmed trips of its own drivers.
              */
             trips: number;
             /**
              * Format: int64
-             * @description Legs of theirs at which they charged.
+             * @description Legs on which its drivers charged.
              */
             used: number;
             /**
              * Format: int64
-             * @description Legs of theirs to which nobody came.
+             * @description Legs for which its drivers did not show up.
              */
             unused: number;
             /**
              * Format: int64
-             * @description Trips of theirs that went before all others.
+             * @description Trips of its drivers that had emergency priority.
              */
             emergencies: number;
         };
         /** @description OCPI Connector. */
         Connector: {
-            /** @description Its number. */
+            /** @description The connector number. */
             id: string;
             /** @description OCPI ConnectorType. */
             standard: string;
@@ -1126,34 +1126,34 @@ export interface components {
             powerType: string;
             /**
              * Format: int32
-             * @description In W.
+             * @description The maximum power, in W.
              */
             maxPowerW: number;
-            /** @description company/name of its price list. */
+            /** @description The tariff id, in the form company/name. */
             tariff: string;
         };
-        /** @description How the members decide now, as this node sees it: others may see more, or less. */
+        /** @description The status of consensus as this node observes it. Other nodes may differ. */
         Consensus: {
             /**
              * Format: int64
-             * @description Of the newest block.
+             * @description The height of the latest block.
              */
             height: number;
-            /** @description By id. */
+            /** @description Each member's participation, ordered by id. */
             members: components["schemas"]["TakingPart"][];
-            /** @description How long this node's own transactions took. */
+            /** @description The latency of this node's own transactions. */
             decisions: components["schemas"]["Decisions"];
         };
-        /** @description That the log of one size begins that of another (RFC 9162, 2.1.4). */
+        /** @description A proof that an older log is a prefix of a newer one (RFC 9162, 2.1.4). */
         Consistency: {
             /**
              * Format: int64
-             * @description Entries of the older log.
+             * @description The size of the older log.
              */
             from: number;
             /**
              * Format: int64
-             * @description Entries of the newer one.
+             * @description The size of the newer log.
              */
             to: number;
             /** @description Root of the older log. */
@@ -1172,72 +1172,72 @@ export interface components {
         };
         /** @description A day of 24 hours in UTC, by the ledger clock. */
         Day: {
-            /** @description Its beginning. */
+            /** @description The start of the day. */
             day: components["schemas"]["Time"];
             /**
              * Format: int64
-             * @description Trips that became binding on all legs.
+             * @description Trips that were confirmed.
              */
             tripsConfirmed: number;
             /**
              * Format: int64
-             * @description Trips whose owners did not answer in time.
+             * @description Trips that expired because a CPO did not respond in time.
              */
             tripsExpired: number;
             /**
              * Format: int64
-             * @description Trips that got from the waiting list what they waited for.
+             * @description Trips that were served from the waiting list.
              */
             tripsServed: number;
             /**
              * Format: int64
-             * @description Reservations to which nobody came.
+             * @description Reservations for which the driver did not show up.
              */
             legsUnused: number;
-            /** @description What periods that closed on it left to pay after netting. */
+            /** @description The amounts left to pay after netting, for periods that closed on this day. */
             paid: components["schemas"]["Money"][];
-            /** @description What netting saved in these periods, in each currency. */
+            /** @description The effect of netting on those periods, in each currency. */
             netting: components["schemas"]["Netting"][];
-            /** @description By id; who did nothing is missing. */
+            /** @description The totals of each company, ordered by id. Inactive companies are omitted. */
             companies: components["schemas"]["CompanyDay"][];
         };
-        /** @description All that one company owed another in a period, in one currency. */
+        /** @description The total that one company owed another in one period and currency. */
         Debt: {
             /** @description The debtor. */
             from: string;
             /** @description The creditor. */
             to: string;
-            /** @description Bills, penalties, fees and credits; above zero. */
+            /** @description The sum of CDRs, penalties, fees and credits. Always positive. */
             amount: components["schemas"]["Money"];
         };
-        /** @description How long this node's own transactions took lately, from their submission until it knew their end. */
+        /** @description The recent latency of this node's own transactions, from submission to outcome. */
         Decisions: {
             /**
              * Format: int32
-             * @description Of wall time that count, the one that runs included.
+             * @description The minutes of wall time covered, including the current one.
              */
             minutes: number;
             /**
              * Format: int32
-             * @description How many ended.
+             * @description The number of completed transactions.
              */
             count: number;
             /**
              * Format: int32
-             * @description Half of them took so long at the most; absent when there is none.
+             * @description The median latency, in ms. Absent if `count` is 0.
              */
             p50Ms?: number;
             /**
              * Format: int32
-             * @description 95 of 100 did.
+             * @description The 95th percentile, in ms.
              */
             p95Ms?: number;
             /**
              * Format: int32
-             * @description 99 of 100 did.
+             * @description The 99th percentile, in ms.
              */
             p99Ms?: number;
-            /** @description By length, the shortest first; lengths that did not occur are left out. */
+            /** @description A histogram, fastest bucket first. Empty buckets are omitted. */
             took: components["schemas"]["Took"][];
         };
         /** @description A SHA-256 hash: 32 bytes, written as 64 lower-case hexadecimal digits. */
@@ -1246,111 +1246,111 @@ export interface components {
         Entry: {
             /**
              * Format: int64
-             * @description Its place in the log, from 0.
+             * @description The log index, starting at 0.
              */
             index: number;
             /**
-             * @description What it is.
+             * @description The type of the entry.
              * @enum {string}
              */
             type: "TRANSACTION" | "RULE" | "SEAL";
-            /** @description Of a TRANSACTION. */
+            /** @description The transaction, if the type is TRANSACTION. */
             transaction?: components["schemas"]["Transaction"];
-            /** @description Of a RULE. */
+            /** @description The changes that the rules made, if the type is RULE. */
             effects?: components["schemas"]["LedgerEffect"][];
         };
-        /** @description A member proven to have contradicted itself. One is a file to keep: check both signatures (Ed25519) in `first` and `second` over the two `signedBytes`; no node is needed for it. */
+        /** @description Proof that a member signed two conflicting messages. To verify it offline, check the Ed25519 signatures in `first` and `second` against the two `signedBytes`. */
         Evidence: {
             /** @description company.kind.height.ballot, with the kind as a number from 1. */
             id: string;
-            /** @description The member. */
+            /** @description The member that signed both messages. */
             guilty: string;
-            /** @description What it did. One of TWO_PROPOSALS, TWO_ENDORSEMENTS, TWO_ACCEPTS, HIDDEN_LOCK, TWO_HEADS, or what later rules add. */
+            /** @description The kind of conflict. One of TWO_PROPOSALS, TWO_ENDORSEMENTS, TWO_ACCEPTS, HIDDEN_LOCK, TWO_HEADS, or what later rules add. */
             kind: string;
             /**
              * Format: int64
-             * @description Of the votes; of two heads, the entries of the smaller one.
+             * @description The height of the votes. For two checkpoints, the size of the smaller log.
              */
             height: number;
             /**
              * Format: int32
-             * @description Of the votes; of two heads, 0.
+             * @description The ballot of the votes. 0 for two checkpoints.
              */
             ballot: number;
-            /** @description Signed the votes; the ledger names it for that height. */
+            /** @description The key that signed the votes, as registered for that height. */
             votingKey?: components["schemas"]["Digest"];
-            /** @description Signed the heads. */
+            /** @description The key that signed the checkpoints. */
             identityKey?: components["schemas"]["Digest"];
-            /** @description Who brought it to the ledger. */
+            /** @description The company that submitted the evidence. */
             reportedBy: string;
-            /** @description Block time. */
+            /** @description The block time at which it was submitted. */
             at: components["schemas"]["Time"];
-            /** @description Two votes, or two heads of the log. Of heads, `proof` leads from `meant` to `second` (RFC 9162, 2.1.4): the log of `second` has `meant` where `first` has another root. */
+            /** @description The two votes or the two checkpoints. For checkpoints, `proof` shows that the log of `second` has the root `meant` at the size where `first` has a different root (RFC 9162, 2.1.4). */
             evidence: components["schemas"]["LedgerEvidence"] | components["schemas"]["LedgerTwoHeads"];
             /** @description The evidence in canonical CBOR (spec/encoding.md, Votes), in hexadecimal. */
             bytes: string;
-            /** @description What the two signatures are over, in hexadecimal. */
+            /** @description The two signed messages, in hexadecimal. */
             signedBytes: string[];
         };
         /** @description A page of a list. */
         EvidencePage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Evidence"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description OCPI EVSE: it charges one car at a time. */
+        /** @description An OCPI EVSE, which charges one car at a time. */
         Evse: {
-            /** @description company/name. */
+            /** @description The EVSE id, in the form company/name. */
             id: string;
-            /** @description OCPI's, true at this moment, or UNKNOWN. */
+            /** @description The current OCPI status, or UNKNOWN. */
             status: string;
             /**
-             * @description By whose word; of UNKNOWN, why.
+             * @description The source of the status, or the reason why it is UNKNOWN.
              * @enum {string}
              */
             statusSource: "NOBODY" | "STATION" | "OFFLINE" | "SILENCE" | "EXPIRED" | "OWNER" | "BOOKING" | "SESSION";
-            /** @description Ledger time from which it holds no more by itself; whoever shows it later shows UNKNOWN. Absent while only another entry can end it. */
+            /** @description The ledger time at which the status expires. Display UNKNOWN after it. Absent if only a new log entry can change the status. */
             statusValidUntil?: components["schemas"]["Time"];
-            /** @description Signs what its station says of sessions. */
+            /** @description The public key with which the charging station signs sessions. */
             stationKey: components["schemas"]["Digest"];
-            /** @description Its plugs. */
+            /** @description The connectors. */
             connectors: components["schemas"]["Connector"][];
         };
-        /** @description What an export of the same part of the log must hold. */
+        /** @description The totals that an export of the same range of the log must match. */
         ExportManifest: {
-            /** @description transactions. */
+            /** @description Always "transactions". */
             dataset: string;
-            /** @description The log's. */
+            /** @description The name of the log. */
             origin: string;
             /**
              * Format: int64
-             * @description First log index.
+             * @description The first log index of the range.
              */
             from: number;
             /**
              * Format: int64
-             * @description Log index after the last.
+             * @description The log index after the end of the range.
              */
             to: number;
             /**
              * Format: int64
-             * @description Transactions.
+             * @description The number of transactions.
              */
             rows: number;
             /**
              * Format: int64
-             * @description Those not refused.
+             * @description The number of transactions that were not rejected.
              */
             applied: number;
-            /** @description Of the CDRs that these transactions issued. */
+            /** @description The energy of the CDRs that these transactions issued, in Wh. */
             cdrEnergyWh: number;
-            /** @description The same CDRs, by currency. */
+            /** @description The total of those CDRs in each currency. */
             cdrTotals: components["schemas"]["Sum"][];
             /** @description RFC 6962 root of the log's first `to` entries. */
             root: components["schemas"]["Digest"];
@@ -2561,103 +2561,103 @@ export interface components {
         LedgerWorkReleased: {
             work: components["schemas"]["LedgerTimerWork"];
         };
-        /** @description One stop of a trip. */
+        /** @description One charging stop of a trip. */
         Leg: {
             /**
              * Format: int32
-             * @description From 1.
+             * @description The leg number, starting at 1.
              */
             number: number;
-            /** @description company/name. */
+            /** @description The EVSE id, in the form company/name. */
             evse: string;
-            /** @description The company whose EVSE it is. */
+            /** @description The CPO. */
             owner: string;
-            /** @description The EVSE's site. */
+            /** @description The EVSE's location. */
             location?: string;
-            /** @description When the EVSE is the car's. */
+            /** @description The reservation window. */
             window: components["schemas"]["Window"];
             /**
              * Format: int64
-             * @description As asked for.
+             * @description The requested energy, in Wh.
              */
             energyWh: number;
-            /** @description The most that it may cost. */
+            /** @description The most that the leg can cost within its window. */
             priceCap: components["schemas"]["Money"];
-            /** @description What the asked energy would cost over the whole window by the pinned tariff. */
+            /** @description The price of the requested energy over the whole window, at the pinned tariff. */
             estimatedPrice?: components["schemas"]["Money"];
-            /** @description Where it stands. One of HELD, ACCEPTED, CONFIRMED, CHARGING, RELEASED, FULFILLED, UNUSED, BROKEN, CANCELED, REPLACED, WAITING, or what later rules add. */
+            /** @description The state of the leg. One of HELD, ACCEPTED, CONFIRMED, CHARGING, RELEASED, FULFILLED, UNUSED, BROKEN, CANCELED, REPLACED, WAITING, or what later rules add. */
             state: string;
-            /** @description What concerns this leg, in log order: its answer, its session, its end. */
+            /** @description The transactions that affect this leg, in log order. */
             transactions: components["schemas"]["Digest"][];
-            /** @description Its newest session. */
+            /** @description The leg's latest session. */
             session?: components["schemas"]["LegSession"];
-            /** @description What that session cost. */
+            /** @description The CDR of that session. */
             cdr?: components["schemas"]["LegCdr"];
-            /** @description The trip that was confirmed in its place, also of a leg that broke or was given up. Edition 1 does not say it. */
+            /** @description The trip that replaced this leg, even if the leg had failed or was canceled late. Edition 1 does not record it. */
             replacedBy?: components["schemas"]["Digest"];
         };
-        /** @description What a session cost, in short. */
+        /** @description A summary of a charge detail record (CDR). */
         LegCdr: {
-            /** @description That of its session. */
+            /** @description The id of its session. */
             id: string;
-            /** @description Taxes included. */
+            /** @description The price, including taxes. */
             total: components["schemas"]["Money"];
             /**
              * Format: int64
-             * @description Delivered.
+             * @description The delivered energy, in Wh.
              */
             energyWh: number;
-            /** @description Where it stands. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
+            /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession that made it; absent when the rules ended the session. */
+            /** @description The EndSession transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
         };
-        /** @description A charging session in short. */
+        /** @description A summary of a charging session. */
         LegSession: {
-            /** @description trip/number/attempt. */
+            /** @description The session id, in the form trip/number/attempt. */
             id: string;
-            /** @description Where it stands. One of ACTIVE, COMPLETED, or what later rules add. */
+            /** @description The state of the session. One of ACTIVE, COMPLETED, or what later rules add. */
             state: string;
-            /** @description By its station's clock. */
+            /** @description The start time, by the station's clock. */
             startedAt: components["schemas"]["Time"];
-            /** @description The same; absent while it runs. */
+            /** @description The end time, by the station's clock. Absent while the session is active. */
             endedAt?: components["schemas"]["Time"];
             /**
              * Format: int64
-             * @description Charged so far.
+             * @description The energy delivered so far, in Wh.
              */
             energyWh: number;
-            /** @description Its StartSession. */
+            /** @description The StartSession transaction. */
             transaction?: components["schemas"]["Digest"];
         };
-        /** @description A site: the public fields of an OCPI Location. */
+        /** @description A location, with the public fields of an OCPI Location. */
         Location: {
-            /** @description company/name. */
+            /** @description The location id, in the form company/name. */
             id: string;
-            /** @description Whose it is. */
+            /** @description The CPO. */
             company: string;
-            /** @description For drivers. */
+            /** @description The name shown to drivers. */
             name: string;
             /** @description Street and number. */
             address: string;
             /** @description The city. */
             city: string;
-            /** @description Where it is. */
+            /** @description The position. */
             coordinates: components["schemas"]["Coordinates"];
-            /** @description IANA name. */
+            /** @description The IANA time zone. */
             timeZone: string;
-            /** @description What charges there. */
+            /** @description The EVSEs at the location. */
             evses: components["schemas"]["Evse"][];
         };
         /** @description A page of a list. */
         LocationPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Location"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
@@ -2668,231 +2668,231 @@ export interface components {
             /** @description An ISO 4217 code as BRL. */
             currency: string;
         };
-        /** @description What companies owed one another before and after netting. */
+        /** @description The amounts that companies owed each other before and after netting. */
         Netting: {
-            /** @description Before: all debts together. */
+            /** @description The total of all debts before netting. */
             owed: components["schemas"]["Money"];
             /**
              * Format: int64
-             * @description How many.
+             * @description The number of those debts.
              */
             debts: number;
-            /** @description After: what was left to pay. */
+            /** @description The total left to pay after netting. */
             paid: components["schemas"]["Money"];
             /**
              * Format: int64
-             * @description By how many payments.
+             * @description The number of payments after netting.
              */
             payments: number;
         };
-        /** @description The network, and how much it withstands. */
+        /** @description The network and its fault tolerance. */
         Network: {
-            /** @description Digest of the genesis. */
+            /** @description The network id, which is the hash of the genesis. */
             id: components["schemas"]["Digest"];
             /** @description The network's name. */
             name: string;
             /**
              * Format: int32
-             * @description Of the protocol between nodes.
+             * @description The version of the protocol between nodes.
              */
             protocolVersion: number;
             /**
              * Format: int64
-             * @description Of the last applied block.
+             * @description The height of the latest applied block.
              */
             height: number;
             /**
              * Format: int64
-             * @description Entries of the log.
+             * @description The number of log entries.
              */
             treeSize: number;
             /** @description Company ids, in order. */
             members: string[];
             /**
              * Format: int32
-             * @description Members.
+             * @description The number of members.
              */
             n: number;
             /**
              * Format: int32
-             * @description Liars tolerated.
+             * @description The number of Byzantine members that the network tolerates.
              */
             f: number;
             /**
              * Format: int32
-             * @description Votes that decide.
+             * @description The quorum, which is the number of votes that decide a block.
              */
             q: number;
             /**
              * Format: int32
-             * @description n − q: members that may be down while blocks are still decided.
+             * @description How many members can be down while blocks are still decided (n − q).
              */
             crashesSurvived: number;
             /**
              * Format: int32
-             * @description 2q − n: liars needed before two blocks of one height can be decided.
+             * @description How many Byzantine members it takes to decide two blocks at one height (2q − n).
              */
             liarsToFork: number;
             /** @description The ledger's clock. */
             clock: components["schemas"]["Clock"];
-            /** @description The company whose node answers. */
+            /** @description The company whose node sent this response. */
             self: string;
-            /** @description The newest checkpoint, a signed note; absent before the first. */
+            /** @description The latest checkpoint, as a signed note. Absent until the first one exists. */
             checkpoint?: string;
             /**
              * Format: int64
-             * @description The first block that this node keeps; 1 when it keeps all.
+             * @description The oldest block that this node keeps. 1 if it has not pruned any.
              */
             blocksFrom: number;
         };
-        /** @description How a transaction ended. */
+        /** @description The outcome of a transaction. */
         Outcome: {
-            /** @description APPLIED, or the kind of refusal. One of APPLIED, NOT_ALLOWED, NOT_FOUND, ALREADY_EXISTS, WRONG_STATE, OUT_OF_RULES, WINDOW_TAKEN, NOT_AVAILABLE, TARIFF_CHANGED, LIMIT_EXCEEDED, WRONG_SECRET, WRONG_STATION_SIGNATURE, NOT_MONOTONIC, or what later rules add. */
+            /** @description APPLIED, or the class of the rejection. One of APPLIED, NOT_ALLOWED, NOT_FOUND, ALREADY_EXISTS, WRONG_STATE, OUT_OF_RULES, WINDOW_TAKEN, NOT_AVAILABLE, TARIFF_CHANGED, LIMIT_EXCEEDED, WRONG_SECRET, WRONG_STATION_SIGNATURE, NOT_MONOTONIC, or what later rules add. */
             code: string;
-            /** @description Of a refusal: what and where, in English, as "leg 3: …". */
+            /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that refused it. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
             reasonCode?: string;
-            /** @description The reason as a sentence in each language. */
+            /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
         };
-        /** @description A payment between two companies; the money itself moves outside. */
+        /** @description A payment between two companies. The money is transferred outside Tomada. */
         Payment: {
             /**
              * Format: int32
-             * @description From 1.
+             * @description The payment's number in its period, starting at 1.
              */
             number: number;
-            /** @description Who pays. */
+            /** @description The payer. */
             from: string;
-            /** @description Who is paid. */
+            /** @description The payee. */
             to: string;
-            /** @description How much. */
+            /** @description The amount to pay. */
             amount: components["schemas"]["Money"];
-            /** @description Where it stands. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, or what later rules add. */
+            /** @description The state of the payment. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, or what later rules add. */
             state: string;
-            /** @description Digest of the payment's own reference. */
+            /** @description The hash of the payment reference. */
             reference?: components["schemas"]["Digest"];
         };
-        /** @description It is not there yet: ask again after Retry-After. */
+        /** @description The result is not available yet. Retry after Retry-After seconds. */
         Pending: {
-            /** @description The transaction that waits for a block. */
+            /** @description The transaction that is waiting for a block. */
             id?: components["schemas"]["Digest"];
             /**
-             * @description PENDING.
+             * @description Always PENDING.
              * @default PENDING
              */
             state: string;
         };
-        /** @description A place of the company's road map. */
+        /** @description A place on the company's road map. */
         Place: {
-            /** @description As plan requests name it. */
+            /** @description The id to use in plan requests. */
             id: string;
-            /** @description For people. */
+            /** @description The display name. */
             name: string;
-            /** @description Two letters; absent where the map does not say it. */
+            /** @description The two-letter state code. Absent if the map has none. */
             state?: string;
-            /** @description Where it is. */
+            /** @description The position. */
             coordinates: components["schemas"]["Coordinates"];
         };
         /** @description A page of a list. */
         PlacePage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Place"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
         /** @description OCPI PriceComponent. */
         PriceComponent: {
-            /** @description What is priced. One of ENERGY, TIME, FLAT, or what later rules add. */
+            /** @description The dimension that is priced. One of ENERGY, TIME, FLAT, or what later rules add. */
             type: string;
             /**
              * Format: double
-             * @description In units of the currency, per kWh, hour or session.
+             * @description The price per kWh, hour or session, in major units of the currency.
              */
             price: number;
             /**
              * Format: int64
-             * @description The same in millionths.
+             * @description The same price in millionths of the currency.
              */
             priceMicros: number;
             /**
              * Format: int32
-             * @description What is billed at once, in Wh or s.
+             * @description The billing increment, in Wh or seconds.
              */
             stepSize: number;
         };
-        /** @description A request that is not answered as asked (RFC 9457). */
+        /** @description An error (RFC 9457). */
         Problem: {
-            /** @description urn:tomada:problem: and a stable name. */
+            /** @description urn:tomada:problem: followed by a stable name. */
             type: string;
-            /** @description The status in words. */
+            /** @description The HTTP reason phrase. */
             title: string;
             /**
              * Format: int32
              * @description HTTP status.
              */
             status: number;
-            /** @description One sentence for a person. */
+            /** @description An explanation for people. It may change between releases. */
             detail: string;
-            /** @description The wrong parameter. */
+            /** @description The name of the invalid parameter. */
             field?: string;
-            /** @description What it may be. */
+            /** @description A description of its valid values. */
             allowed?: string;
         };
-        /** @description A change of the members that has neither taken effect nor ended. */
+        /** @description A pending membership change. */
         Proposal: {
-            /** @description The change's id. */
+            /** @description The proposal id. */
             id: components["schemas"]["Digest"];
             /** @description Admit, Suspend, Remove, Replace, Depart or Rotate. */
             kind: string;
-            /** @description Who goes; null when nobody does. */
+            /** @description The company that leaves, or null. */
             leaving: null | string;
-            /** @description Who comes; null when nobody does. */
+            /** @description The company that joins, or null. */
             joining: null | string;
-            /** @description As in its transaction. */
+            /** @description The change, as it appears in the transaction. */
             change: components["schemas"]["LedgerMemberChange"];
-            /** @description Who asked first. */
+            /** @description The company that first proposed it. */
             proposedBy: string;
-            /** @description When. */
+            /** @description When it was proposed. */
             proposedAt: components["schemas"]["Time"];
-            /** @description Whether enough stand behind it. */
+            /** @description Whether it has enough votes. */
             approved: boolean;
             /**
              * Format: int32
-             * @description A quorum; 0 when nobody votes on it.
+             * @description The number of votes that it needs. 0 if it needs no vote.
              */
             votesNeeded: number;
-            /** @description Members whose votes count now. */
+            /** @description The members whose votes currently count. */
             votes: string[];
             /**
              * Format: int32
-             * @description How many of the members after the change must be ready.
+             * @description How many members of the new membership must report that they are ready.
              */
             readyNeeded: number;
-            /** @description Who of them is. */
+            /** @description The members that are ready. */
             ready: string[];
-            /** @description Who of them is not. */
+            /** @description The members that are not ready yet. */
             awaited: string[];
         };
         /** @description A page of a list. */
         ProposalPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Proposal"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description One sentence in each language. */
+        /** @description The same sentence in each language. */
         Sentences: {
             /** @description English. */
             en: string;
@@ -2901,214 +2901,214 @@ export interface components {
         };
         /** @description A charging session. */
         Session: {
-            /** @description trip/number. */
+            /** @description The leg id, in the form trip/number. */
             leg: string;
-            /** @description Who pays. */
+            /** @description The eMSP, which pays. */
             home: string;
-            /** @description Who is paid. */
+            /** @description The CPO, which is paid. */
             owner: string;
-            /** @description Where: company/name. */
+            /** @description The EVSE id, in the form company/name. */
             evse: string;
-            /** @description The EVSE's site. */
+            /** @description The EVSE's location. */
             location?: string;
             /**
              * Format: int64
-             * @description The meter at the start.
+             * @description The meter reading at the start, in Wh.
              */
             meterStartWh: number;
             /**
              * Format: int64
-             * @description The newest reading.
+             * @description The latest meter reading, in Wh.
              */
             meterWh: number;
             /**
              * Format: int32
-             * @description Its number; 0 at the start.
+             * @description The sequence number of the latest reading. 0 at the start.
              */
             lastSequence: number;
-            /** @description Its time, by the station's clock. */
+            /** @description The time of the latest reading, by the station's clock. */
             lastAt: components["schemas"]["Time"];
-            /** @description Id of its CDR, once there is one. */
+            /** @description The id of its CDR, once it is issued. */
             cdr?: string;
-            /** @description trip/number/attempt. */
+            /** @description The session id, in the form trip/number/attempt. */
             id: string;
-            /** @description Where it stands. One of ACTIVE, COMPLETED, or what later rules add. */
+            /** @description The state of the session. One of ACTIVE, COMPLETED, or what later rules add. */
             state: string;
-            /** @description By its station's clock. */
+            /** @description The start time, by the station's clock. */
             startedAt: components["schemas"]["Time"];
-            /** @description The same; absent while it runs. */
+            /** @description The end time, by the station's clock. Absent while the session is active. */
             endedAt?: components["schemas"]["Time"];
             /**
              * Format: int64
-             * @description Charged so far.
+             * @description The energy delivered so far, in Wh.
              */
             energyWh: number;
-            /** @description Its StartSession. */
+            /** @description The StartSession transaction. */
             transaction?: components["schemas"]["Digest"];
         };
-        /** @description A settlement period: what companies owe each other for it. */
+        /** @description A settlement period and the amounts that companies owe for it. */
         Settlement: {
-            /** @description Its name, unique on the ledger: its number. */
+            /** @description The period number, as text. */
             period: string;
-            /** @description Where it stands. One of OPEN, CLOSED, FINAL, CUT_OFF, or what later rules add. */
+            /** @description The state of the period. One of OPEN, CLOSED, FINAL, CUT_OFF, or what later rules add. */
             state: string;
-            /** @description The first of its currencies; empty when there are none. */
+            /** @description The first of `currencies`. Empty if there are none. */
             currency: string;
-            /** @description Those of its positions. */
+            /** @description The currencies of its positions. */
             currencies: string[];
-            /** @description Block time at which it opened. */
+            /** @description The block time at which it opened. */
             from: components["schemas"]["Time"];
-            /** @description Block time of its cut-off; absent while it is open. */
+            /** @description The block time at which it was cut off. Absent while it is open. */
             until?: components["schemas"]["Time"];
-            /** @description Positive when the company receives; they sum to zero in each currency. */
+            /** @description Each company's net position. A positive amount is received. The positions sum to zero in each currency. */
             positions: components["schemas"]["LedgerPosition"][];
-            /** @description The fewest that settle the positions. */
+            /** @description The payments that settle the positions. */
             payments: components["schemas"]["Payment"][];
-            /** @description The ClosePeriod. */
+            /** @description The ClosePeriod transaction, if a member closed the period. */
             transaction?: components["schemas"]["Digest"];
-            /** @description Who owed whom before netting, by debtor, creditor and currency. Absent in lists, until the period is netted, and where this node cannot make exactly its positions of them. */
+            /** @description The debts before netting, by debtor, creditor and currency. Absent in lists, before the period is netted, and if the debts that this node computed do not add up to the positions. */
             debts?: components["schemas"]["Debt"][];
         };
         /** @description A page of a list. */
         SettlementPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Settlement"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description What the state after a block has at a path, or that it has nothing there, with a proof that verifies offline. */
+        /** @description A state record after a block, or its absence, with a proof that can be verified offline. */
         StateRow: {
             /**
              * Format: int64
-             * @description Of the block.
+             * @description The height of the block.
              */
             height: number;
-            /** @description As asked for. */
+            /** @description The record's path in the state tree. */
             path: components["schemas"]["Digest"];
-            /** @description The block's digest: the hash of `seal`. */
+            /** @description The block's digest, which is the hash of `seal`. */
             block: components["schemas"]["Digest"];
-            /** @description Of the block. */
+            /** @description The block time. */
             time: components["schemas"]["Time"];
-            /** @description From the seal. */
+            /** @description The state root in the block header. */
             stateRoot: components["schemas"]["Digest"];
             /**
              * Format: int64
-             * @description The seal's place in the log.
+             * @description The log index of the block header.
              */
             sealIndex: number;
-            /** @description Whether there is a row. */
+            /** @description Whether the record exists. */
             present: boolean;
-            /** @description Hash of `value`; null when there is no row. */
+            /** @description The hash of `value`. Null if the record does not exist. */
             valueHash: null | components["schemas"]["Digest"];
-            /** @description The row's canonical bytes in hexadecimal; null when there is none. */
+            /** @description The record's canonical bytes, in hexadecimal. Null if it does not exist. */
             value: null | string;
-            /** @description The same for people, when it was asked for by table; else null. */
+            /** @description The record as JSON. Null unless you requested it by table and key. */
             row: unknown;
-            /** @description Hashes beside the way down from the root. */
+            /** @description The sibling hashes along the path from the root. */
             siblings: components["schemas"]["Digest"][];
-            /** @description The leaf where that way ends; null when it ends at none. */
+            /** @description The leaf at the end of that path. Null if the path ends at no leaf. */
             end: null | components["schemas"]["LedgerStateEntry"];
-            /** @description The block's last entry, in hexadecimal. */
+            /** @description The block header, in hexadecimal. */
             seal: string;
-            /** @description Where the proof is that the block was decided. */
+            /** @description The URL path of the block's certificate. */
             certificate: string;
-            /** @description All of it as one StateAnswer in canonical CBOR (spec/encoding.md, State tree), in hexadecimal. */
+            /** @description The whole proof as a StateAnswer in canonical CBOR (spec/encoding.md, State tree), in hexadecimal. */
             bytes: string;
-            /** @description `bytes` and the tlog-proof of `seal`, as one StateReceipt: with a policy it needs nothing else. Null while no head above the block has a quorum. */
+            /** @description A StateReceipt, which combines `bytes` with a receipt for `seal`. Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the block. */
             receipt: null | string;
         };
-        /** @description What happened on the network's last days. */
+        /** @description Daily statistics of the network. */
         Statistics: {
-            /** @description The oldest first; a day on which nothing happened is missing. */
+            /** @description The days, oldest first. Days without activity are omitted. */
             days: components["schemas"]["Day"][];
-            /** @description Each company that has offered an EVSE, by id. */
+            /** @description The uptime of each company that has offered an EVSE, ordered by id. */
             uptime: components["schemas"]["Uptime"][];
             /**
              * Format: int64
-             * @description The block from which on this node has counted; absent when it has counted all.
+             * @description The first block that this node counted. Absent if it counted all blocks.
              */
             countedFrom?: number;
             /**
              * Format: int64
-             * @description Entries of the log.
+             * @description The number of log entries.
              */
             treeSize: number;
         };
-        /** @description How the node is. */
+        /** @description The health of the node. */
         Status: {
-            /** @description UP as long as the process answers; READY once it has read its whole chain. */
+            /** @description UP if the process is running. READY once the node has read its whole chain. */
             status: string;
         };
-        /** @description A sum that may be larger than any amount on the ledger. */
+        /** @description A total, which may exceed the ledger's limit for one amount. */
         Sum: {
             /** @description Minor units. */
             amount: number;
             /** @description ISO 4217. */
             currency: string;
         };
-        /** @description How a member takes part. */
+        /** @description A member's participation in consensus. */
         TakingPart: {
             /** @description The member. */
             company: string;
-            /** @description Whether this node is connected to its node; true of itself. */
+            /** @description Whether this node is connected to the member. Always true for itself. */
             here: boolean;
-            /** @description Wall time since which that is so; absent of this node itself, and of one that it has not reached since it started. */
+            /** @description The wall clock time at which `here` last changed. Absent for this node and for a member that it has not reached since it started. */
             since?: components["schemas"]["Time"];
             /**
              * Format: int32
-             * @description On how many of the newest 100 blocks it was to vote, of those whose votes this node heard.
+             * @description How many of the latest 100 blocks the member was eligible to vote on, counting only blocks for which this node received votes.
              */
             blocks: number;
             /**
              * Format: int32
-             * @description On how many of them this node heard a vote of it, unchecked.
+             * @description For how many of those blocks this node received the member's vote. The votes are not verified.
              */
             voted: number;
             /**
              * Format: int64
-             * @description The newest of them; absent when there is none.
+             * @description The latest block that it voted on. Absent if there is none.
              */
             newestVoted?: number;
             /**
              * Format: int64
-             * @description The newest block whose head it cosigned together with a quorum; absent when there is none since this node started.
+             * @description The latest block whose checkpoint it cosigned as part of a quorum. Absent if there is none since this node started.
              */
             newestCosigned?: number;
         };
-        /** @description OCPI Tariff in force. A simple one has `elements`; one with restrictions, limits or taxes has `ocpi` instead. */
+        /** @description A current OCPI Tariff. A simple tariff has `elements`. A tariff with restrictions, price limits or taxes has `ocpi` instead. */
         Tariff: {
-            /** @description company/name. */
+            /** @description The tariff id, in the form company/name. */
             id: string;
-            /** @description Whose it is. */
+            /** @description The CPO. */
             company: string;
-            /** @description What a leg pins. */
+            /** @description The hash by which a leg pins this version of the tariff. */
             hash: components["schemas"]["Digest"];
-            /** @description ISO 4217. */
+            /** @description The ISO 4217 currency code. */
             currency: string;
-            /** @description Prices that hold at any time. */
+            /** @description Prices that apply at all times. */
             elements?: components["schemas"]["TariffElement"][];
-            /** @description The whole tariff as the ledger has it. */
+            /** @description The complete tariff, as stored on the ledger. */
             ocpi?: components["schemas"]["LedgerOcpiTariff"];
         };
         /** @description Prices that apply together. */
         TariffElement: {
-            /** @description Each of another kind. */
+            /** @description At most one component of each type. */
             priceComponents: components["schemas"]["PriceComponent"][];
         };
         /** @description A page of a list. */
         TariffPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Tariff"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
@@ -3117,181 +3117,181 @@ export interface components {
          * @description An instant: milliseconds since 1970-01-01T00:00:00Z, leap seconds ignored. 0 to the end of the year 9999. In JSON, RFC 3339 in UTC with milliseconds.
          */
         Time: string;
-        /** @description Transactions that took about as long. */
+        /** @description A bucket of the latency histogram. */
         Took: {
             /**
              * Format: int32
-             * @description They took longer than this.
+             * @description The exclusive lower bound, in ms.
              */
             overMs: number;
             /**
              * Format: int32
-             * @description And no longer than this; the last length, 80 s, has all that took longer as well.
+             * @description The inclusive upper bound, in ms. The last bucket, 80 s, also counts slower transactions.
              */
             upToMs: number;
             /**
              * Format: int32
-             * @description How many.
+             * @description The number of transactions.
              */
             count: number;
         };
-        /** @description A transaction that stands in a block. */
+        /** @description A transaction that is included in a block. */
         Transaction: {
-            /** @description Its id. */
+            /** @description The transaction id. */
             id: components["schemas"]["Digest"];
             /**
              * Format: int64
-             * @description Of its block.
+             * @description The height of its block.
              */
             height: number;
             /**
              * Format: int64
-             * @description Its place in the log.
+             * @description Its log index.
              */
             index: number;
-            /** @description Who asked. */
+            /** @description The company that signed it. */
             company: string;
-            /** @description As ProposeTrip. */
+            /** @description The kind of transaction, such as ProposeTrip. */
             kind: string;
             /**
              * Format: int32
-             * @description The company's sequence that it stands in.
+             * @description The company's transaction stream.
              */
             lane: number;
             /**
              * Format: int64
-             * @description Its place there.
+             * @description The sequence number in that stream.
              */
             number: number;
-            /** @description No later block takes it. */
+            /** @description The latest time at which a block could include it. */
             validUntil: components["schemas"]["Time"];
-            /** @description How it ended. */
+            /** @description Whether it was applied or rejected. */
             outcome: components["schemas"]["Outcome"];
-            /** @description Of its block. */
+            /** @description The time of its block. */
             time: components["schemas"]["Time"];
-            /** @description The record of its kind. */
+            /** @description The content, which depends on `kind`. */
             body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | Record<string, unknown>;
-            /** @description What it changed; empty when refused. */
+            /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
         };
         /** @description A page of a list. */
         TransactionPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Transaction"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description A trip: what one transaction asked for, all or none. */
+        /** @description A trip, whose legs are reserved all together or not at all. */
         Trip: {
-            /** @description The digits of its ProposeTrip. */
+            /** @description The trip id, which is the id of its ProposeTrip transaction. */
             id: components["schemas"]["Digest"];
-            /** @description The company whose driver travels. */
+            /** @description The driver's eMSP. */
             home: string;
-            /** @description Where it stands. One of HELD, CONFIRMED, REFUSED, EXPIRED, COMPLETED, PARTIAL, CANCELED, WAITING, or what later rules add. */
+            /** @description The state of the trip. One of HELD, CONFIRMED, REFUSED, EXPIRED, COMPLETED, PARTIAL, CANCELED, WAITING, or what later rules add. */
             state: string;
-            /** @description Block time. */
+            /** @description The block time of the proposal. */
             proposedAt: components["schemas"]["Time"];
-            /** @description From this block time on it expires undecided; absent of a trip that was never held. */
+            /** @description The block time at which the trip expires if it is still undecided. Absent if it was never held. */
             decideBy?: components["schemas"]["Time"];
-            /** @description Why it was refused. */
+            /** @description The reason for a rejection. */
             reason?: string;
-            /** @description In driving order; of a refused trip as they were asked for. */
+            /** @description The legs in driving order. For a rejected trip, the requested legs. */
             legs: components["schemas"]["Leg"][];
-            /** @description Its ProposeTrip. */
+            /** @description The ProposeTrip transaction. */
             transaction: components["schemas"]["Digest"];
         };
         /** @description A page of a list. */
         TripPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Trip"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description How much of the last 365 days a company's EVSEs were up (23 CFR 680.116): the time in which its owner said that one is out of order or switched off counts as an outage, and none is excused. */
+        /** @description The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). All time that the CPO published as out of order or inoperative counts as an outage. */
         Uptime: {
-            /** @description Who. */
+            /** @description The CPO. */
             company: string;
             /**
              * Format: int32
-             * @description EVSEs that were offered in that time.
+             * @description The number of EVSEs that were offered in that time.
              */
             evses: number;
             /**
              * Format: int64
-             * @description Time since each was first offered, all together, in milliseconds.
+             * @description The total time that they were offered, in ms.
              */
             offeredMs: number;
             /**
              * Format: int64
-             * @description Of it, the outages.
+             * @description The total outage time, in ms.
              */
             outageMs: number;
             /**
              * Format: int32
-             * @description EVSEs that were up for less than 97 % of their time.
+             * @description The number of EVSEs with less than 97 % uptime.
              */
             belowTarget: number;
         };
-        /** @description A trip on the waiting list. Nothing of it is held. */
+        /** @description A trip on the waiting list. None of its legs is held. */
         Waiting: {
             /**
              * Format: int32
-             * @description From 1, among all that wait, or among those for the EVSE that was asked for. What becomes free goes to the lowest place that it makes whole.
+             * @description The position in the list, or in the queue of the requested EVSE, starting at 1. Freed time goes to the first trip that can then reserve all its legs.
              */
             place: number;
-            /** @description The digits of its ProposeTrip. */
+            /** @description The trip id. */
             trip: components["schemas"]["Digest"];
-            /** @description The company whose driver travels. */
+            /** @description The driver's eMSP. */
             home: string;
-            /** @description Emergencies are served first, flexible trips last. One of EMERGENCY, NORMAL, FLEXIBLE, or what later rules add. */
+            /** @description The priority. Emergencies are served first, and flexible trips last. One of EMERGENCY, NORMAL, FLEXIBLE, or what later rules add. */
             class: string;
-            /** @description Block time at which it joined; within a class the earlier goes first. */
+            /** @description The block time at which it joined. Within a class, earlier trips are served first. */
             since: components["schemas"]["Time"];
-            /** @description From this block time on it is expired. */
+            /** @description The block time at which it expires. */
             until: components["schemas"]["Time"];
-            /** @description Until then it takes no offer, and keeps its place. */
+            /** @description The trip skips offers until this time, but keeps its place. */
             snoozedUntil?: components["schemas"]["Time"];
-            /** @description Its first choice, in driving order. */
+            /** @description The legs of its first choice, in driving order. */
             legs: components["schemas"]["WantedLeg"][];
             /**
              * Format: int32
-             * @description How many others would do; its ProposeTrip has them.
+             * @description The number of alternatives, which its ProposeTrip transaction lists.
              */
             otherChoices: number;
         };
         /** @description A page of a list. */
         WaitingPage: {
-            /** @description Newest first, unless the list says otherwise. */
+            /** @description The items, newest first unless the route specifies another order. */
             items: components["schemas"]["Waiting"][];
-            /** @description What `before` takes for the page after this; null on the last one. */
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
             /**
              * Format: int64
-             * @description Entries of the log that this node has applied.
+             * @description The number of log entries that this node has applied.
              */
             treeSize: number;
         };
-        /** @description A stop that a trip waits for. */
+        /** @description A leg that a trip is waiting for. */
         WantedLeg: {
-            /** @description company/name. */
+            /** @description The EVSE id, in the form company/name. */
             evse: string;
-            /** @description The EVSE's site. */
+            /** @description The EVSE's location. */
             location?: string;
-            /** @description When the car wants it. */
+            /** @description The requested window. */
             window: components["schemas"]["Window"];
             /**
              * Format: int64
-             * @description As asked for.
+             * @description The requested energy, in Wh.
              */
             energyWh: number;
         };
@@ -3302,7 +3302,7 @@ export interface components {
         };
     };
     responses: {
-        /** @description Refused (RFC 9457). */
+        /** @description An error (RFC 9457). */
         Problem: {
             headers: {
                 [name: string]: unknown;
@@ -3410,9 +3410,9 @@ export interface operations {
     listPlaces: {
         parameters: {
             query?: {
-                /** @description How a word of the name begins; accents do not matter. */
+                /** @description The start of a word in the name. Accents are ignored. */
                 name?: string;
-                /** @description Ids with commas between them. */
+                /** @description Comma-separated place ids. */
                 id?: string;
             };
             header?: never;
@@ -3527,7 +3527,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description As br-abc. */
+                /** @description The company id, such as br-abc. */
                 id: string;
             };
             cookie?: never;
@@ -3574,7 +3574,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its id. */
+                /** @description 64 hexadecimal digits. */
                 id: components["schemas"]["Digest"];
             };
             cookie?: never;
@@ -3597,9 +3597,9 @@ export interface operations {
     listBlocks: {
         parameters: {
             query?: {
-                /** @description Items of the page. */
+                /** @description The page size. */
                 limit?: number;
-                /** @description What `next` of the page before says, and nothing else. */
+                /** @description The value of `next` from the previous page. */
                 before?: string;
             };
             header?: never;
@@ -3626,7 +3626,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description From 1. */
+                /** @description The height number, starting at 1. */
                 height: number;
             };
             cookie?: never;
@@ -3651,7 +3651,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description From 1. */
+                /** @description The height number, starting at 1. */
                 height: number;
             };
             cookie?: never;
@@ -3676,7 +3676,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description From 1. */
+                /** @description The height number, starting at 1. */
                 height: number;
             };
             cookie?: never;
@@ -3699,15 +3699,15 @@ export interface operations {
     listTransactions: {
         parameters: {
             query?: {
-                /** @description Items of the page. */
+                /** @description The page size. */
                 limit?: number;
-                /** @description What `next` of the page before says, and nothing else. */
+                /** @description The value of `next` from the previous page. */
                 before?: string;
-                /** @description As ProposeTrip. */
+                /** @description Filter by kind, such as ProposeTrip. */
                 kind?: string;
-                /** @description How they ended. */
+                /** @description Filter by outcome. */
                 outcome?: "APPLIED" | "REFUSED";
-                /** @description Who asked. */
+                /** @description Filter by the company that signed. */
                 company?: string;
             };
             header?: never;
@@ -3732,12 +3732,12 @@ export interface operations {
     getTransaction: {
         parameters: {
             query?: {
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
             path: {
-                /** @description Its id. */
+                /** @description 64 hexadecimal digits. */
                 id: components["schemas"]["Digest"];
             };
             cookie?: never;
@@ -3769,9 +3769,9 @@ export interface operations {
     listTrips: {
         parameters: {
             query?: {
-                /** @description Items of the page. */
+                /** @description The page size. */
                 limit?: number;
-                /** @description What `next` of the page before says, and nothing else. */
+                /** @description The value of `next` from the previous page. */
                 before?: string;
             };
             header?: never;
@@ -3798,7 +3798,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its id. */
+                /** @description 64 hexadecimal digits. */
                 id: components["schemas"]["Digest"];
             };
             cookie?: never;
@@ -3821,11 +3821,11 @@ export interface operations {
     listWaiting: {
         parameters: {
             query?: {
-                /** @description Items of the page. */
+                /** @description The page size. */
                 limit?: number;
-                /** @description What `next` of the page before says, and nothing else. */
+                /** @description The value of `next` from the previous page. */
                 before?: string;
-                /** @description company/name: only trips that have this EVSE in one of their choices. */
+                /** @description Return only trips that have this EVSE in one of their choices. */
                 evse?: string;
             };
             header?: never;
@@ -3852,7 +3852,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description trip/number/attempt; its slashes may stand as they are. */
+                /** @description The session id: trip/number/attempt. The slashes need no encoding. */
                 id: string;
             };
             cookie?: never;
@@ -3877,7 +3877,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description trip/number/attempt; its slashes may stand as they are. */
+                /** @description The session id: trip/number/attempt. The slashes need no encoding. */
                 id: string;
             };
             cookie?: never;
@@ -3900,9 +3900,9 @@ export interface operations {
     listSettlements: {
         parameters: {
             query?: {
-                /** @description Items of the page. */
+                /** @description The page size. */
                 limit?: number;
-                /** @description What `next` of the page before says, and nothing else. */
+                /** @description The value of `next` from the previous page. */
                 before?: string;
             };
             header?: never;
@@ -3929,7 +3929,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description From 1. */
+                /** @description The period number, starting at 1. */
                 period: number;
             };
             cookie?: never;
@@ -3976,7 +3976,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Level or entries, and index, as 0/x001/234 or entries/001.p/7. */
+                /** @description The tile's level and index, such as 0/x001/234 or entries/001.p/7. */
                 path: string;
             };
             cookie?: never;
@@ -4043,9 +4043,9 @@ export interface operations {
     getConsistency: {
         parameters: {
             query: {
-                /** @description Entries of the older log. */
+                /** @description The size of the older log. */
                 from: number;
-                /** @description Of the newer one; by default the newest cosigned. */
+                /** @description The size of the newer log. Default: the latest checkpoint. */
                 to?: number;
             };
             header?: never;
@@ -4092,12 +4092,12 @@ export interface operations {
     getTransactionReceipt: {
         parameters: {
             query?: {
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
             path: {
-                /** @description Its id. */
+                /** @description 64 hexadecimal digits. */
                 id: components["schemas"]["Digest"];
             };
             cookie?: never;
@@ -4129,12 +4129,12 @@ export interface operations {
     getTripReceipt: {
         parameters: {
             query?: {
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
             path: {
-                /** @description Its id. */
+                /** @description 64 hexadecimal digits. */
                 id: components["schemas"]["Digest"];
             };
             cookie?: never;
@@ -4166,7 +4166,7 @@ export interface operations {
     getEntryReceipt: {
         parameters: {
             query?: {
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
@@ -4203,13 +4203,13 @@ export interface operations {
     getStateRow: {
         parameters: {
             query: {
-                /** @description A table of spec/encoding.md, State tree. */
+                /** @description A table name (spec/encoding.md, State tree). */
                 table: string;
-                /** @description The row's key: an id as it is, anything else in JSON. */
+                /** @description The record's key: an id unchanged, or any other key as JSON. */
                 key: string;
-                /** @description Of the block; the newest that can be proven when absent. */
+                /** @description The block height. Default: the latest that can be proven. */
                 height?: number;
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
@@ -4234,9 +4234,9 @@ export interface operations {
     getState: {
         parameters: {
             query?: {
-                /** @description Of the block; the newest that can be proven when absent. */
+                /** @description The block height. Default: the latest that can be proven. */
                 height?: number;
-                /** @description How long to wait for what is not there yet. */
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
                 wait?: string;
             };
             header?: never;
@@ -4315,7 +4315,7 @@ export interface operations {
                 from?: number;
             };
             header?: {
-                /** @description The last id received; wins over from. */
+                /** @description The last id received. Overrides from. */
                 "Last-Event-ID"?: number;
             };
             path?: never;
@@ -4339,9 +4339,9 @@ export interface operations {
     exportCsv: {
         parameters: {
             query?: {
-                /** @description First log index. */
+                /** @description The first log index to include. */
                 from?: number;
-                /** @description Log index after the last. */
+                /** @description The first log index to exclude. */
                 to?: number;
             };
             header?: never;
@@ -4366,9 +4366,9 @@ export interface operations {
     exportJsonLines: {
         parameters: {
             query?: {
-                /** @description First log index. */
+                /** @description The first log index to include. */
                 from?: number;
-                /** @description Log index after the last. */
+                /** @description The first log index to exclude. */
                 to?: number;
             };
             header?: never;
@@ -4393,9 +4393,9 @@ export interface operations {
     exportParquet: {
         parameters: {
             query?: {
-                /** @description First log index. */
+                /** @description The first log index to include. */
                 from?: number;
-                /** @description Log index after the last. */
+                /** @description The first log index to exclude. */
                 to?: number;
             };
             header?: never;
@@ -4420,9 +4420,9 @@ export interface operations {
     exportManifest: {
         parameters: {
             query?: {
-                /** @description First log index. */
+                /** @description The first log index to include. */
                 from?: number;
-                /** @description Log index after the last. */
+                /** @description The first log index to exclude. */
                 to?: number;
             };
             header?: never;
@@ -4447,7 +4447,7 @@ export interface operations {
     getStatistics: {
         parameters: {
             query?: {
-                /** @description How many, today included. */
+                /** @description The number of days, including today. */
                 days?: number;
             };
             header?: never;
@@ -4472,7 +4472,7 @@ export interface operations {
     exportStatistics: {
         parameters: {
             query?: {
-                /** @description How many, today included. */
+                /** @description The number of days, including today. */
                 days?: number;
             };
             header?: never;

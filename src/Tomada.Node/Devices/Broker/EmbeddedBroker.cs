@@ -171,15 +171,15 @@ public sealed class EmbeddedBroker : DeviceBroker
 
     private (MqttConnectReasonCode Code, string? Why) WhyNot(DeviceLogin? login, string clientId) =>
         login is null
-            ? (MqttConnectReasonCode.BadUserNameOrPassword, "user or password")
+            ? (MqttConnectReasonCode.BadUserNameOrPassword, "wrong user name or password")
         : !login.Device.OwnsClientId(clientId)
             ? (MqttConnectReasonCode.ClientIdentifierNotValid,
-                $"client id: allowed are {login.Device.User} and {login.Device.User}/name")
+                $"client id: expected {login.Device.User} or {login.Device.User}/NAME")
         : _sessions.Count >= BrokerLimits.SessionsMax
-            ? (MqttConnectReasonCode.ServerBusy, "too many devices")
+            ? (MqttConnectReasonCode.ServerBusy, "too many devices are connected; retry later")
         : SessionsOf(login.Device).Count(each => each.ClientId != clientId)
             >= DeviceLimits.SessionsPerDeviceMax
-            ? (MqttConnectReasonCode.QuotaExceeded, "too many sessions of this device")
+            ? (MqttConnectReasonCode.QuotaExceeded, "this device has too many sessions; close one")
         : (MqttConnectReasonCode.Success, null);
 
     /// <summary>
@@ -286,8 +286,8 @@ public sealed class EmbeddedBroker : DeviceBroker
             ? MqttSubscribeReasonCode.QuotaExceeded
             : MqttSubscribeReasonCode.NotAuthorized;
         args.ReasonString = session?.Receiver.Told(own
-            ? $"allowed are {BrokerLimits.SubscriptionsMax} subscriptions"
-            : $"topic: allowed is below {session.Device.DownPrefix}");
+            ? $"the limit is {BrokerLimits.SubscriptionsMax} subscriptions"
+            : $"topic: subscribe only under {session.Device.DownPrefix}");
         return Task.CompletedTask;
     }
 

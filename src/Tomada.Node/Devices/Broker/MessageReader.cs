@@ -77,7 +77,7 @@ internal static class MessageReader
         {
             return new(
                 MqttPubAckReasonCode.NotAuthorized, "acl",
-                $"topic: allowed is below {device.UpPrefix}");
+                $"topic: publish only under {device.UpPrefix}");
         }
 
         if (!UpTopic.TryParse(name[device.UpPrefix.Length..], out topic)
@@ -85,7 +85,7 @@ internal static class MessageReader
         {
             return new(
                 MqttPubAckReasonCode.TopicNameInvalid, "topic",
-                $"topic: allowed are {UpTopic.Allowed}");
+                $"topic: expected {UpTopic.Allowed}");
         }
 
         if (login.By == CredentialKind.Token
@@ -93,21 +93,21 @@ internal static class MessageReader
         {
             return new(
                 MqttPubAckReasonCode.NotAuthorized, "acl",
-                "token: allowed is request/enroll and nothing else");
+                "token: a token permits only request/enroll");
         }
 
         if (publication.CorrelationData?.Length > BrokerLimits.CorrelationBytesMax)
         {
             return new(
                 MqttPubAckReasonCode.ImplementationSpecificError, "correlation",
-                $"correlation data: allowed are {BrokerLimits.CorrelationBytesMax} bytes");
+                $"correlation data: the limit is {BrokerLimits.CorrelationBytesMax} bytes");
         }
 
         return publication.ResponseTopic is { Length: > 0 } response
             && !response.StartsWith(device.DownPrefix, StringComparison.Ordinal)
             ? new(
                 MqttPubAckReasonCode.NotAuthorized, "acl",
-                $"response topic: allowed is below {device.DownPrefix}")
+                $"response topic: expected a topic under {device.DownPrefix}")
             : null;
     }
 }

@@ -27,19 +27,20 @@ internal static class ClockTable
     public static ImmutableArray<ClockRow> Rows { get; } =
     [
         new(
-            "a clock that runs ahead", $"more than {s_bound} ahead",
-            $"the station is told the time, once in {s_pause}; what it signed waits until the "
-                + "ledger clock is there, for the rules refuse the future (OUT_OF_RULES)",
+            "the clock is ahead", $"more than {s_bound} ahead",
+            $"The node sends `dn/node` again, at most every {s_pause}. It holds signed messages "
+                + "until the ledger clock reaches their time, because the rules reject future "
+                + "times (OUT_OF_RULES).",
             true, ahead => ahead > HandlerLimits.StationAhead),
         new(
-            "a clock that is behind", $"more than {s_bound} behind, by a heartbeat, which is "
-                + "never queued",
-            $"the station is told the time, once in {s_pause}; the rules refuse a start from "
-                + "before its window (OUT_OF_RULES) and a step from before the last one "
-                + "(NOT_MONOTONIC)",
+            "the clock is behind",
+            $"more than {s_bound} behind, measured on heartbeats because they are never queued",
+            $"The node sends `dn/node` again, at most every {s_pause}. The rules reject a start "
+                + "before the window (OUT_OF_RULES) and a step before the previous one "
+                + "(NOT_MONOTONIC).",
             true, ahead => ahead < -HandlerLimits.StationAhead),
         new(
-            "a clock that is right", "otherwise", "taken as it is", false, _ => true),
+            "the clock is correct", "otherwise", "None.", false, _ => true),
     ];
 
     /// <summary>The row that the clock is in.</summary>

@@ -70,7 +70,9 @@ internal sealed class ConflictHandler(
         return stations.StationOf(request.Evse) == from
             ? Decide(id, request.Evse)
             : Reply.Refused(
-                id, ReplyCode.NotFound, $"body.evse: {request.Evse} is not of this station");
+                id, ReplyCode.NotFound,
+                $"body.evse: {request.Evse} does not belong to this station; list it in "
+                    + "request/boot");
     }
 
     /// <summary>The same of an EVSE of this company, whoever asks.</summary>

@@ -80,74 +80,74 @@ internal static class ConflictTable
         CultureInfo.InvariantCulture,
         $"for {HandlerLimits.BrokenFor.TotalSeconds:0} s of wall time");
 
-    private static readonly string s_patience = string.Create(
+    private static readonly string s_occupiedFor = string.Create(
         CultureInfo.InvariantCulture, $"{HandlerLimits.OccupiedFor.TotalMinutes:0} min");
 
     public static ImmutableArray<ConflictRow> Rows { get; } =
     [
         new(
-            "their own car stands there", "leg confirmed", "CHARGING or BLOCKED, for this leg",
-            "at any time", "waits: the start that the station signed is on its way",
+            "the reserved car has arrived", "leg confirmed", "CHARGING or BLOCKED, for this leg",
+            "at any time", "Wait for the station's signed session start.",
             LegAct.Wait, null,
             x => x.IsConfirmed && x.IsTaken && x.IsTheirTurn),
         new(
-            "the station is silent", "leg confirmed", "UNKNOWN", "before the window ends",
-            "waits: silence is no fault, and the leg's secret opens the plug offline",
+            "the station does not respond", "leg confirmed", "UNKNOWN", "before the window ends",
+            "Wait. This is not a fault, because the leg's secret also works offline.",
             LegAct.Wait, null,
             x => x.IsConfirmed && x.Shown == EvseStatus.Unknown && x.Now < x.Window.Until),
         new(
-            "a fault under a reservation", "leg confirmed", "OUTOFORDER",
-            $"{s_lasts}, from the lead until the window ends",
-            "BreakLeg, FAULTED; the car is offered alternatives",
+            "a fault during a reservation", "leg confirmed", "OUTOFORDER",
+            $"{s_lasts}, between the start of the lead time and the end of the window",
+            "Send BreakLeg with FAULTED, and offer the car alternatives.",
             LegAct.Break, BreakReason.Faulted,
             x => x.IsConfirmed && x.Shown == EvseStatus.OUTOFORDER && x.IsSoon && x.Lasts),
         new(
-            "switched off under a reservation", "leg confirmed", "INOPERATIVE",
-            $"{s_lasts}, from the lead until the window ends",
-            "BreakLeg, INOPERATIVE; the car is offered alternatives",
+            "switched off during a reservation", "leg confirmed", "INOPERATIVE",
+            $"{s_lasts}, between the start of the lead time and the end of the window",
+            "Send BreakLeg with INOPERATIVE, and offer the car alternatives.",
             LegAct.Break, BreakReason.Inoperative,
             x => x.IsConfirmed && x.Shown == EvseStatus.Inoperative && x.IsSoon && x.Lasts),
         new(
-            "a fault that may be mended in time", "leg confirmed", "OUTOFORDER or INOPERATIVE",
-            "not so long, or before the lead",
-            "waits; a lasting fault takes the EVSE off the offer",
+            "a fault that may be repaired in time", "leg confirmed", "OUTOFORDER or INOPERATIVE",
+            "for a shorter time, or before the lead time",
+            "Wait. If the fault persists, the EVSE is published as unavailable.",
             LegAct.Wait, null,
             x => x.IsConfirmed && x.IsOut && x.Now < x.Window.Until),
         new(
-            "another car in somebody's window", "leg confirmed",
+            "another car occupies the window", "leg confirmed",
             "CHARGING or BLOCKED, not for this leg",
-            $"{s_lasts}, and the window began {s_patience} ago",
-            "BreakLeg, OCCUPIED; the car is offered alternatives",
+            $"{s_lasts}, at least {s_occupiedFor} after the window began",
+            "Send BreakLeg with OCCUPIED, and offer the car alternatives.",
             LegAct.Break, BreakReason.Occupied,
             x => x.IsConfirmed && x.IsTaken && x.Lasts && x.Now < x.Window.Until
                 && x.Now >= x.Window.From.Plus(HandlerLimits.OccupiedFor)),
         new(
             "another car just before or at the start", "leg confirmed",
-            "CHARGING or BLOCKED, not for this leg", "until then",
-            "waits: who stands there was told when to leave",
+            "CHARGING or BLOCKED, not for this leg", "earlier than that",
+            "Wait. The other driver has been given a time to leave.",
             LegAct.Wait, null,
             x => x.IsConfirmed && x.IsTaken && x.Now < x.Window.Until),
         new(
             "the car is late", "leg confirmed", "AVAILABLE or RESERVED", "in the window",
-            "keeps the EVSE until the window ends",
+            "Keep the EVSE reserved until the window ends.",
             LegAct.Keep, null,
             x => x.IsConfirmed && x.IsInWindow),
         new(
-            "the car did not come", "leg confirmed", "anything", "after the window",
-            "waits: a start that was signed in the window counts until the rules' grace is over; "
-                + "then the leg ends UNUSED, at the fee of its price list",
+            "the car did not show up", "leg confirmed", "anything", "after the window",
+            "Wait. A start that was signed within the window is valid until the grace period ends. "
+                + "The leg then ends as UNUSED, with the tariff's fee.",
             LegAct.Wait, null,
             x => x.IsConfirmed && x.Now >= x.Window.Until),
         new(
-            "a car that stays", "leg charging", "anything", "after the window",
-            "waits: the session runs until it is unplugged or its grace is over, and the pinned "
-                + "tariff's PARKING_TIME prices what stands still; who comes next is \"another "
-                + "car in somebody's window\"",
+            "the car overstays", "leg charging", "anything", "after the window",
+            "Wait. The session continues until the car is unplugged or the grace period ends, and "
+                + "PARKING_TIME prices the idle time. For the next leg, another car occupies the "
+                + "window.",
             LegAct.Wait, null,
             x => x.Leg == LegState.Charging && x.Now >= x.Window.Until),
         new(
             "no conflict", "leg confirmed or charging", "anything else", "at any time",
-            "keeps the EVSE for it",
+            "Keep the EVSE reserved.",
             LegAct.Keep, null,
             _ => true),
     ];

@@ -27,7 +27,7 @@ internal sealed record WalkIn(EvseStatus Shown, Booking? Next, long LeadMs, Time
 internal sealed record WalkInRow(
     string Name, string When, string Does, ReplyCode Code, Func<WalkIn, bool> Holds);
 
-/// <summary>Whether a walk-in may start, and when he must leave.</summary>
+/// <summary>Decides whether ad hoc charging may start, and when the car must leave.</summary>
 internal static class WalkInTable
 {
     private static readonly string s_least = string.Create(
@@ -36,22 +36,22 @@ internal static class WalkInTable
     public static ImmutableArray<WalkInRow> Rows { get; } =
     [
         new(
-            "out of order", "the EVSE shows OUTOFORDER or INOPERATIVE", "UNAVAILABLE",
+            "the EVSE is out of order", "the EVSE shows OUTOFORDER or INOPERATIVE", "UNAVAILABLE",
             ReplyCode.Unavailable,
             x => x.Shown is EvseStatus.OUTOFORDER or EvseStatus.Inoperative),
         new(
-            "somebody charges", "it shows CHARGING", "OCCUPIED", ReplyCode.Occupied,
+            "another car is charging", "the EVSE shows CHARGING", "OCCUPIED", ReplyCode.Occupied,
             x => x.Shown == EvseStatus.Charging),
         new(
             "too close to a reservation",
-            $"less than {s_least} are left until the lead of the next window",
-            "OCCUPIED: the start would overlap", ReplyCode.Occupied,
+            $"the lead time of the next window starts in less than {s_least}",
+            "OCCUPIED", ReplyCode.Occupied,
             x => x.LeaveBy is { } leave && x.Now.Plus(HandlerLimits.WalkInMin) > leave),
         new(
-            "before a reservation", "more time than that is left",
-            "OK, with leaveBy: the next window's start minus the lead", ReplyCode.Ok,
+            "before a reservation", "the lead time starts later than that",
+            "OK, with `leaveBy` set to the start of the lead time", ReplyCode.Ok,
             x => x.LeaveBy is not null),
-        new("free", "nothing is reserved", "OK, without an end", ReplyCode.Ok, _ => true),
+        new("free", "nothing is reserved", "OK, without `leaveBy`", ReplyCode.Ok, _ => true),
     ];
 
     /// <summary>The row that the walk-in is in.</summary>

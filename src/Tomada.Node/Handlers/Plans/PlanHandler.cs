@@ -45,7 +45,8 @@ internal sealed partial class PlanHandler(
     {
         if (_planning is not { } planning)
         {
-            return Reply.Refused(re, ReplyCode.Unavailable, "no road map is loaded");
+            return Reply.Refused(
+                re, ReplyCode.Unavailable, "this node has no road map, so it cannot plan journeys");
         }
 
         if (Interlocked.Increment(ref _running) > HandlerLimits.PlansAtOnce)
@@ -54,7 +55,7 @@ internal sealed partial class PlanHandler(
             return Reply.Refused(
                 re,
                 ReplyCode.Busy,
-                "too many plans at once",
+                "too many plans are in progress; retry later",
                 (long)HandlerLimits.PlanRetry.TotalMilliseconds);
         }
 
@@ -77,7 +78,9 @@ internal sealed partial class PlanHandler(
                 {
                     // Advice that fails stops no node; nobody else would see it.
                     LogFailed(logger, defect, request.From, request.To);
-                    await answer(Reply.Refused(re, ReplyCode.Internal, "the plan failed"))
+                    await answer(Reply.Refused(
+                        re, ReplyCode.Internal,
+                        "the planner failed; report this to the node's operator"))
                         .ConfigureAwait(false);
                 }
                 finally

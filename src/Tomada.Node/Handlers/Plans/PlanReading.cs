@@ -103,14 +103,14 @@ public static class PlanReading
 
     private static PlaceId Place(string field, string text) => IdRules.IsName(text)
         ? PlaceId.Parse(text)
-        : throw new FormatException($"{field}: '{text}'; allowed are {IdRules.NameAllowed}");
+        : throw new FormatException($"{field}: '{text}'; expected {IdRules.NameAllowed}");
 
     private static ImmutableSortedSet<CompanyId> Companies(
         string field, ImmutableArray<string>? names) => [.. (names ?? []).Select(each =>
             CompanyId.TryParse(each, out CompanyId company)
                 ? company
                 : throw new FormatException(
-                    $"{field}: '{each}'; allowed are {CompanyId.Allowed}"))];
+                    $"{field}: '{each}'; expected {CompanyId.Allowed}"))];
 
     private static ConnectorStandard Connector(string name)
     {
@@ -118,7 +118,7 @@ public static class PlanReading
         int at = Array.FindIndex(all, each => ConnectorStandards.OcpiName(each) == name);
         return at >= 0
             ? all[at]
-            : throw new FormatException($"connectors: '{name}'; allowed are "
+            : throw new FormatException($"connectors: '{name}'; expected one of "
                 + string.Join(", ", all.Select(ConnectorStandards.OcpiName)));
     }
 }

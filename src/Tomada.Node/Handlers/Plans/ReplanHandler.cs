@@ -38,7 +38,8 @@ internal sealed class ReplanHandler(
         int replans = (journey.Replans ?? 0) + 1;
         if (replans > DeviceLimits.ReplansMax)
         {
-            return Without(refusal, $"planned anew {DeviceLimits.ReplansMax} times already");
+            return Without(
+                refusal, $"the journey was already replanned {DeviceLimits.ReplansMax} times");
         }
 
         ImmutableArray<MissedBody> missed =
@@ -74,5 +75,5 @@ internal sealed class ReplanHandler(
             : Without(refusal, found.Why ?? found.Code.ToString());
 
     private static Reply Without(Reply refusal, string why) =>
-        refusal with { Why = $"{refusal.Why}; no other plan: {why}" };
+        refusal with { Why = $"{refusal.Why}; no alternative plan: {why}" };
 }

@@ -65,7 +65,8 @@ public sealed class RoutePlanning(RoadGraph roads)
             re, ReplyCode.NotFound, $"no road leads from {none.From} to {none.To}"),
         PlanResult.NoPlan none => Reply.Refused(re, ReplyCode.NotFound, Explain(none)),
         PlanResult.SearchTooLarge => Reply.Refused(
-            re, ReplyCode.Unavailable, "the journey has too many possible plans"),
+            re, ReplyCode.Unavailable,
+            "the journey has too many possible plans; split it into shorter ones"),
         _ => throw new System.Diagnostics.UnreachableException(result.GetType().Name),
     };
 
@@ -75,7 +76,8 @@ public sealed class RoutePlanning(RoadGraph roads)
     {
         FailingLeg at = none.Failing;
         string problem =
-            $"from {at.From} to {at.To} takes {at.NeedWh} Wh; at most {at.HaveWh} Wh are left";
+            $"driving from {at.From} to {at.To} needs {at.NeedWh} Wh, but at most {at.HaveWh} Wh "
+                + "are left";
         string changes = string.Join(", or ", none.Changes);
         string whole = changes.Length == 0 ? problem : $"{problem}; it would help to {changes}";
         return whole[..Math.Min(DeviceLimits.TextMax, whole.Length)];

@@ -70,7 +70,8 @@ internal sealed class StationOrders(
         {
             return Reply.Refused(
                 id, ReplyCode.Unavailable,
-                $"body.evse: {request.Evse} is of another company; reserve it");
+                $"body.evse: {request.Evse} belongs to another company; use request/reserve or "
+                    + "request/charge");
         }
 
         Reply decided = conflicts.Decide(id, request.Evse);
@@ -97,7 +98,8 @@ internal sealed class StationOrders(
             || !ledger.State().Trips.TryGetValue(at.Trip, out Trip? trip)
             || at.Number > trip.Legs.Length)
         {
-            return Reply.Refused(id, ReplyCode.NotFound, $"body.leg: {at} is not of this car");
+            return Reply.Refused(
+                id, ReplyCode.NotFound, $"body.leg: {at} does not belong to this car");
         }
 
         Leg leg = trip.Legs[at.Number - 1];
@@ -105,11 +107,12 @@ internal sealed class StationOrders(
         {
             return Reply.Refused(
                 id, ReplyCode.Unavailable,
-                $"body.leg: its station is of {leg.Owner}; pull the plug");
+                $"body.leg: the station belongs to {leg.Owner}; unplug the car to stop");
         }
 
         return leg.State != LegState.Charging
-            ? Reply.Refused(id, ReplyCode.Conflict, $"body.leg: it is {leg.State}")
+            ? Reply.Refused(
+                id, ReplyCode.Conflict, $"body.leg: the leg is {leg.State}, not charging")
             : Tell(
                 leg.Request.Evse, CommandOp.Stop, broker.NewId(),
                 new StopCommand(leg.Request.Evse, "the driver stopped it"))

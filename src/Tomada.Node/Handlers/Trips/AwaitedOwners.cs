@@ -49,7 +49,7 @@ internal sealed class AwaitedOwners(
                     broker.NewId(),
                     Reply.Pending(request.Id) with
                     {
-                        Why = $"{Names(trip)} has not answered yet",
+                        Why = $"{Names(trip)} has not responded yet",
                     });
             }
         }

@@ -106,7 +106,8 @@ internal sealed class ChangeHandler(
         if (store.FindReservation(id) is not { } kept || kept.Device != message.From.User)
         {
             Finish(message, Reply.Refused(
-                message.Envelope.Id, ReplyCode.NotFound, $"body.trip: {id} is not of this car"));
+                message.Envelope.Id, ReplyCode.NotFound,
+                $"body.trip: {id} does not belong to this car"));
             return null;
         }
 
@@ -120,7 +121,8 @@ internal sealed class ChangeHandler(
         {
             // An earlier process saw it on the ledger; this one has not caught up.
             Send(message, Reply.Refused(
-                message.Envelope.Id, ReplyCode.Busy, "the node is behind the ledger",
+                message.Envelope.Id, ReplyCode.Busy,
+                "the node is catching up with the ledger; retry later",
                 (long)HandlerLimits.BehindRetry.TotalMilliseconds));
         }
 
@@ -146,7 +148,7 @@ internal sealed class ChangeHandler(
         {
             null => Reply.Refused(
                 message.Envelope.Id, ReplyCode.Expired,
-                ended.End.Why ?? "the ledger did not take it in time"),
+                ended.End.Why ?? "the transaction was not decided in time; send a new request"),
             { IsApplied: true } => ended.Body switch
             {
                 ExtendLeg extended => Extended(message, extended.Leg),

@@ -25,8 +25,10 @@ internal static class ChargingNow
         no = default;
         if (!state.Edition.ChargesNow)
         {
-            no = (ReplyCode.Unavailable, "the members have not voted yet for rules that let a "
-                + "driver charge without a reservation ('tomada network upgrade')");
+            no = (
+                ReplyCode.Unavailable,
+                "charging without a reservation needs edition 2 of the ledger rules; the members "
+                    + "must vote for it with 'tomada network upgrade'");
             return null;
         }
 
@@ -103,7 +105,7 @@ internal static class ChargingNow
     private static string WhyNotFree(LedgerState state, EvseId evse, Timestamp from) =>
         Booked(state, evse, from) is { } taken && taken.Window.From <= from
             ? $"{evse} is reserved until {taken.Window.Until}"
-            : $"{evse}: its site is closed, or about to close";
+            : $"the location of {evse} is closed or about to close";
 
     private static Timestamp Floor(Timestamp at, long gridMs) =>
         new(at.UnixMs - (at.UnixMs % gridMs));

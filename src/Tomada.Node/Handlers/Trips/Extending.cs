@@ -13,8 +13,10 @@ internal static class Extending
     public static (ReplyCode Code, string Why)? Refuse(
         LedgerState state, Trip trip, ExtendRequest request) =>
         !state.Edition.LetsTripsExtend
-            ? (ReplyCode.Unavailable, "the members have not voted yet for rules that let a stop be "
-                + "extended ('tomada network upgrade')")
+            ? (
+                ReplyCode.Unavailable,
+                "extending a leg needs edition 2 of the ledger rules; the members must vote for it "
+                    + "with 'tomada network upgrade'")
             : request.Leg.Number > trip.Legs.Length
             ? (ReplyCode.Invalid, $"body.leg: the trip has {trip.Legs.Length} legs")
             : trip.State != TripState.Confirmed
@@ -22,7 +24,7 @@ internal static class Extending
             : request.Until.UnixMs - trip.Legs[request.Leg.Number - 1].Request.Window.From.UnixMs
                 > state.Rules.WindowMaxMs
             ? (ReplyCode.Invalid,
-                $"body.until: a stop lasts at most {state.Rules.WindowMaxMs / 3_600_000} hours")
+                $"body.until: a leg can last at most {state.Rules.WindowMaxMs / 3_600_000} hours")
             : null;
 
     /// <summary>Null when the leg has as much already.</summary>

@@ -38,11 +38,12 @@ internal sealed class ReceiptHandler(
     {
         if (store.FindReservation(trip)?.Device != car.User)
         {
-            Send(Reply.Refused(id, ReplyCode.NotFound, "body.trip: no trip of this device"));
+            Send(Reply.Refused(
+                id, ReplyCode.NotFound, $"body.trip: {trip} does not belong to this car"));
         }
         else if (find is null)
         {
-            Send(Reply.Refused(id, ReplyCode.Unavailable, "this node makes no receipts"));
+            Send(Reply.Refused(id, ReplyCode.Unavailable, "this node does not issue receipts"));
         }
         else if (!Begin(trip, receipt => Send(receipt is null ? Busy() : Done(receipt)), stop))
         {
@@ -52,7 +53,7 @@ internal sealed class ReceiptHandler(
         Reply Done(string receipt) => Reply.Done(id, new ReceiptBody(trip, receipt));
 
         Reply Busy() => Reply.Refused(
-            id, ReplyCode.Busy, "no cosigned head proves it yet",
+            id, ReplyCode.Busy, "no checkpoint covers the trip yet; retry later",
             (long)HandlerLimits.ReceiptRetry.TotalMilliseconds);
 
         void Send(Reply reply) => broker.TrySend(

@@ -28,13 +28,15 @@ internal static class ReservationMaking
             {
                 return (
                     ReplyCode.NotFound,
-                    $"body.legs[{i}].connector: {leg.Evse} has no plug {plug}");
+                    $"body.legs[{i}].connector: {leg.Evse} has no connector {plug}");
             }
 
             if (leg.Window.Until.UnixMs - leg.Window.From.UnixMs > state.Rules.WindowMaxMs)
             {
-                return (ReplyCode.Invalid, $"body.legs[{i}].window: {leg.Window}; allowed are "
-                    + $"{state.Rules.WindowMaxMs / 3_600_000} hours at the most");
+                return (
+                    ReplyCode.Invalid,
+                    $"body.legs[{i}].window: {leg.Window}; a leg can last at most "
+                        + $"{state.Rules.WindowMaxMs / 3_600_000} hours");
             }
         }
 

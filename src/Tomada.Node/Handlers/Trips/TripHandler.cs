@@ -105,15 +105,15 @@ internal sealed class TripHandler(
         else if (kept is not null && OpenForMs(asked, kept, state, ct) is > 0 and var openMs)
         {
             Send(asked, Reply.Refused(
-                asked.Id, ReplyCode.Busy, "the request is being worked on", openMs));
+                asked.Id, ReplyCode.Busy, "the request is still in progress; retry later", openMs));
         }
         else
         {
             // The process before ended between taking the request and its end on the ledger. No
             // block can take the proposal any more, and no trip came of it: nothing is held.
             Finish(asked, Reply.Refused(
-                asked.Id, ReplyCode.Expired, "the node was restarted and nothing came of it; ask "
-                + "again with another id"));
+                asked.Id, ReplyCode.Expired,
+                "the node restarted before it made the reservation; retry with a new id"));
         }
     }
 
@@ -157,7 +157,7 @@ internal sealed class TripHandler(
             case null:
                 Finish(asked, Reply.Refused(
                     asked.Id, ReplyCode.Expired,
-                    ended.End.Why ?? "the ledger did not take it in time"));
+                    ended.End.Why ?? "the transaction was not decided in time; use a new id"));
                 break;
             case { IsApplied: false } refused:
                 End(
@@ -277,7 +277,7 @@ internal sealed class TripHandler(
 
     private Reply? RefuseReplacing(WaitingRequest asked, TripId old) =>
         store.FindReservation(old) is not { } kept || kept.Device != asked.User
-            ? Reply.Refused(asked.Id, ReplyCode.NotFound, $"body.trip: {old} is not of this car")
+            ? Reply.Refused(asked.Id, ReplyCode.NotFound, $"body.trip: {old} is not this car's")
             : own.FindEnd(kept) is { } end ? Reply.Refused(
                 asked.Id, ReplyCode.Conflict, $"body.trip: {old} has ended: {end.State}")
             : null;
@@ -286,7 +286,7 @@ internal sealed class TripHandler(
         LegRequest.HashSecret(ReservationMaking.DecodeCodes(kept.Legs)[0].Secret);
 
     private static Reply Ended(WaitingRequest asked, ReservationBody end) => Reply.Refused(
-        asked.Id, ReplyCode.Expired, $"its trip {end.Trip} has ended already",
+        asked.Id, ReplyCode.Expired, $"the trip of this request, {end.Trip}, has already ended",
         new ReserveReply(end.Trip, end.State));
 
     /// <summary>Gives the final reply once the trip is decided.</summary>
@@ -322,7 +322,7 @@ internal sealed class TripHandler(
                 break;
             case TripState.Canceled when trip.Legs[0].State == LegState.Released:
                 Finish(asked, Reply.Refused(
-                    asked.Id, ReplyCode.Conflict, "it was canceled before every owner answered",
+                    asked.Id, ReplyCode.Conflict, "the trip was canceled before it was confirmed",
                     new ReserveReply(trip.Id, ReservationState.Canceled)));
                 break;
             default:

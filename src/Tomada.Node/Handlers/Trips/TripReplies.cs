@@ -29,11 +29,12 @@ internal static class TripReplies
         TripId trip, TripRefused? refusal) => refusal is null
         ? (
             ReplyCode.Unavailable,
-            "an owner refused; no leg is held",
+            "a CPO rejected a leg; nothing is reserved",
             new ReserveReply(trip, ReservationState.Refused))
         : (
             refusal.Reason == RefusalReason.Occupied ? ReplyCode.Occupied : ReplyCode.Unavailable,
-            $"leg {refusal.Leg.Number}: its owner refused: {refusal.Reason}; no leg is held",
+            $"leg {refusal.Leg.Number}: the CPO rejected it ({refusal.Reason}); nothing is "
+                + "reserved",
             new ReserveReply(
                 trip,
                 ReservationState.Refused,

@@ -19,23 +19,29 @@ internal static class WaitMaking
 
         if (!state.Edition.LetsTripsWait)
         {
-            return (ReplyCode.Unavailable, "the members have not voted yet for rules that let a "
-                + "trip wait ('tomada network upgrade')");
+            return (
+                ReplyCode.Unavailable,
+                "the waiting list needs edition 2 of the ledger rules; the members must vote for "
+                    + "it with 'tomada network upgrade'");
         }
 
         ImmutableArray<ChoiceBody> others = wait.Others ?? [];
         if (others.Length > OthersMax(request))
         {
-            return (ReplyCode.Invalid, $"body.wait.others: {others.Length} of them; a trip with "
-                + $"{request.Legs.Length} legs may have {OthersMax(request)}");
+            return (
+                ReplyCode.Invalid,
+                $"body.wait.others: {others.Length} items; the limit for a trip with "
+                    + $"{request.Legs.Length} legs is {OthersMax(request)}");
         }
 
         for (int i = 0; i < others.Length; i++)
         {
             if (others[i].Legs.Length != request.Legs.Length)
             {
-                return (ReplyCode.Invalid, $"body.wait.others[{i}].legs: "
-                    + $"{others[i].Legs.Length} of them; the trip has {request.Legs.Length}");
+                return (
+                    ReplyCode.Invalid,
+                    $"body.wait.others[{i}].legs: {others[i].Legs.Length} items; expected "
+                        + $"{request.Legs.Length}, as in the trip");
             }
 
             if (ReservationMaking.Refuse(state, new ReserveRequest(others[i].Legs))
@@ -80,9 +86,9 @@ internal static class WaitMaking
             .Select(leg => leg.Request.Evse).Distinct()];
         int before = taken.Select(evse => state.Of(Tables.WaitingAt)
             .GetValueOrDefault(evse, []).IndexOf(trip.Waiting!.Place)).Append(0).Max();
-        string what = taken.Length == 0 ? "its time" : string.Join(", ", taken);
+        string what = taken.Length == 0 ? "the window" : string.Join(", ", taken);
         return $"{what} is taken; the trip waits until {trip.DecideBy}"
-            + (before == 0 ? "" : $", {before} before it");
+            + (before == 0 ? "" : $", with {before} ahead of it");
     }
 
     /// <summary>Every leg of every choice is in the one transaction that asks.</summary>

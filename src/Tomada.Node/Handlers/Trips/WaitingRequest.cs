@@ -66,11 +66,11 @@ internal sealed record WaitingRequest(
 
     /// <summary>Why the trip expired: who was silent, where that was seen.</summary>
     public string WhyExpired => Request?.Wait is not null && !WasHeld
-        ? "nobody gave up what it waited for; no leg is held"
+        ? "the window did not become free in time; nothing is reserved"
         : Unanswered.IsEmpty
-        ? "not every owner answered in time; no leg is held"
+        ? "a CPO did not respond in time; nothing is reserved"
         : string.Join(", ", Unanswered.Select(leg => leg.Evse.Company).Distinct())
-            + " did not answer in time; no leg is held";
+            + " did not respond in time; nothing is reserved";
 
     /// <summary>
     /// What to plan instead: the journey without the companies that were silent, but for the own

@@ -65,7 +65,7 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
         long height = ApiQuery.PathNumber(context, "height", VoteContent.HeightMax);
         HeardHeight heard = chronicle.Votes(height) ?? throw new ApiProblemException(
             ApiProblem.NotFound(string.Create(
-                CultureInfo.InvariantCulture, $"What was heard at height {height}")));
+                CultureInfo.InvariantCulture, $"The record of votes for height {height}")));
         return LedgerRecord.Of(HeardVotes.Codec, new HeardVotes([heard]));
     }
 
@@ -81,7 +81,7 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
         if ((kind ?? outcome ?? company?.Value) is not null)
         {
             // Until the answer is sent: it is held in memory as long.
-            context.Response.RegisterForDispose(_narrowed.Take(context, "narrowed lists"));
+            context.Response.RegisterForDispose(_narrowed.Take(context, "filtered lists"));
         }
 
         LedgerState state = desk.State;

@@ -46,8 +46,10 @@ internal sealed class EventStream(
         {
             from = ApiQuery.TryReadNumber(last.ToString(), out long index) && index < state.Size
                 ? index + 1
-                : throw ApiQuery.Refuse(LastEventId, string.Create(
-                    CultureInfo.InvariantCulture, $"an id of this stream, below {state.Size}"));
+                : throw ApiQuery.Refuse(
+                    LastEventId,
+                    string.Create(CultureInfo.InvariantCulture, $"an event id below {state.Size}"),
+                    last.ToString());
         }
 
         return from is { } wanted && wanted < state.Size

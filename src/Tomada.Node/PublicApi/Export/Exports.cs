@@ -47,7 +47,8 @@ internal sealed class Exports(
         LogView view = log.View;
         if (to > view.Size)
         {
-            throw new ApiProblemException(ApiProblem.Busy("The log's tree is not that far yet."));
+            throw new ApiProblemException(ApiProblem.Busy(
+                "The node has not hashed the log this far yet. Retry later."));
         }
 
         using IDisposable place = Begin(context);

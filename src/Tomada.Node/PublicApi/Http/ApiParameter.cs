@@ -38,7 +38,7 @@ internal sealed record ApiParameter(string Name, Type Type, string Description)
     /// <summary>Of a text: the regular expression that it fits.</summary>
     public string? Pattern { get; init; }
 
-    public static ApiParameter Limit { get; } = new("limit", typeof(int), "Items of the page.")
+    public static ApiParameter Limit { get; } = new("limit", typeof(int), "The page size.")
     {
         Min = 1,
         Max = PublicApiLimits.PageMax,
@@ -46,20 +46,21 @@ internal sealed record ApiParameter(string Name, Type Type, string Description)
     };
 
     public static ApiParameter Before { get; } =
-        new("before", typeof(string), "What `next` of the page before says, and nothing else.");
+        new("before", typeof(string), "The value of `next` from the previous page.");
 
     public static ApiParameter Wait { get; } = new(
-        "wait", typeof(string), "How long to wait for what is not there yet.")
+        "wait", typeof(string),
+        "How long to wait for a result that does not exist yet, from 0s to 10s.")
     {
         Pattern = "^([0-9]|10)s$",
     };
 
     public static ApiParameter Outcome { get; } =
-        new("outcome", typeof(string), "How they ended.") { Words = ["APPLIED", "REFUSED"] };
+        new("outcome", typeof(string), "Filter by outcome.") { Words = ["APPLIED", "REFUSED"] };
 
     /// <summary>Which block's state.</summary>
     public static ApiParameter AtHeight { get; } =
-        new("height", typeof(long), "Of the block; the newest that can be proven when absent.")
+        new("height", typeof(long), "The block height. Default: the latest that can be proven.")
         {
             Min = 1,
         };
@@ -67,19 +68,20 @@ internal sealed record ApiParameter(string Name, Type Type, string Description)
     /// <summary>A part of the log.</summary>
     public static ApiParameter[] Range { get; } =
     [
-        new("from", typeof(long), "First log index.") { Min = 0 },
-        new("to", typeof(long), "Log index after the last.") { Min = 0 },
+        new("from", typeof(long), "The first log index to include.") { Min = 0 },
+        new("to", typeof(long), "The first log index to exclude.") { Min = 0 },
     ];
 
     /// <summary>An id in the path.</summary>
     public static ApiParameter Id(string description) => InPath("id", typeof(string), description);
 
     /// <summary>The digits of a transaction or trip in the path.</summary>
-    public static ApiParameter DigestId { get; } = InPath("id", typeof(Digest), "Its id.");
+    public static ApiParameter DigestId { get; } = InPath(
+        "id", typeof(Digest), "64 hexadecimal digits.");
 
     /// <summary>A number from 1 in the path.</summary>
     public static ApiParameter Number(string name) =>
-        InPath(name, typeof(long), "From 1.") with { Min = 1 };
+        InPath(name, typeof(long), $"The {name} number, starting at 1.") with { Min = 1 };
 
     public static ApiParameter InPath(string name, Type type, string description) =>
         new(name, type, description) { Place = ParameterPlace.Path, IsRequired = true };

@@ -6,13 +6,13 @@ using Tomada.Node.Storage;
 
 namespace Tomada.Node.PublicApi.Http;
 
-/// <summary>A request that is not answered as asked (RFC 9457).</summary>
+/// <summary>An error response (RFC 9457).</summary>
 /// <param name="Status">HTTP status.</param>
 /// <param name="Reason">A stable name: the metric's label and the end of the problem's
 /// type.</param>
 /// <param name="Detail">One sentence for a person.</param>
 /// <param name="Field">The wrong parameter.</param>
-/// <param name="Allowed">What it may be.</param>
+/// <param name="Allowed">Its valid values.</param>
 internal sealed record ApiProblem(
     int Status, string Reason, string Detail, string? Field = null, string? Allowed = null)
 {
@@ -21,19 +21,16 @@ internal sealed record ApiProblem(
 
     public const string MediaType = "application/problem+json";
 
-    public static ApiProblem BadParameter(string field, string allowed) => new(
-        StatusCodes.Status400BadRequest,
-        "bad-parameter",
-        $"{field} is not as it must be.",
-        field,
-        allowed);
+    public static ApiProblem BadParameter(string field, string allowed, string detail) =>
+        new(StatusCodes.Status400BadRequest, "bad-parameter", detail, field, allowed);
 
-    /// <param name="what">Was asked for.</param>
-    /// <param name="but">What limits that; null when nothing does.</param>
+    /// <param name="what">The requested resource.</param>
+    /// <param name="but">Why it may exist elsewhere; null if it cannot.</param>
     public static ApiProblem NotFound(string what, string? but = null) => new(
         StatusCodes.Status404NotFound,
         "not-found",
-        but is null ? $"{what} is not on the ledger." : $"{what} is not known here. {but}");
+        but is null ? $"{what} is not on the ledger."
+            : $"{what} was not found on this node. {but}");
 
     public static ApiProblem Gone(string detail) => new(
         StatusCodes.Status410Gone, "gone", detail);
@@ -44,35 +41,40 @@ internal sealed record ApiProblem(
     public static ApiProblem Busy(string detail) => new(
         StatusCodes.Status503ServiceUnavailable, "busy", detail);
 
-    /// <summary>What is asked for is older than what the node's index has by now.</summary>
+    /// <summary>The history index does not reach back to the resource yet.</summary>
     public static ApiProblem Unmade(long from) => new(
         StatusCodes.Status503ServiceUnavailable,
         UnmadeReason,
-        "The node makes the index of its history again from its blocks. So far it shows what began "
+        "The node is rebuilding its history index. Until then, it returns only records that began "
         + FormattableString.Invariant($"at block {from} or later."));
 
-    /// <summary>What is asked for was damaged here; it is fetched from peers.</summary>
+    /// <summary>The resource is damaged locally and is being fetched from peers.</summary>
     public static ApiProblem Damaged(string what) => new(
         StatusCodes.Status503ServiceUnavailable,
         "damaged",
-        $"{what} It is not served; peers are asked for it.");
+        $"{what} The node is fetching it from its peers. Retry later.");
 
-    /// <summary>What an answer without a body says by its status.</summary>
+    /// <summary>Describes an error status that has no body.</summary>
     public static ApiProblem OfStatus(int status) => status switch
     {
         StatusCodes.Status404NotFound => new(
-            status, "no-such-path", "Nothing is served here; /openapi/v1.json lists what is."),
+            status, "no-such-path",
+            "This path does not exist. See /openapi/v1.json for the routes."),
         StatusCodes.Status405MethodNotAllowed => new(
             status, "read-only", "The public API is read-only: use GET or HEAD."),
+        StatusCodes.Status413PayloadTooLarge => new(
+            status,
+            "status-413",
+            "The request body is too large or has no Content-Length. Send GET without a body."),
         StatusCodes.Status429TooManyRequests => new(
-            status, "rate-limited", "Too many requests came from this address."),
+            status, "rate-limited", "Too many requests from your address. Retry later."),
         _ => new(
             status,
             $"status-{status.ToString(CultureInfo.InvariantCulture)}",
             "The request failed."),
     };
 
-    /// <summary>Answers with this and counts it.</summary>
+    /// <summary>Sends the problem and counts it.</summary>
     public async Task WriteAsync(HttpContext context, NodeMetrics metrics)
     {
         metrics.Refused("http", Reason);
@@ -99,7 +101,7 @@ internal sealed record ApiProblem(
 }
 
 /// <summary>
-/// Carries a refusal from where a request is read to the one place that answers it.
+/// Carries a problem from the code that parses a request to the code that responds.
 /// </summary>
 // Thrown and caught in this folder only, always with its problem.
 #pragma warning disable CA1032, CA1064

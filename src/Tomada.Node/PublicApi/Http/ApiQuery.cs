@@ -22,7 +22,7 @@ internal enum CursorKind
 /// </summary>
 internal sealed class ApiQuery
 {
-    private const string CursorAllowed = "what 'next' of the answer before says";
+    private const string CursorAllowed = "the value of 'next' from the previous page";
 
     private readonly IQueryCollection _query;
 
@@ -45,13 +45,17 @@ internal sealed class ApiQuery
         {
             if (!known.Contains(each.Key))
             {
-                throw Refuse(
-                    each.Key, known.Length == 0 ? "no parameters" : string.Join(", ", known));
+                string allowed = known.Length == 0 ? "no parameters" : string.Join(", ", known);
+                throw new ApiProblemException(ApiProblem.BadParameter(
+                    each.Key,
+                    allowed,
+                    $"Unknown parameter '{each.Key}'. This route accepts {allowed}."));
             }
 
             if (each.Value.Count != 1)
             {
-                throw Refuse(each.Key, "given once");
+                throw new ApiProblemException(ApiProblem.BadParameter(
+                    each.Key, "given once", $"{each.Key} is repeated. Send it only once."));
             }
         }
     }
@@ -70,7 +74,7 @@ internal sealed class ApiQuery
 
         return TryReadCursor(cursor, kind, out long position)
             ? position
-            : throw Refuse("before", CursorAllowed);
+            : throw Invalid("before", CursorAllowed);
     }
 
     public static string Cursor(CursorKind kind, long position) => Base64Url.EncodeToString(
@@ -87,7 +91,7 @@ internal sealed class ApiQuery
 
         return TryReadNumber(text, out long number) && number >= min && number <= max
             ? number
-            : throw Refuse(name, string.Create(
+            : throw Invalid(name, string.Create(
                 CultureInfo.InvariantCulture, $"a whole number from {min} to {max}"));
     }
 
@@ -100,7 +104,7 @@ internal sealed class ApiQuery
 
         return CompanyId.TryParse(text, out CompanyId company)
             ? company
-            : throw Refuse("company", CompanyId.Allowed);
+            : throw Invalid("company", CompanyId.Allowed);
     }
 
     public EvseId? Evse()
@@ -111,7 +115,7 @@ internal sealed class ApiQuery
         }
         catch (FormatException)
         {
-            throw Refuse("evse", EvseId.Codec.Allowed);
+            throw Invalid("evse", EvseId.Codec.Allowed);
         }
     }
 
@@ -121,7 +125,7 @@ internal sealed class ApiQuery
         string? text = Text(name);
         return text is null || allowed.Contains(text, StringComparer.Ordinal)
             ? text
-            : throw Refuse(name, $"one of {string.Join(", ", allowed)}");
+            : throw Invalid(name, $"one of {string.Join(", ", allowed)}");
     }
 
     /// <summary>Any text that is not too long; null when absent.</summary>
@@ -130,7 +134,7 @@ internal sealed class ApiQuery
         string? text = Text(name);
         return text is null || (text.Length > 0 && text.Length <= lengthMax)
             ? text
-            : throw Refuse(name, string.Create(
+            : throw Invalid(name, string.Create(
                 CultureInfo.InvariantCulture, $"1 to {lengthMax} characters"));
     }
 
@@ -145,7 +149,7 @@ internal sealed class ApiQuery
         return text.EndsWith('s') && TryReadNumber(text[..^1], out long seconds)
             && seconds <= PublicApiLimits.WaitSecondsMax
             ? TimeSpan.FromSeconds(seconds)
-            : throw Refuse("wait", string.Create(
+            : throw Invalid("wait", string.Create(
                 CultureInfo.InvariantCulture, $"0s to {PublicApiLimits.WaitSecondsMax}s"));
     }
 
@@ -161,7 +165,7 @@ internal sealed class ApiQuery
         }
         catch (FormatException)
         {
-            throw Refuse(name, allowed);
+            throw Refuse(name, allowed, text);
         }
     }
 
@@ -178,8 +182,18 @@ internal sealed class ApiQuery
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number)
         && (text.Length == 1 || text[0] != '0');
 
-    public static ApiProblemException Refuse(string field, string allowed) =>
-        new(ApiProblem.BadParameter(field, allowed));
+    /// <summary>Rejects a parameter; a null value means that it is missing.</summary>
+    public static ApiProblemException Refuse(string field, string allowed, string? value) =>
+        new(ApiProblem.BadParameter(
+            field,
+            allowed,
+            value is null
+                ? $"{field} is missing. Expected {allowed}."
+                : $"Invalid {field} '{value}'. Expected {allowed}."));
+
+    /// <summary>Rejects the value that the query has for a parameter.</summary>
+    public ApiProblemException Invalid(string name, string allowed) =>
+        Refuse(name, allowed, Text(name));
 
     private static bool TryReadCursor(string cursor, CursorKind kind, out long position)
     {

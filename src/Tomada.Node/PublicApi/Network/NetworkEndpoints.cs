@@ -74,8 +74,8 @@ internal sealed class NetworkEndpoints(
             throw new ApiProblemException(new ApiProblem(
                 StatusCodes.Status503ServiceUnavailable,
                 "standstill",
-                "The node has stopped following the ledger because it cannot repeat a decided "
-                + "block. Use another member's node."));
+                "The node has stopped following the ledger because it cannot execute a decided "
+                    + "block. Use another member's node."));
         }
 
         await chronicle.CurrentAsync(context.RequestAborted);

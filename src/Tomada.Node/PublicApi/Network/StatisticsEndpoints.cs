@@ -25,7 +25,7 @@ internal sealed class StatisticsEndpoints(
     public async Task<Answer<StatisticsAnswer>> ReadAsync(HttpContext context)
     {
         int days = DaysOf(context);
-        using IDisposable place = _places.Take(context, "readers of statistics");
+        using IDisposable place = _places.Take(context, "statistics requests");
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         return await reads.RunAsync(() => Read(history, days), context.RequestAborted);
     }
@@ -34,7 +34,7 @@ internal sealed class StatisticsEndpoints(
     public async Task CsvAsync(HttpContext context)
     {
         int days = DaysOf(context);
-        using IDisposable place = _places.Take(context, "readers of statistics");
+        using IDisposable place = _places.Take(context, "statistics requests");
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         List<DaySum> sums =
             await reads.RunAsync(() => Sums(history, days), context.RequestAborted);

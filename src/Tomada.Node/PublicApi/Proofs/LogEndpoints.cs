@@ -44,7 +44,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         string path = $"tile/{context.Request.RouteValues["path"]}";
         if (!TileId.TryParse(path, out TileId tile, out string? allowed))
         {
-            throw ApiQuery.Refuse("path", allowed);
+            throw ApiQuery.Refuse("path", allowed, path);
         }
 
         // Any width that the log ever had there: who holds an older head asks for that one's.
@@ -91,7 +91,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         ApiQuery query = new(context);
         LogView view = log.View;
         long to = query.Number("to", 1, view.Size) ?? (log.Newest ?? throw NoHead()).Head.Size;
-        long from = query.Number("from", 0, to) ?? throw ApiQuery.Refuse(
+        long from = query.Number("from", 0, to) ?? throw query.Invalid(
             "from", string.Create(CultureInfo.InvariantCulture, $"a whole number from 0 to {to}"));
         return new ConsistencyAnswer(
             from,
@@ -147,14 +147,15 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
     }
 
     private static ApiProblemException NoHead() => new(ApiProblem.Busy(
-        "No head of the log has a quorum of cosignatures yet."));
+        "No checkpoint has a quorum of cosignatures yet. Retry later."));
 
     private ApiProblemException Missing(long index)
     {
         store.Chain.RequireEntryKept(index);
         return new ApiProblemException(ApiProblem.Busy(string.Create(
             CultureInfo.InvariantCulture,
-            $"The block of entry {index} is missing here; peers are asked for it.")));
+            $"The block of entry {index} is missing on this node, which is fetching it from its "
+                + $"peers. Retry later.")));
     }
 
     private static Task SendAsync(

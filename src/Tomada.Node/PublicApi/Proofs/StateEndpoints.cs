@@ -32,12 +32,12 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
     {
         ApiQuery query = new(context);
         string name = query.Word("table", s_tables)
-            ?? throw ApiQuery.Refuse("table", $"one of {string.Join(", ", s_tables)}");
+            ?? throw query.Invalid("table", $"one of {string.Join(", ", s_tables)}");
         Table table = Tables.All.Single(each => each.Name == name);
         string key = context.Request.Query["key"].ToString();
         return table.TryPathOf(key, out Digest path)
             ? AnswerAsync(context, query, path, table)
-            : throw ApiQuery.Refuse("key", table.KeyAllowed);
+            : throw query.Invalid("key", table.KeyAllowed);
     }
 
     private async Task<Answer<StateRowAnswer>> AnswerAsync(
@@ -48,7 +48,8 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         long height = await FindAsync(asked, context.RequestAborted);
         StoredBlock stored = store.Chain.ReadBlock(height)
             ?? throw new ApiProblemException(ApiProblem.Busy(
-                $"Block {Text(height)} is missing here; peers are asked for it."));
+                $"Block {Text(height)} is missing on this node, which is fetching it from its "
+                    + "peers. Retry later."));
         byte[] seal = stored.Decode().Entries[^1];
         Seal read = (Seal)Entry.Codec.Decode(seal);
         ProvenState proven = Prove(height, path, read.StateRoot);
@@ -132,8 +133,8 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
     }
 
     private ApiProblemException Gone(long height) => new(ApiProblem.Gone(
-        $"The state after block {Text(height)} cannot be proven here. The oldest is that of block "
-        + $"{Text(store.States.Oldest ?? 0)}, apart from the ends of periods."));
+        $"This node cannot prove the state after block {Text(height)}. Request block "
+            + $"{Text(store.States.Oldest ?? 0)} or later, or the end of a settlement period."));
 
     private static StateRowAnswer Describe(
         StateAnswer answer, Seal seal, Table? table, byte[]? receipt) => new(

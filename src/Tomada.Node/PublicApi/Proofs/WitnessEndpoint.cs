@@ -66,7 +66,8 @@ internal sealed class WitnessEndpoint(LedgerClient desk, PublicLog log, NodeMetr
         if (word is null || !state.Members.TryGetValue(desk.Self, out MemberRecord? self))
         {
             throw new ApiProblemException(ApiProblem.Busy(
-                "This node has not applied a block that ends there, or may not cosign it now."));
+                "This node has not applied a block that ends at that size, or cannot cosign it "
+                    + "now. Retry later."));
         }
 
         await SendAsync(

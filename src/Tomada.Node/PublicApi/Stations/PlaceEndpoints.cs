@@ -12,7 +12,7 @@ namespace Tomada.Node.PublicApi.Stations;
 internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
 {
     private static readonly string s_idsAllowed =
-        $"1 to {PublicApiLimits.PlaceIdsMax} ids with commas between them";
+        $"1 to {PublicApiLimits.PlaceIdsMax} comma-separated ids";
 
     private readonly Lazy<PlaceIndex> _index = new(() => new PlaceIndex(roads?.StopPlaces ?? []));
 
@@ -25,7 +25,7 @@ internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
         {
             ({ } some, null) => Known(some.Split(',')),
             (null, { } some) => _index.Value.Find(some, PublicApiLimits.PlacesFoundMax),
-            _ => throw ApiQuery.Refuse("name", "given, or else id"),
+            _ => throw ApiQuery.Refuse("name", "either name or id", name),
         };
         return new PageAnswer<PlaceAnswer>(found.Select(Answer), null, desk.State.Size);
     }
@@ -33,7 +33,7 @@ internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
     private IEnumerable<Place> Known(string[] ids) =>
         ids.Length <= PublicApiLimits.PlaceIdsMax && ids.All(IdRules.IsName)
             ? ids.Select(each => roads?.Find(PlaceId.Parse(each))).OfType<Place>()
-            : throw ApiQuery.Refuse("id", s_idsAllowed);
+            : throw ApiQuery.Refuse("id", s_idsAllowed, string.Join(',', ids));
 
     private static PlaceAnswer Answer(Place place) => new(
         place.Id.Value,
