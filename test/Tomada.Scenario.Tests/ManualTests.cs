@@ -2,7 +2,7 @@ using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
 
-/// <summary>The operator's page, typed into a shell line by line as it stands there.</summary>
+/// <summary>Types the commands of docs/how-to/publish.md into a shell.</summary>
 public sealed class ManualTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]
@@ -17,9 +17,9 @@ public sealed class ManualTests(OutsideNetwork network)
         await company.RunningAsync(stop);
         Directory.CreateSymbolicLink(Path.Combine(folder, "aratu"), company.Data);
 
-        string said = await TypeAsync(folder, BlockOf("first charger"), stop);
-        Assert.Contains("R$ 2.09 / kWh, from 22:00 R$ 1.20", said, StringComparison.Ordinal);
-        Assert.Contains("not offered", said, StringComparison.Ordinal);
+        string output = await TypeAsync(folder, BlockOf("first charger"), stop);
+        Assert.Contains("R$ 2.09 / kWh, from 22:00 R$ 1.20", output, StringComparison.Ordinal);
+        Assert.Contains("offered until", output, StringComparison.Ordinal);
 
         await using (OutsideProcess station = Shell(folder, "exec " + Tomada + " \"$@\"", [
             "station", "--config", "stations.json"]))
@@ -52,7 +52,7 @@ public sealed class ManualTests(OutsideNetwork network)
         OutsideProcess.Start(
             "bash", ["-c", $"cd '{folder}'\n{script}", "bash", .. arguments]);
 
-    /// <summary>The code below a comment that names it.</summary>
+    /// <summary>The commands of all blocks below a comment with this name.</summary>
     private static string BlockOf(string name)
     {
         string? folder = AppContext.BaseDirectory;
@@ -63,9 +63,11 @@ public sealed class ManualTests(OutsideNetwork network)
 
         string page = File.ReadAllText(Path.Combine(
             folder ?? throw new InvalidOperationException("Tomada.slnx is in no folder above."),
-            "docs",
-            "operations.md"));
-        string after = page.Split($"<!-- tested: {name} -->\n```\n")[1];
-        return after[..after.IndexOf("```", StringComparison.Ordinal)];
+            "docs/how-to/publish.md"));
+        return string.Join('\n',
+            from after in page.Split($"<!-- tested: {name} -->\n```console\n").Skip(1)
+            from line in after[..after.IndexOf("```", StringComparison.Ordinal)].Split('\n')
+            where line.StartsWith("$ ", StringComparison.Ordinal)
+            select line[2..]);
     }
 }

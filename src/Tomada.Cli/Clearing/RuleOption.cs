@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Tomada.Cli.Publish;
+using Tomada.Common;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Clearing;
@@ -99,7 +100,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             : throw NotAllowed(text);
     }
 
-    private Exception NotAllowed(string text) =>
+    private UserException NotAllowed(string text) =>
         Typed.Error($"{Name}: '{text}' is not allowed; use {Range}");
 
     [GeneratedRegex(@"^[0-9]{1,4}(\.[0-9])?%\z")]

@@ -233,7 +233,7 @@ internal static class NetworkChanges
     {
         using ControlClient control = Open(data);
         SubmitAnswer answer = await control.ChangeAsync(verb, order, stop);
-        Console.WriteLine($"{verb}: {answer.Explanation}");
+        Console.WriteLine($"{verb}: {answer.Message()}");
         return answer.Outcome == "Applied" ? ExitCodes.Passed : ExitCodes.Failed;
     }
 }

@@ -117,7 +117,7 @@ internal static class NetworkUpgrade
         {
             SubmitAnswer vote = await control.ChangeAsync(
                 "upgrade", new JsonObject { ["force"] = isForced }, stop);
-            Console.WriteLine($"vote: {vote.Explanation}");
+            Console.WriteLine($"vote: {vote.Message()}");
             if (vote.Outcome != "Applied")
             {
                 return ExitCodes.Failed;

@@ -19,8 +19,8 @@ internal static class OpenCommand
 
         Roles:
           look     Read everything.
-          operate  Also change stations, tariffs and devices, and vote.
-          money    Also respond to disputes, report payments and set credit limits.
+          operate  Also change stations, tariffs and devices, and vote on members and rules.
+          money    Also handle periods, payments, disputes and credit limits.
 
         Examples:
           tomada company open --data aratu

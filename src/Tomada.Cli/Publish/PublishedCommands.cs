@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Unicode;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -15,8 +17,12 @@ namespace Tomada.Cli.Publish;
 /// </summary>
 internal static class PublishedCommands
 {
-    private static readonly JsonSerializerOptions s_indented =
-        new(JsonSerializerDefaults.Web) { WriteIndented = true, NewLine = "\n" };
+    private static readonly JsonSerializerOptions s_indented = new(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
+    };
 
     public static Command List()
     {
@@ -79,7 +85,7 @@ internal static class PublishedCommands
             Remove a location, tariff or EVSE from the ledger.
 
             Retiring a location withdraws all of its EVSEs. Existing reservations remain, and the
-            records are removed when those have ended. A tariff must not be in use by any EVSE.
+            records are removed some days after those have ended. A tariff must not be in use.
 
             Example: tomada company retire location posto-1 --data aratu
             """)

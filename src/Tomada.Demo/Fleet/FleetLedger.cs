@@ -47,7 +47,7 @@ internal sealed class FleetLedger : IDisposable
             || (await control.StatusAsync(stop)).ClockFactor != factor)
         {
             throw UserException.Failed(
-                $"Cannot set the ledger clock ({answer.Explanation}). --clock-factor needs a "
+                $"Cannot set the ledger clock ({answer.Message()}). --clock-factor needs a "
                 + "simulated network in which this company is the only member.");
         }
     }

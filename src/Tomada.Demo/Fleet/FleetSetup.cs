@@ -147,7 +147,7 @@ internal sealed class FleetSetup(
         SubmitAnswer answer = await control.SubmitAsync(body, stop);
         if (answer.Outcome != nameof(OutcomeCode.Applied))
         {
-            throw UserException.Failed($"The ledger rejected {body.Kind}: {answer.Explanation}");
+            throw UserException.Failed($"The ledger rejected {body.Kind}: {answer.Message()}");
         }
     }
 }

@@ -138,7 +138,7 @@ public sealed class DemoCompany : IAsyncDisposable
         return answer.Outcome == nameof(OutcomeCode.Applied)
             ? answer
             : throw UserException.Failed(
-                $"The ledger rejected {body.Kind} from {Name}: {answer.Explanation}");
+                $"The ledger rejected {body.Kind} from {Name}: {answer.Message()}");
     }
 
     /// <summary>Starts a process of the company's devices.</summary>

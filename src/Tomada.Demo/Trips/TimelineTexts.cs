@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Audit;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -64,7 +65,7 @@ public static class TimelineTexts
 
     public static string End(TimelineAnswer answer, Language language)
     {
-        string reason = answer.Reason is { } why ? $" ({why})" : "";
+        string reason = answer.Reason is { } why ? $" ({LocalTimes.In(why)})" : "";
         (string cut, string cortado) = answer.Truncated
             ? ("; some events are omitted", "; alguns eventos foram omitidos")
             : ("", "");

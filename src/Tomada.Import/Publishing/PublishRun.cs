@@ -126,7 +126,7 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
         else
         {
             _refused.AddOrUpdate(
-                $"{body.Kind}: {answer.Explanation}", 1, (_, count) => count + 1);
+                $"{body.Kind}: {answer.Message()}", 1, (_, count) => count + 1);
         }
     }
 }

@@ -76,7 +76,8 @@ internal static class CompanyMessages
         (ReasonCode.VotesInHarmony,
             "The two votes do not conflict, so they prove no fault. Submit two conflicting "
             + "votes of one member."),
-        (ReasonCode.GuiltKnown, "The proof {guilt} is already on the ledger. No action is needed."),
+        (ReasonCode.GuiltKnown,
+            "This proof is already on the ledger: {guilt}. No action is needed."),
         (ReasonCode.GuiltsExceeded,
             "The ledger already holds the maximum number of proofs against {company}. Vote to "
             + "suspend or remove the member instead."),
@@ -133,7 +134,8 @@ internal static class CompanyMessages
             + "not end after they start. Split hours that cross midnight into two days."),
         (ReasonCode.TariffInUse,
             "The tariff {tariff} is still in use (EVSEs: {count}). Give those EVSEs another "
-            + "tariff, or withdraw them first."),
+            + "tariff, or withdraw them. A withdrawn EVSE counts until its last trips have left "
+            + "the ledger, days after they ended."),
         (ReasonCode.SiteInUse,
             "The location {site} is still in use (EVSEs: {count}). Withdraw its EVSEs. The "
             + "location is removed with the last one."),

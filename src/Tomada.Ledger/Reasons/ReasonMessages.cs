@@ -24,9 +24,10 @@ public static partial class ReasonMessages
     /// Returns the message for a rejection of any edition. An edition 1 text that matches no
     /// reason is returned as it is, and an outcome without any text gives its code.
     /// </summary>
-    public static string Of(Outcome outcome) => ReasonSentences.Of(outcome) is { } reason
-        ? Of(reason)
-        : outcome.Text ?? outcome.Code.ToString();
+    public static string Of(Outcome outcome) =>
+        (WithoutValues(outcome) ?? ReasonSentences.Of(outcome)) is { } reason
+            ? Of(reason)
+            : outcome.Text ?? outcome.Code.ToString();
 
     /// <summary>Returns the message with its values. Times are in UTC, in ISO 8601.</summary>
     public static string Of(Reason reason)
@@ -35,6 +36,15 @@ public static partial class ReasonMessages
             reason.Named.Select(each => Readable(reason.Code, each.Key, each.Value));
         return (reason with { Values = [.. values] }).Fill(Template(reason.Code));
     }
+
+    /// <summary>
+    /// Finds an edition 1 text by exact match. <see cref="FirstEditionReader"/> would read "leg: it
+    /// is not on the ledger" as "{field}: {id} is not on the ledger".
+    /// </summary>
+    private static Reason? WithoutValues(Outcome outcome) => FirstEdition.Forms
+        .Where(each => each.Value.Text == outcome.Text && !Reason.Names(each.Value.Text).Any())
+        .Select(each => new Reason(each.Key, []))
+        .FirstOrDefault();
 
     /// <summary>Turns the name of a state, such as "WrittenOff", into words.</summary>
     private static ReasonValue Readable(ReasonCode code, string name, ReasonValue value)

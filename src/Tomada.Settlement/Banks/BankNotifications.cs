@@ -5,18 +5,18 @@ using Tomada.Primitives;
 
 namespace Tomada.Settlement.Banks;
 
-/// <summary>Money that came or went, as a bank tells it.</summary>
+/// <summary>A credit or debit in a bank notification.</summary>
 /// <param name="Reference">The settlement payment that it names; null when it names none.</param>
-/// <param name="Amount">What was booked; less than nothing when it was taken back.</param>
-/// <param name="IsCredit">Whether it came.</param>
-/// <param name="Id">What the bank calls it; null when it does not say.</param>
+/// <param name="Amount">The booked amount; negative for a reversal.</param>
+/// <param name="IsCredit">Whether the money was received.</param>
+/// <param name="Id">The bank's ID for the booking; null if it has none.</param>
 public sealed record BankEntry(
     PaymentReference? Reference, Money Amount, bool IsCredit, string? Id);
 
 /// <summary>
-/// Reads ISO 20022 BankToCustomerDebitCreditNotification (camt.054) of any version: what was
-/// booked, not what is pending. A notification or a booking that another file had counts once; what
-/// one file says twice was booked twice.
+/// Reads ISO 20022 BankToCustomerDebitCreditNotification (camt.054) of any version, without
+/// pending entries. A booking that appears in several files counts once. One that appears twice in
+/// the same file was booked twice.
 /// </summary>
 public sealed class BankNotifications
 {
@@ -39,8 +39,8 @@ public sealed class BankNotifications
     /// <summary>What was booked, in the order of the files.</summary>
     public IReadOnlyList<BankEntry> Entries => _entries;
 
-    /// <summary>Adds a file; all of it, or nothing.</summary>
-    /// <exception cref="FormatException">It is no such message.</exception>
+    /// <summary>Adds all entries of a file, or none if it is invalid.</summary>
+    /// <exception cref="FormatException">The file is not a valid camt.054.</exception>
     public void Add(byte[] file)
     {
         try
@@ -76,7 +76,7 @@ public sealed class BankNotifications
                 }
             }
 
-            // Two banks may count their messages alike.
+            // Two banks can use the same message ID.
             if (message is null || _messages.Add($"{message}: {string.Join('\n', found)}"))
             {
                 BankEntry[] fresh =
@@ -93,7 +93,7 @@ public sealed class BankNotifications
 
     private static IEnumerable<BankEntry> Read(XElement entry)
     {
-        // A code by itself in old versions, within Cd in new ones.
+        // Old versions have the code directly, and new ones inside Cd.
         if (Text(entry, "Sts") is not "BOOK")
         {
             return [];
@@ -115,13 +115,13 @@ public sealed class BankNotifications
         string end = At(part, "Refs", "EndToEndId")?.Value ?? "";
         if (!PaymentReference.TryFind(end, out PaymentReference? reference))
         {
-            // Who pays by hand writes it where there is room for words.
+            // A manual transfer has the reference in a free-text field.
             _ = PaymentReference.TryFind(
                 string.Join(' ', part.DescendantNodes().OfType<XText>().Select(each => each.Value)),
                 out reference);
         }
 
-        // A transfer that comes back may say so only there.
+        // A returned transfer may be marked only by RtrInf.
         isReversal |= At(part, "RtrInf") is not null;
         bool isCredit = (Text(part, "CdtDbtInd") ?? Text(entry, "CdtDbtInd")) switch
         {
@@ -133,7 +133,7 @@ public sealed class BankNotifications
         Money money = MoneyOf(amount ?? (reference is null ? At(entry, "Amt") : null)
             ?? throw new FormatException(
                 "a batch entry has no amounts for its payments; ask your bank for the details"));
-        // Money that comes back lessens what went, and the other way round.
+        // A reversal reduces the amount in the opposite direction.
         return new BankEntry(
             reference,
             isReversal ? -money : money,
@@ -141,12 +141,12 @@ public sealed class BankNotifications
             IdOf(At(part, "Refs", "AcctSvcrRef")?.Value ?? Text(entry, "AcctSvcrRef")));
     }
 
-    /// <summary>Banks write something also where they have nothing to say.</summary>
+    /// <summary>Ignores the placeholders that banks write for a missing ID.</summary>
     private static string? IdOf(string? text) =>
         text?.Trim() is "" or "NONREF" or "NOTPROVIDED" ? null : text?.Trim();
 
-    /// <summary>An amount with its currency.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <summary>Reads an amount with its currency.</summary>
+    /// <exception cref="FormatException">The amount is invalid.</exception>
     public static Money MoneyOf(XElement amount)
     {
         string code = amount.Attribute("Ccy")?.Value ?? "";

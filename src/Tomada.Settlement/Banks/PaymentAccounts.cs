@@ -7,11 +7,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Settlement.Banks;
 
-/// <summary>Where a company is paid, and from where it pays.</summary>
-/// <param name="Company">Whose it is.</param>
+/// <summary>A company's bank account.</summary>
+/// <param name="Company">The account holder.</param>
 /// <param name="Name">Its name at the bank.</param>
-/// <param name="Iban">The account by its IBAN; or</param>
-/// <param name="Number">by another number that the bank knows.</param>
+/// <param name="Iban">The IBAN; null if the account has a number instead.</param>
+/// <param name="Number">Another account number that the bank knows.</param>
 /// <param name="Bic">The bank's BIC; absent where the account names the bank.</param>
 /// <param name="Currency">The only currency that it is for; absent: any.</param>
 public sealed partial record PaymentAccount(
@@ -53,8 +53,8 @@ public sealed partial record PaymentAccount(
 }
 
 /// <summary>
-/// The accounts that a company knows, its own among them: a file that it keeps for itself, because
-/// none is on the ledger.
+/// A company's own account and those of its creditors. They are kept in a local file, because the
+/// ledger has no bank accounts.
 /// </summary>
 public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
 {
@@ -67,7 +67,7 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
     public static Codec<PaymentAccounts> Codec { get; } = RecordCodec<PaymentAccounts>.Versioned(1)
         .Field(1, "accounts", x => x.Accounts, Codecs.List(PaymentAccount.Codec, 1, AccountsMax));
 
-    /// <exception cref="UserException">It is not there, or something in it is wrong.</exception>
+    /// <exception cref="UserException">The file is missing or invalid.</exception>
     public static PaymentAccounts Load(FileInfo file)
     {
         if (!file.Exists)
@@ -97,7 +97,7 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
         }
     }
 
-    /// <summary>The account of a company for a currency.</summary>
+    /// <summary>Returns a company's account for a currency.</summary>
     /// <exception cref="UserException">There is none.</exception>
     public PaymentAccount Of(CompanyId company, Currency currency) =>
         Accounts.FirstOrDefault(each => each.Company == company && each.Currency == currency)

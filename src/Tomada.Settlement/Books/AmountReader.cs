@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Tomada.Settlement.Books;
 
-/// <summary>What stands before the decimals of an amount.</summary>
+/// <summary>The decimal separator.</summary>
 public enum DecimalMark
 {
     Comma = ',',
@@ -13,15 +13,15 @@ public enum DecimalMark
 /// <summary>
 /// Amounts as people and spreadsheets write them: <c>1.234,50</c>, <c>R$ 12.5</c>, <c>(3,00)</c>.
 /// </summary>
-/// <param name="mark">Before the decimals, in the whole file.</param>
+/// <param name="mark">The decimal separator of the whole file.</param>
 public sealed partial class AmountReader(DecimalMark mark)
 {
     /// <summary>Longest text that can be an amount; matching a longer one would take long.
     /// </summary>
     private const int AmountLengthMax = 100;
 
-    /// <summary>Finds the mark that all amounts of a file agree on.</summary>
-    /// <exception cref="FormatException">They do not, or none of them tells.</exception>
+    /// <summary>Detects the decimal separator that all amounts of a file use.</summary>
+    /// <exception cref="FormatException">The amounts differ, or all are ambiguous.</exception>
     public static AmountReader For(IEnumerable<BookedRow> rows)
     {
         BookedRow? unclear = null;
@@ -48,8 +48,8 @@ public sealed partial class AmountReader(DecimalMark mark)
             : new AmountReader(known?.Mark ?? DecimalMark.Point);
     }
 
-    /// <summary>Reads one.</summary>
-    /// <exception cref="FormatException">It is no amount.</exception>
+    /// <summary>Reads the amount of a row.</summary>
+    /// <exception cref="FormatException">The text is not an amount.</exception>
     public decimal Read(BookedRow row)
     {
         string[] parts = Digits(row.Amount).Split((char)mark);

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Tomada.Settlement.Books;
 
-/// <summary>Where a row has what; from 0.</summary>
+/// <summary>The zero-based index of each column.</summary>
 public sealed record ColumnPlaces(int Id, int Amount, int? Currency);
 
-/// <summary>What the columns of a company's books are called: as named, or as is usual.</summary>
+/// <summary>Finds the columns of a company's books by their given or usual names.</summary>
 /// <param name="named">Of <c>id</c>, <c>amount</c> and <c>currency</c>, those that were named.
 /// </param>
 public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
@@ -14,7 +14,7 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
     public const string Amount = "amount";
     public const string Currency = "currency";
 
-    // The first that a file has counts: "id" alone may be the number of a row.
+    // Earlier names take precedence, because "id" alone may be a row number.
     private static readonly ImmutableSortedDictionary<string, string[]> s_usual =
         new Dictionary<string, string[]>
         {
@@ -31,7 +31,7 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
             [Currency] = ["currency", "moeda"],
         }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>What has to be there, for a refusal.</summary>
+    /// <summary>Describes the required columns, for an error.</summary>
     public string Missing => string.Join(" and ", new[] { Id, Amount }.Select(
         each => named.TryGetValue(each, out string? name) ? $"'{name}'" : each switch
         {
@@ -47,7 +47,7 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
             : throw new FormatException(
                 $"'{text}' is not a column mapping; use id=NAME, amount=NAME or currency=NAME");
 
-    /// <summary>Where they are; null when the row does not name them.</summary>
+    /// <summary>Finds the columns in a header row; null if it is not the header.</summary>
     public ColumnPlaces? Find(string[] row)
     {
         string[] names = [.. row.Select(Plain)];
@@ -64,7 +64,7 @@ public sealed class BookColumns(IReadOnlyDictionary<string, string> named)
         }
     }
 
-    /// <summary>Letters and digits alone, without accents and what stands in brackets.</summary>
+    /// <summary>Keeps only letters and digits, without accents or text in brackets.</summary>
     private static string Plain(string name)
     {
         int bracket = name.IndexOf('(', StringComparison.Ordinal);

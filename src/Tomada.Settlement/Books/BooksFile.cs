@@ -17,7 +17,7 @@ public sealed record BookedRow(int Line, string Id, string Amount, string? Curre
 
 /// <summary>What was found in a file of books.</summary>
 /// <param name="Rows">In their order.</param>
-/// <param name="LeftOut">Rows with an amount and no id: sums.</param>
+/// <param name="LeftOut">Rows with an amount but no ID, which are taken as totals.</param>
 public sealed record BookedRows(
     ImmutableArray<BookedRow> Rows, ImmutableArray<string> LeftOut);
 
@@ -30,18 +30,18 @@ public static class BooksFile
     /// <summary>Largest file.</summary>
     public const int BytesMax = 64 * 1_024 * 1_024;
 
-    /// <summary>Rows among which the names of the columns are looked for.</summary>
+    /// <summary>The header must be within this many rows.</summary>
     public const int TitleRowsMax = 20;
 
     /// <summary>Most rows with an id: a hundred times what a period nets.</summary>
     public const int RowsMax = 1_000_000;
 
-    /// <summary>Largest text between two separators; a quote that never ends has more.</summary>
+    /// <summary>The longest field. A longer one usually means an unclosed quote.</summary>
     private const int FieldMax = 10_000;
 
     private const StringComparison Ignored = StringComparison.OrdinalIgnoreCase;
 
-    // How people begin the row of a sum, in the column that has the ids.
+    // Words in the ID column that mark a row as a total.
     private static readonly string[] s_sums = ["total", "subtotal", "soma", "sum"];
 
     private static readonly string[] s_separators = [";", ",", "\t", "|"];

@@ -38,7 +38,7 @@ public sealed class Statement
     /// <summary>Size of the log as the period left it; null where the node does not know.</summary>
     public long? HeadSize { get; }
 
-    /// <summary>Root of that log: with it anybody checks an entry's receipt.</summary>
+    /// <summary>The root hash of that log, for verifying receipts.</summary>
     public string? HeadRoot { get; }
 
     /// <summary>The sums of the lines that were read, by currency.</summary>
@@ -52,7 +52,7 @@ public sealed class Statement
         Func<long?, CancellationToken, Task<JsonElement>> read, CancellationToken stop) =>
         new(read, await read(null, stop));
 
-    /// <summary>The lines; once.</summary>
+    /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>
     public async IAsyncEnumerable<StatementLine> LinesAsync(
         [EnumeratorCancellation] CancellationToken stop)
     {
@@ -82,8 +82,8 @@ public sealed class Statement
         }
     }
 
-    /// <summary>The sums must be what the ledger says the company owes or is owed.</summary>
-    /// <exception cref="UserException">They are not.</exception>
+    /// <summary>Checks that the totals equal the company's positions on the ledger.</summary>
+    /// <exception cref="UserException">They differ.</exception>
     public void RequireWhole()
     {
         foreach (Currency currency in Positions

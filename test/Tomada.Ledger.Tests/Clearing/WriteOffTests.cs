@@ -107,6 +107,16 @@ public class WriteOffTests
     public void Earlier_editions_admit_no_vote(int edition) =>
         Assert.False(new Edition(edition).Reads(s_yes));
 
+    [Fact]
+    public void A_vote_in_edition_2_is_rejected_with_the_way_to_upgrade()
+    {
+        LedgerWorld world = OfFive(Rules.Default with { Edition = 2 });
+        Assert.Equal(
+            "body: this VoteWriteOff needs newer ledger rules than the network's edition 2; vote "
+                + "for the next edition with 'tomada network upgrade'",
+            Admission.Refuse(world.State, world.Transaction(B, s_yes), world.State.Time, Verify));
+    }
+
     private static LedgerWorld Owing(LedgerWorld world)
     {
         world.Accepted(A, B, 0);

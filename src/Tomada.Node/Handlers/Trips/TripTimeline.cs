@@ -55,7 +55,7 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
             EnumNames.UpperSnake(
                 (ledger.State().Trips.GetValueOrDefault(id)?.State ?? fold.State).ToString()),
             asked?.Outcome is { IsApplied: false } refused
-                ? refused.Detail ?? refused.Code.ToString()
+                ? ReasonMessages.Of(refused)
                 : null,
             [.. events.Take(HandlerLimits.TimelineEventsMax)],
             isCut || isMore || events.Length > HandlerLimits.TimelineEventsMax);
