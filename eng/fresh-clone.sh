@@ -11,8 +11,8 @@ env -u TOMADA_LONG ./check # the long tests ran already, in the checkout that th
 mkdir "$folder/tmp"
 export TMPDIR="$folder/tmp"
 for _ in 1 2; do
-  ./tomada demo --once
-  ./tomada demo --once --kill C
+  ./tomada demo --once --strict
+  ./tomada demo --once --strict --kill C
 done
 if [ -n "$(ls -A "$folder/tmp")" ]; then
   echo "left in the temporary folder:" >&2

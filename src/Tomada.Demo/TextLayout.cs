@@ -9,6 +9,9 @@ public static class TextLayout
     /// <summary>The width of output that goes to a file or a pipe.</summary>
     public const int Columns = 100;
 
+    /// <summary>The width to wrap at, which is less on a narrow terminal.</summary>
+    public static int Width => Math.Min(Columns, OpenConsole().Profile.Width);
+
     /// <summary>Returns the console. Redirected output has no width, so it gets one.</summary>
     public static IAnsiConsole OpenConsole()
     {
@@ -20,16 +23,13 @@ public static class TextLayout
         return AnsiConsole.Console;
     }
 
-    /// <summary>Prints a wrapped text, and keeps the indentation of its first line.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="hanging">The indentation of the following lines, in columns.</param>
-    public static void WriteLine(string text, int hanging = 0)
+    /// <summary>Prints a wrapped text after a label, and aligns all its lines.</summary>
+    public static void WriteLine(string text, string label = "")
     {
-        int indent = text.Length - text.TrimStart().Length;
-        foreach (string line in Wrap(text.TrimStart(), Columns - Math.Max(indent, hanging)))
+        foreach (string line in Wrap(text, Columns - label.Length))
         {
-            Console.Out.WriteLine(new string(' ', indent) + line);
-            indent = hanging;
+            Console.Out.WriteLine(label + line);
+            label = new string(' ', label.Length);
         }
     }
 

@@ -91,7 +91,8 @@ internal static class ExplainTrip
         TripStory story = TripStory.Tell(trips, spoken);
         foreach (string line in story.Lines)
         {
-            TextLayout.WriteLine(line, line.StartsWith(' ') ? StopIndent : 0);
+            int indent = line.StartsWith(' ') ? StopIndent : 0;
+            TextLayout.WriteLine(line[indent..], line[..indent]);
         }
 
         if (json is not null)

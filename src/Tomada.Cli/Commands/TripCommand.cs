@@ -16,9 +16,6 @@ namespace Tomada.Cli.Commands;
 /// <summary><c>tomada trip</c>: shows what happened to a trip.</summary>
 internal static class TripCommand
 {
-    /// <summary>The width of the time at the start of a timeline's line.</summary>
-    private const int TimeColumns = 21;
-
     private static readonly JsonSerializerOptions s_indented =
         new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
@@ -73,7 +70,7 @@ internal static class TripCommand
                 string sentence = sentences[i]
                     .Replace(id.ToString(), CarText.Short(id), StringComparison.Ordinal);
                 TextLayout.WriteLine(
-                    $"{Display.Second(Timestamp.Parse(each.At))}  {who}: {sentence}", TimeColumns);
+                    $"{who}: {sentence}", $"{Display.Second(Timestamp.Parse(each.At))}  ");
             }
 
             TextLayout.WriteLine(TimelineTexts.End(answer, spoken));

@@ -14,7 +14,11 @@ public sealed class CarGrammar
     private const string About =
         "Car shell commands. Type 'COMMAND --help' for details. # starts a comment.";
 
-    private readonly Command _root = new("car", About) { new HelpOption() };
+    private readonly Command _root = new("car", About)
+    {
+        new HelpOption { Action = new HelpAction { MaxWidth = TextLayout.Width } },
+    };
+
     private readonly Func<CarShell> _shell;
     private readonly Func<string, string?, Task<string?>> _ask;
 

@@ -65,7 +65,7 @@ public sealed class CarRun
     public async Task<int> RunAsync(CancellationToken stop)
     {
         // Standard input is never disposed: that would wait for a read that may never end.
-        using TextReader? script = OpenScript();
+        using StreamReader? script = OpenScript();
         _lines = script ?? Console.In;
         _stop = stop;
         await using CarClient car = SwitchOn();
@@ -107,7 +107,7 @@ public sealed class CarRun
         }
     }
 
-    private TextReader? OpenScript()
+    private StreamReader? OpenScript()
     {
         try
         {

@@ -87,9 +87,13 @@ public static class CarText
 
             if (stop.Others is [var other, ..])
             {
-                yield return $"Stop {i + 1}: {other.Evse} is an alternative, for {other.Price} and "
-                    + $"{Math.Abs(other.LaterMs) / MinuteMs} min "
-                    + (other.LaterMs < 0 ? "earlier." : "later.");
+                yield return $"Stop {i + 1}: {other.Evse} is an alternative, for {other.Price}"
+                    + (other.LaterMs / MinuteMs) switch
+                    {
+                        0 => ".",
+                        < 0 and var minutes => $" and {-minutes} min earlier.",
+                        var minutes => $" and {minutes} min later.",
+                    };
             }
         }
 
