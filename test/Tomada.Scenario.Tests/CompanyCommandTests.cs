@@ -33,7 +33,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Charges_are_disputed_by_the_IDs_that_the_lists_show()
     {
-        await _network.UpAsync();
+        await _network.UpAsync().WaitAsync(TestContext.Current.CancellationToken);
         await ChargeAsync();
         string id = Regex.Match(await TypeAsync(A, "cdrs", "1 CDR"), @"\w+/1/1").Value;
         string dispute = $"dispute-cdr {id} --reason less-energy --evidence proof.txt";
@@ -60,7 +60,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Payments_are_settled_by_their_references()
     {
-        await _network.UpAsync();
+        await _network.UpAsync().WaitAsync(TestContext.Current.CancellationToken);
         await ChargeAsync();
         string first = Reference(await TypeAsync(C, "close-period", "Closed period 1 with 1"));
         await TypeAsync(A, "money", $"{first}: Company br-aaa (br-aaa) pays");
@@ -86,7 +86,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Rules_limits_and_EVSEs_need_no_file()
     {
-        await _network.UpAsync();
+        await _network.UpAsync().WaitAsync(TestContext.Current.CancellationToken);
         await TypeAsync(A, "set-rules --period 1d --idle-cap off", "1 more vote is needed.");
         const string Same = "set-rules --period 1d --idle-cap off";
         await TypeAsync(B, "set-rules", $"tomada company {Same} --data DIR");
@@ -108,7 +108,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_file_and_a_value_are_never_taken_for_each_other()
     {
-        await _network.UpAsync();
+        await _network.UpAsync().WaitAsync(TestContext.Current.CancellationToken);
         await TypeAsync(A, "close-period period.json", "nor an existing file", Usage);
         await TypeAsync(A, "close-period ''", "nor an existing file", Usage);
         await TypeAsync(A, "withdraw-evse evse", "nor an existing file", Usage);
