@@ -29,7 +29,7 @@ internal static class QuirksOfTheWire
             JsonNode answer = await charger.World.ShowAsync(leg, charger.Evse);
             Assert.Equal("REFUSED", answer["state"]!.GetValue<string>());
             Assert.Contains(
-                "Pull the plug", answer["why"]!.GetValue<string>(), StringComparison.Ordinal);
+                "Unplug the cable", answer["why"]!.GetValue<string>(), StringComparison.Ordinal);
         }),
         Quirks.Row(13, "calls twice at once, and hangs on a second call", async charger =>
         {
