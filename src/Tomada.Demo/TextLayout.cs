@@ -24,12 +24,17 @@ public static class TextLayout
     }
 
     /// <summary>Prints a wrapped text after a label, and aligns all its lines.</summary>
-    public static void WriteLine(string text, string label = "")
+    /// <param name="text">The text. Leading spaces indent all its lines.</param>
+    /// <param name="label">Printed before the first line.</param>
+    /// <param name="hanging">The least indentation of the following lines, in columns.</param>
+    public static void WriteLine(string text, string label = "", int hanging = 0)
     {
-        foreach (string line in Wrap(text, Columns - label.Length))
+        label += text[..^text.TrimStart().Length];
+        int indent = Math.Max(label.Length, hanging);
+        foreach (string line in Wrap(text.TrimStart(), Columns - indent))
         {
             Console.Out.WriteLine(label + line);
-            label = new string(' ', label.Length);
+            label = new string(' ', indent);
         }
     }
 
