@@ -5,11 +5,11 @@ using Tomada.Lab.Sim;
 
 namespace Tomada.Lab;
 
-/// <summary>The commands that <c>tomada</c> hands to this program.</summary>
+/// <summary>The development commands, which <c>tomada</c> forwards to this program.</summary>
 internal static class LabCommands
 {
-    /// <summary>Named as people call it, so that its help says what they can type.</summary>
-    public static Command Create() => new("tomada", "Tries Tomada out and measures it.")
+    /// <summary>Creates the root command, named "tomada" so that help shows that name.</summary>
+    public static Command Create() => new("tomada", "Simulate and benchmark Tomada.")
     {
         SimCommand.Create(),
         BenchCommand.Create(),

@@ -98,7 +98,7 @@ public sealed class LabTests(OutsideNetwork network)
         CancellationToken stop = TestContext.Current.CancellationToken;
         Ended usual = await OutsideProcess.RunAsync(stop, "bench", "planner", "--only", "none");
         Assert.True(usual.ExitCode == 0, usual.ToString());
-        Assert.StartsWith("Roads are made up", usual.Output, StringComparison.Ordinal);
+        Assert.StartsWith("Using synthetic roads", usual.Output, StringComparison.Ordinal);
 
         Ended empty = await OutsideProcess.RunAsync(
             stop, "bench", "planner", "--only", "brazil", "--places", network.NewFolder());

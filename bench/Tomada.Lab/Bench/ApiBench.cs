@@ -63,18 +63,18 @@ internal sealed class ApiBench(ApiBenchOptions options)
         double answered = (last.Answered - first.Answered) / seconds;
         double[] answers = await readers.EndAsync();
         BenchRun.Say(
-            $"{watching} viewers and {BenchReport.Number(answered)} requests/s: answers p50 "
+            $"{watching} viewers and {BenchReport.Number(answered)} requests/s: latency p50 "
             + $"{BenchReport.Number(Measured.Quantile(answers, 0.5))} ms, p99 "
-            + $"{BenchReport.Number(Measured.Quantile(answers, 0.99))} ms; the node took "
-            + $"{BenchReport.Number((last.Cpu - first.Cpu) / seconds)} processors, the readers "
+            + $"{BenchReport.Number(Measured.Quantile(answers, 0.99))} ms; the node used "
+            + $"{BenchReport.Number((last.Cpu - first.Cpu) / seconds)} cores, the readers "
             + $"{BenchReport.Number((last.OwnCpu - first.OwnCpu) / seconds)}; "
             + $"{readers.Failed} failed {readers.FirstFailure}");
         return
         [
             new("requests", Math.Round(answered), options.Requests, "1/s",
-                answered >= options.Requests * 0.99, "answered by one node"),
+                answered >= options.Requests * 0.99, "served by one node"),
             Criterion.Exactly(
-                "viewers", watching, options.Viewers, "streams", "sent blocks by the same node"),
+                "viewers", watching, options.Viewers, "streams", "streaming from the same node"),
             Slower("decision-p50", beside.P50, before.P50),
             Slower("decision-p95", beside.P95, before.P95),
             Slower("decision-p50-later", later.P50, before.P50),

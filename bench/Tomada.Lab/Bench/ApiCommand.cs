@@ -10,23 +10,24 @@ internal static class ApiCommand
     {
         Option<int> transactions = BenchCommand.Number(
             "--transactions", 100_000, 10_000, BenchOptions.TransactionsMax,
-            "Transactions of the past whose lists are read");
+            "Past transactions in the lists that are read");
         Option<int> requests = BenchCommand.Number(
-            "--requests", 5_000, 1, BenchOptions.RateMax, "Requests a second to one node");
+            "--requests", 5_000, 1, BenchOptions.RateMax, "Requests per second to one node");
         Option<int> viewers = BenchCommand.Number(
             "--viewers", 500, 0, PublicApiLimits.StreamsMax,
-            "Viewers who watch the blocks of the same node");
+            "Clients that stream new blocks from the same node");
         Option<int> seconds = BenchCommand.Number(
             "--seconds", 15, 1, BenchOptions.SecondsMax,
-            "Seconds that decisions are measured without readers, and twice beside them");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+            "Seconds per measurement (one without readers and two with them)");
+        Option<FileInfo?> json = BenchCommand.Json();
         Command command = new(
             "api",
             """
-            Measures pages of a long past, and decisions while many read.
+            Measure the public API, and how its load slows down consensus.
 
-            tomada bench api --transactions 1000000    as many as the aims name; takes longer
+            The performance targets assume 1,000,000 transactions, which takes longer to prepare.
+
+            Example: tomada bench api --transactions 1000000
             """)
         {
             transactions, requests, viewers, seconds, json,

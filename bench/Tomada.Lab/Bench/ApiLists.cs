@@ -56,11 +56,11 @@ internal sealed class ApiLists(int transactions)
                 $"{list} p99",
                 Measured.Quantile(pages, 0.99),
                 P99MsMax,
-                $"of {pages.Length} pages beside {transactions} transactions");
+                $"of {pages.Length} pages over {transactions} transactions");
             BenchRun.Say(
                 $"{list}: p50 {BenchReport.Number(Measured.Quantile(pages, 0.5))} ms, "
-                + $"p99 {BenchReport.Number(p99.Measured)} ms, processor "
-                + $"{BenchReport.Number(cpu * 1_000 / (pages.Length + WarmPages))} ms a page");
+                + $"p99 {BenchReport.Number(p99.Measured)} ms, CPU "
+                + $"{BenchReport.Number(cpu * 1_000 / (pages.Length + WarmPages))} ms per page");
             criteria.Add(p99);
         }
 
@@ -80,7 +80,7 @@ internal sealed class ApiLists(int transactions)
             if (world.Transactions * 10 / transactions is var tenth && tenth > told)
             {
                 told = tenth;
-                BenchRun.Say($"making the past: {world.Transactions} of {transactions}");
+                BenchRun.Say($"generating transactions: {world.Transactions} of {transactions}");
             }
         }
     }

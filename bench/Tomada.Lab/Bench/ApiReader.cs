@@ -64,7 +64,7 @@ internal sealed class ApiReader : IDisposable
 
             if (_length == AnswerBytesMax)
             {
-                throw new IOException("the answer is too long");
+                throw new IOException("the response is too long");
             }
 
             if (_length == _answer.Length)

@@ -116,7 +116,7 @@ internal sealed class AuditBench(int transactions, Uri? node)
         double ratio = perSecond / alone;
         Add(new Criterion(
             "ed25519", Math.Round(alone), null, "signatures/s", true,
-            $"checks alone, {Environment.ProcessorCount} cores"));
+            $"verification only, {Environment.ProcessorCount} cores"));
         Add(new Criterion(
             "replay", Math.Round(perSecond), Math.Round(alone * ReplayLimit), "signatures/s",
             report.Passed && ratio >= ReplayLimit,
@@ -204,12 +204,12 @@ internal sealed class AuditBench(int transactions, Uri? node)
         }
         catch (HttpRequestException silent)
         {
-            throw UserException.Unreachable($"{url} does not answer: {silent.Message}");
+            throw UserException.Unreachable($"Cannot reach --node {url}: {silent.Message}");
         }
 
         if (ids.Length == 0)
         {
-            throw UserException.Failed($"{url} has no transaction yet.");
+            throw UserException.Failed($"{url} has no transactions. Submit one, then retry.");
         }
 
         (long served, long refused) = await LoadAsync(url, ids, stop);
@@ -217,7 +217,7 @@ internal sealed class AuditBench(int transactions, Uri? node)
         Add(new Criterion(
             "proofs", Math.Round(perSecond), ProofsLimit, "proofs/s",
             perSecond >= ProofsLimit,
-            $"receipts over HTTP by {Clients} clients, {refused} not answered with 200"));
+            $"receipts over HTTP by {Clients} clients, {refused} without status 200"));
     }
 
     private static async Task<(long Served, long Refused)> LoadAsync(

@@ -9,7 +9,7 @@ internal static class BenchCommand
 {
     private static readonly string[] s_peers = ["etcd", "dotnext", "zookeeper"];
 
-    public static Command Create() => new("bench", "Measures real processes on this machine.")
+    public static Command Create() => new("bench", "Run benchmarks on this machine.")
     {
         Consensus(),
         Trips(),
@@ -29,16 +29,15 @@ internal static class BenchCommand
     private static Command Broker()
     {
         Option<int> devices = Number(
-            "--devices", 1_000, 1, 5_000, "Stations that are connected and subscribed under load");
+            "--devices", 1_000, 1, 5_000, "Stations that are connected during the load test");
         Option<int> sustained = Number(
-            "--sustained", 10_000, 0, 10_000, "Stations that are held connected for 30 s");
-        Option<int> rounds = Number("--rounds", 3, 1, 20, "How often each broker takes its turn");
+            "--sustained", 10_000, 0, 10_000, "Stations that stay connected for 30 s");
+        Option<int> rounds = Number("--rounds", 3, 1, 20, "Rounds for each broker");
         Option<int> seconds = Number(
-            "--seconds", 10, 1, BenchOptions.SecondsMax, "Seconds that each turn is measured");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+            "--seconds", 10, 1, BenchOptions.SecondsMax, "Seconds measured per round");
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "broker", "Measures the node's own broker, and Mosquitto's where it is installed.")
+            "broker", "Measure the embedded MQTT broker, and Mosquitto if it is installed.")
         {
             devices, sustained, rounds, seconds, json,
         };
@@ -55,8 +54,8 @@ internal static class BenchCommand
     private static Command BrokerHost()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Option<int> devices = Number("--devices", 1_000, 1, 10_000, "Stations to enrol");
-        Command command = new("broker-host", "The broker that is measured.") { data, devices };
+        Option<int> devices = Number("--devices", 1_000, 1, 10_000, "Stations to enroll");
+        Command command = new("broker-host", "Run the broker under test.") { data, devices };
         command.Hidden = true;
         command.SetAction((parsed, stop) => BrokerBenchHost.RunAsync(
             parsed.GetRequiredValue(data), parsed.GetRequiredValue(devices), stop));
@@ -66,11 +65,10 @@ internal static class BenchCommand
     private static Command Import()
     {
         Argument<FileInfo> file = new("file") { Description = "A map: .osm.pbf, .osm.gz or .osm." };
-        Option<int> runs = Number("--runs", 7, 1, 1_000, "Measured turns");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<int> runs = Number("--runs", 7, 1, 1_000, "Measured runs");
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "import", "Measures the import of a map against the plain read of the same file.")
+            "import", "Measure a map import, compared with only reading the file.")
         {
             file, runs, json,
         };
@@ -81,12 +79,11 @@ internal static class BenchCommand
 
     private static Command Stations()
     {
-        Option<int> evses = Number("--evses", 100_000, 100, 1_000_000, "EVSEs of the large feed");
-        Option<int> runs = Number("--runs", 3, 1, 1_000, "Measured turns");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<int> evses = Number("--evses", 100_000, 100, 1_000_000, "EVSEs in the large feed");
+        Option<int> runs = Number("--runs", 3, 1, 1_000, "Measured runs");
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "stations", "Measures the import of a feed of stations against one of a tenth.")
+            "stations", "Measure a station import, compared with a feed a tenth of the size.")
         {
             evses, runs, json,
         };
@@ -100,18 +97,17 @@ internal static class BenchCommand
         Option<DirectoryInfo?> places = new("--places")
         {
             Description = "A folder with br_municipios.csv and br_road_graph_edges.csv, to "
-                + "measure real places too; usually made-up roads alone.",
+                + "also measure real places. Default: synthetic roads only.",
         };
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<FileInfo?> json = Json();
         Option<string> only = new("--only")
         {
-            Description = "Measures the worlds whose name contains this, as brazil.",
+            Description = "Measure only the maps whose name contains this text, such as brazil.",
             DefaultValueFactory = _ => "",
         };
         Option<int> journeys = Number(
-            "--journeys", 60, 5, 1_000, "Journeys, after ten that warm up");
-        Command command = new("planner", "Measures how long planning a journey takes.")
+            "--journeys", 60, 5, 1_000, "Journeys measured after ten warm-up journeys");
+        Command command = new("planner", "Measure the time to plan a journey.")
         {
             places, only, journeys, json,
         };
@@ -126,19 +122,16 @@ internal static class BenchCommand
     private static Command Audit()
     {
         Option<int> transactions = Number(
-            "--transactions", 20_000, 20_000, 250_000, "Transactions of the shorter log");
+            "--transactions", 20_000, 20_000, 250_000, "Transactions in the shorter log");
         Option<Uri?> node = new("--node")
         {
-            Description = "A running node's public address, as http://127.0.0.1:8080, whose "
-                + "receipts are fetched; without it they are not measured.",
+            Description = "The URL of a running node, such as http://127.0.0.1:8080, to fetch "
+                + "receipts from. Default: receipts are not measured.",
             CustomParser = Options.Address,
         };
-        Option<FileInfo?> json = new("--json")
-        {
-            Description = "Writes what was measured to this file, for programs.",
-        };
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "audit", "Measures the log, its replay, its receipts and the memory of fsck.")
+            "audit", "Measure log verification, replay, receipts and the memory of fsck.")
         {
             transactions, node, json,
         };
@@ -153,9 +146,9 @@ internal static class BenchCommand
     {
         Option<int> transactions = Number(
             "--transactions", 100_000, 1_000, BenchOptions.TransactionsMax,
-            "Transactions that the network has decided before the newcomer comes");
+            "Transactions on the ledger before the new node joins");
         Command command = new(
-            "sync", "Measures how long a newcomer takes to stand where a network stands.")
+            "sync", "Measure the time that a new node takes to catch up.")
         {
             transactions,
         };
@@ -168,18 +161,17 @@ internal static class BenchCommand
     private static Command Growth()
     {
         Option<int> trips = Number(
-            "--trips", 1_000_000, 1_000, 10_000_000, "Trips of ten companies");
+            "--trips", 1_000_000, 1_000, 10_000_000, "Total trips across ten companies");
         Option<int> days = Number(
-            "--days", 365, 100, 3_650, "Days of the ledger over which they are spread");
+            "--days", 365, 100, 3_650, "Days of ledger time that the trips cover");
         Option<bool> node = new("--node")
         {
-            Description = "Also writes a company's data directory (5 GB for 1,000,000 trips), and "
-                + "measures how its node starts and answers.",
+            Description = "Also write a data directory (5 GB for 1,000,000 trips) and measure "
+                + "its node's startup and response times.",
         };
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "growth", "Measures whether the state stays as large as what is alive.")
+            "growth", "Check that the state grows with open trips, not with history.")
         {
             trips, days, node, json,
         };
@@ -197,11 +189,10 @@ internal static class BenchCommand
     private static Command Clearing()
     {
         Option<int> charges = Number(
-            "--charges", 100_000, 1_000, 1_000_000, "Accepted charges of ten companies");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+            "--charges", 100_000, 1_000, 1_000_000, "Accepted CDRs across ten companies");
+        Option<FileInfo?> json = Json();
         Command command = new(
-            "clearing", "Measures how fast charges are priced, booked and netted.")
+            "clearing", "Measure how fast CDRs are priced, booked and netted.")
         {
             charges, json,
         };
@@ -214,7 +205,7 @@ internal static class BenchCommand
     {
         ConsensusOptions options = new();
         Command command = new(
-            "consensus", "Starts a network of real nodes on loopback, loads it and measures it.")
+            "consensus", "Measure throughput and latency of a network of nodes on loopback.")
         {
             options.Nodes, options.Down, options.Peers, options.Clients, options.Rates,
             options.Seconds, options.Warmup, options.Memory, options.Transactions, options.Json,
@@ -229,16 +220,15 @@ internal static class BenchCommand
     private static Command Trips()
     {
         Option<int> seconds = Number(
-            "--seconds", 10, 1, TripsBench.SecondsMax, "Seconds that each load is measured");
+            "--seconds", 10, 1, TripsBench.SecondsMax, "Seconds measured per load level");
         Option<int> warmup = Number(
             "--warmup", 15, 1, TripsBench.SecondsMax,
-            "Seconds of load before the first is measured, and more while the nodes compile");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+            "Seconds of warm-up load, extended while the nodes are still JIT-compiling");
+        Option<FileInfo?> json = Json();
         Option<bool> keep =
-            new("--keep") { Description = "Keep the data directories and logs, and say where." };
+            new("--keep") { Description = "Keep the data and logs, and print their path." };
         Command command = new(
-            "trips", "Measures how fast three companies confirm trips that need them all.")
+            "trips", "Measure how fast trips across three companies are confirmed.")
         {
             seconds, warmup, json, keep,
         };
@@ -253,21 +243,24 @@ internal static class BenchCommand
         return command;
     }
 
+    internal static Option<FileInfo?> Json() =>
+        new("--json") { Description = "Also write the results to this file as JSON." };
+
     internal static Option<int> Number(string name, int usual, int from, int to, string what)
     {
         Option<int> option = new(name)
         {
-            Description = $"{what}; {from} to {to}.",
+            Description = $"{what}, from {from} to {to}.",
             DefaultValueFactory = _ => usual,
         };
         option.Validators.Add(result =>
         {
-            // What is no number is refused by the parser itself.
+            // The parser itself rejects a value that is not a number.
             if (result.Tokens is [{ } token]
                 && int.TryParse(token.Value, CultureInfo.InvariantCulture, out int given)
                 && (given < from || given > to))
             {
-                result.AddError($"{name} is {from} to {to}.");
+                result.AddError($"{name} must be from {from} to {to}, not {given}.");
             }
         });
         return option;
@@ -276,7 +269,7 @@ internal static class BenchCommand
     private static Option<int[]> Numbers(string name, int[] usual, int to, string what) =>
         new(name)
         {
-            Description = $"{what}; separated by commas, each 1 to {to}.",
+            Description = $"{what}. Separate values with commas, each from 1 to {to}.",
             DefaultValueFactory = _ => usual,
             CustomParser = result => Parse(result, name, to),
         };
@@ -286,7 +279,7 @@ internal static class BenchCommand
         string[] peers = result.Tokens[0].Value.Split(',');
         if (peers.FirstOrDefault(each => !s_peers.Contains(each)) is { } unknown)
         {
-            result.AddError($"--peers: '{unknown}' is none of {string.Join(", ", s_peers)}.");
+            result.AddError($"--peers: '{unknown}' is unknown. Use {string.Join(", ", s_peers)}.");
             return null;
         }
 
@@ -301,7 +294,7 @@ internal static class BenchCommand
             if (!int.TryParse(each, CultureInfo.InvariantCulture, out int number)
                 || number < 1 || number > to)
             {
-                result.AddError($"{name}: '{each}' is not a number of 1 to {to}.");
+                result.AddError($"{name}: '{each}' is not a number from 1 to {to}.");
                 return null;
             }
 
@@ -314,29 +307,29 @@ internal static class BenchCommand
     private sealed class ConsensusOptions
     {
         public Option<int> Nodes { get; } =
-            Number("--n", 3, 1, BenchOptions.NodesMax, "Companies");
+            Number("--n", 3, 1, BenchOptions.NodesMax, "Number of companies");
 
         public Option<int> Down { get; } = Number(
-            "--down", 0, 0, BenchOptions.NodesMax, "How many are killed under load");
+            "--down", 0, 0, BenchOptions.NodesMax, "Nodes to kill under load");
 
         public Option<int> Seconds { get; } = Number(
-            "--seconds", 10, 1, BenchOptions.SecondsMax, "Seconds that each load is measured");
+            "--seconds", 10, 1, BenchOptions.SecondsMax, "Seconds measured per load level");
 
         public Option<int> Warmup { get; } = Number(
             "--warmup", 15, 1, BenchOptions.SecondsMax,
-            "Seconds of load on each system before the first is measured");
+            "Seconds of warm-up load on each system");
 
         public Option<int[]> Clients { get; } = Numbers(
             "--clients", [1, 64, 256], BenchOptions.SubmittersMax,
-            "Submitters that each wait for their answer, one load per number");
+            "Concurrent clients that each wait for a response, for each load level");
 
         public Option<int[]> Rates { get; } = Numbers(
             "--rates", [], BenchOptions.RateMax,
-            "Submissions a second whatever the answers do, one load per number");
+            "Submissions per second regardless of responses, for each load level");
 
         public Option<string[]> Peers { get; } = new("--peers")
         {
-            Description = "Others that take the same load, if installed; separated by commas: "
+            Description = "Installed systems to compare with, separated by commas: "
                 + string.Join(", ", s_peers) + ".",
             DefaultValueFactory = _ => [],
             CustomParser = ParsePeers,
@@ -345,19 +338,18 @@ internal static class BenchCommand
         public Option<bool> Memory { get; } = new("--memory")
         {
             Description =
-                "Instead of loads: how the nodes' memory and disk grow over --transactions.",
+                "Measure the growth of memory and disk use instead of throughput.",
         };
 
         public Option<int> Transactions { get; } = Number(
             "--transactions", 1_000_000, 1_000, BenchOptions.TransactionsMax,
-            "With --memory: how many are submitted");
+            "Transactions to submit with --memory");
 
-        public Option<FileInfo?> Json { get; } =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        public Option<FileInfo?> Json { get; } = BenchCommand.Json();
 
         public Option<bool> Keep { get; } = new("--keep")
         {
-            Description = "Keep the data directories and logs, and say where.",
+            Description = "Keep the data and logs, and print their path.",
         };
 
         public BenchOptions Read(ParseResult parsed) => new(

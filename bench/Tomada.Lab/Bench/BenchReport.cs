@@ -25,9 +25,9 @@ internal sealed class BenchReport(
             + $"{options.Window.TotalSeconds} s each",
             all);
         console.WriteLine(
-            $"floor of a block: {Number(floor.BlockMs(options.Nodes))} ms = messages one way "
-            + $"{Number(floor.OneWay)}, syncs {Number(floor.Sync)}, signatures "
-            + $"{Number(floor.Sign)}, checks {Number(floor.Verify)} ms each");
+            $"Lower bound per block: {Number(floor.BlockMs(options.Nodes))} ms. One message: "
+            + $"{Number(floor.OneWay)} ms, sync: {Number(floor.Sync)} ms, sign: "
+            + $"{Number(floor.Sign)} ms, verify: {Number(floor.Verify)} ms.");
         PrintCriteria(console, Criteria);
         PrintFailures(console, all);
     }
@@ -72,7 +72,7 @@ internal sealed class BenchReport(
     /// <summary>What is promised or compared.</summary>
     public static void PrintCriteria(IAnsiConsole console, IReadOnlyList<Criterion> criteria)
     {
-        Table table = new Table().AddColumns("", "ours", "beside", "ratio", "limit", "");
+        Table table = new Table().AddColumns("", "Tomada", "compared with", "ratio", "limit", "");
         foreach (Criterion each in criteria.Where(
             each => each.Ratio is not null || each.Limit is not null))
         {

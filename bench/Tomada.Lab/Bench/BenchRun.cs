@@ -156,7 +156,7 @@ internal static class BenchRun
         {
             throw UserException.Failed(
                 $"{system.Name} did not start within {BenchOptions.StartMax.TotalSeconds:0} s; "
-                + "its logs say what each node waits for");
+                + "run it with --keep and check the nodes' logs");
         }
     }
 

@@ -29,17 +29,16 @@ internal static class BlockBench
     {
         Option<string> only = new("--only")
         {
-            Description = "Measures only the cases whose name contains this text, such as ocpi.",
+            Description = "Measure only the cases whose name contains this text, such as ocpi.",
             DefaultValueFactory = _ => "",
         };
         Option<int> bookings = BenchCommand.Number(
-            "--bookings", 1_150, 10, 1_150, "Bookings of each of the 96 background EVSEs");
+            "--bookings", 1_150, 10, 1_150, "Reservations at each of the 96 background EVSEs");
         Option<int> runs = BenchCommand.Number(
             "--runs", 5, 1, 100, "Runs of each block, of which the fastest counts");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<FileInfo?> json = BenchCommand.Json();
         Command command = new(
-            "blocks", "Measures the slowest blocks that valid transactions can make.")
+            "blocks", "Measure the slowest blocks that valid transactions can cause.")
         {
             only, bookings, runs, json,
         };
@@ -65,7 +64,7 @@ internal static class BlockBench
     {
         IAnsiConsole console = AnsiConsole.Console;
         console.WriteLine(BenchReport.Machine());
-        console.WriteLine($"Loading {BlockWorld.Members} members and their bookings…");
+        console.WriteLine($"Loading {BlockWorld.Members} members and their reservations…");
         BlockCases cases = new(bookings);
         List<Timed> blocks = [];
         foreach ((string name, Action<BlockCases, BlockWorld> make) in Named(only))
@@ -138,7 +137,7 @@ internal static class BlockBench
                 Peer = "one signature check",
                 Ratio = signatures,
             },
-            new($"{name}-steps", steps, StepsMax, "steps", steps <= StepsMax, "most of one block"),
+            new($"{name}-steps", steps, StepsMax, "steps", steps <= StepsMax, "largest block"),
         ];
         console.WriteLine(Row(
             name, BenchReport.Number(ms), $"{block.Steps}",

@@ -35,7 +35,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
     public async Task<int> RunAsync(CancellationToken stop)
     {
         string folder = Directory.CreateTempSubdirectory("tomada-broker-").FullName;
-        Console.WriteLine($"load before: {(await File.ReadAllTextAsync("/proc/loadavg", stop))
+        Console.WriteLine($"load average: {(await File.ReadAllTextAsync("/proc/loadavg", stop))
             .Trim()}");
         try
         {
@@ -70,7 +70,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
         await ours.ConnectAsync(own.EndPoint, own.Secrets, stop);
         if (mosquitto is null)
         {
-            Console.WriteLine("mosquitto is left out: it is not installed.");
+            Console.WriteLine("Skipping Mosquitto. To compare with it, install mosquitto.");
         }
         else
         {
@@ -87,7 +87,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
             double cpu = ProcessUse.CpuSeconds(own.ProcessId) - before;
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"round {round + 1}: own {ourRates[^1]:F0}/s, {cpu:F1} s of processor"));
+                $"round {round + 1}: embedded {ourRates[^1]:F0}/s, {cpu:F1} s of CPU time"));
             if (mosquitto is not null)
             {
                 theirRates.Add(await theirs.RunAsync(s_warmup, measured, stop));
@@ -143,7 +143,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
             $"{options.Sustained} connected and subscribed");
         Add(
             "memory-per-device-speaking", KiBEach(after - before), null, "KiB", true,
-            "the same after the time held, each saying its state every 10 s");
+            "at the end of the test, each sending its status every 10 s");
         await RoundTripAsync(own, options.Sustained, stop);
     }
 
@@ -152,7 +152,7 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
     private async Task RoundTripAsync(OwnBroker own, int devices, CancellationToken stop)
     {
         (double p50, double p99) = await own.RoundTripAsync(RoundTrips, stop);
-        string detail = $"command to a station and its answer on disk, {devices} connected";
+        string detail = $"command to a station and its reply on disk, {devices} connected";
         Add(
             $"roundtrip-p50-{devices}", p50, RoundTripP50MaxMs, "ms", p50 <= RoundTripP50MaxMs,
             detail);

@@ -90,7 +90,7 @@ internal static class BrokerBenchHost
             ms[i] = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
             if (!ack.Envelope.TryRead(out Reply? reply, out _) || reply.Re != id)
             {
-                return "failed another answer came";
+                return "failed an unexpected reply arrived";
             }
         }
 

@@ -122,7 +122,7 @@ internal sealed class BrokerConnection : IDisposable
         {
             case MqttPackets.ConnectAck when packet.Span[header + 1] != 0:
                 _subscribed.TrySetException(UserException.Failed(
-                    $"{_station} was refused with {packet.Span[header + 1]}"));
+                    $"{_station} was rejected, code {packet.Span[header + 1]}"));
                 break;
             case MqttPackets.SubscribeAck when packet.Span[header + 2] > 1:
                 _subscribed.TrySetException(

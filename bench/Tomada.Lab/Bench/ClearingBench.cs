@@ -35,8 +35,8 @@ internal static class ClearingBench
         IAnsiConsole console = AnsiConsole.Console;
         console.WriteLine(BenchReport.Machine());
         string size = charges.ToString("N0", CultureInfo.InvariantCulture);
-        console.WriteLine($"{ClearingWorld.Companies} companies, {size} charges; "
-            + "processor time of one member");
+        console.WriteLine($"{ClearingWorld.Companies} companies, {size} CDRs; "
+            + "CPU time of one member");
         ClearingWorld world = new(charges);
         Blocks accepting = Accept(world);
         Criterion[] criteria =
@@ -46,7 +46,7 @@ internal static class ClearingBench
             .. ClearingPrices.Measure(world, PricedMin),
         ];
         BenchReport.PrintCriteria(console, criteria);
-        console.WriteLine("accepting them before, all at once by silence: "
+        console.WriteLine("accepting all CDRs at their deadline: "
             + $"{BenchReport.Number(accepting.LongestMs)} ms, {Cost(accepting, charges)}");
         console.WriteLine(ClearingSavings.Of(world));
         bool passed = criteria.All(each => each.Passed);
@@ -112,8 +112,8 @@ internal static class ClearingBench
         };
 
     private static string Cost(Blocks blocks, int charges) =>
-        $"longest block of {blocks.Count}; {BenchReport.Number(blocks.Ms * 1_000 / charges)} µs a "
-        + $"CDR, the state tree alone {BenchReport.Number(blocks.TreeMs * 1_000 / charges)}";
+        $"longest block of {blocks.Count}; {BenchReport.Number(blocks.Ms * 1_000 / charges)} µs/"
+        + $"CDR, state tree only {BenchReport.Number(blocks.TreeMs * 1_000 / charges)}";
 
     private static Blocks Close(ClearingWorld world, LedgerState accepted, int turns)
     {

@@ -18,8 +18,8 @@ internal static class ClearingSavings
         long[] netted =
             [.. Netting.Payments(Netting.Positions(claims)).Select(each => each.Amount.Amount)];
         long[] charges = [.. claims.Select(each => each.Amount.Amount)];
-        return $"paid by {Text(netted)}; one for each two companies: {Text(pairs)}; "
-            + $"one for each charge: {Text(charges)}";
+        return $"paid by {Text(netted)}; with bilateral netting: {Text(pairs)}; "
+            + $"without netting: {Text(charges)}";
     }
 
     private static (CompanyId, CompanyId) Pair(Claim claim) => claim.Debtor < claim.Creditor

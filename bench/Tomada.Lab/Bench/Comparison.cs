@@ -73,7 +73,7 @@ internal static class Comparison
                     Round(ProcessorRatioMax * ProcessorMs),
                     "ms",
                     ours.CpuPer1000 <= ProcessorRatioMax * ProcessorMs,
-                    "processor time of all nodes for a transaction");
+                    "CPU time of all nodes per transaction");
             }
 
             if (OfSize(options.Nodes, ours) is { } size)
@@ -101,7 +101,7 @@ internal static class Comparison
     {
         (3, Measurement.OneClient) => Criterion.Within(
             "n3-1-client-processor", ours.CpuPer1000, BlockProcessorMsMax,
-            "processor time of all nodes for a block of one transaction"),
+            "CPU time of all nodes for a block of one transaction"),
         (3, Measurement.ManyClients) => new Criterion(
             "n3-256-clients-resident", Round(ours.ResidentMb), ResidentMbMax, "MB",
             ours.ResidentMb <= ResidentMbMax, "the largest node"),

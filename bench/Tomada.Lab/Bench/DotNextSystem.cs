@@ -36,7 +36,7 @@ internal sealed class DotNextSystem : IBenchSystem
     /// <summary>The built program; null, and how to build it, when there is none.</summary>
     public static DotNextSystem? Find(string folder, out string missing)
     {
-        missing = $"dotnext is not built: dotnet build bench/{Project} -c Release";
+        missing = $"dotnext is not built. Run: dotnet build bench/{Project} -c Release";
         // Both are built into artifacts/bin/PROJECT/release.
         string program = Path.Combine(
             AppContext.BaseDirectory, "..", "..", Project, "release", $"{Project}.dll");

@@ -40,7 +40,7 @@ internal sealed class EtcdSystem : IBenchSystem
     /// <summary>The installed etcd; null, and how to install it, when there is none.</summary>
     public static EtcdSystem? Find(string folder, out string missing)
     {
-        missing = "etcd is not installed: apt-get install etcd-server";
+        missing = "etcd is not installed. Run: apt-get install etcd-server";
         try
         {
             using Process version = Process.Start(new ProcessStartInfo("etcd", "--version")

@@ -53,7 +53,7 @@ internal static class GrowthBench
 
     private static async Task<bool> AskAsync(GrowthNode node, CancellationToken stop)
     {
-        Console.WriteLine("the node of a company that was there all year:");
+        Console.WriteLine("A node with the full history:");
         node.Finish();
         (double startMs, double pageMs, double memoryMb) = await node.MeasureAsync(stop);
         Console.WriteLine(string.Create(
@@ -70,7 +70,7 @@ internal static class GrowthBench
         List<Mark> marks = [];
         Console.WriteLine(
             $"{GrowthWorld.Companies} companies, {trips} trips in {hours / 24} days, real rules");
-        Console.WriteLine("     trips  past trips  rows alive  snapshot MB  memory MB  seconds");
+        Console.WriteLine("     trips  past trips     records  snapshot MB  memory MB  seconds");
         for (int hour = 1; hour <= hours; hour++)
         {
             stop.ThrowIfCancellationRequested();
@@ -93,8 +93,8 @@ internal static class GrowthBench
             && last.SnapshotMb <= early.SnapshotMb * GrowthMax
             && last.MemoryMb <= (early.MemoryMb * GrowthMax) + 10;
         Console.WriteLine(passed
-            ? "passed: the state follows what is alive, not what ever was"
-            : $"failed: the state grew by more than {GrowthMax} times since the first fifth");
+            ? "passed: the state grows with open trips, not with history"
+            : $"failed: the state grew more than {GrowthMax} times after the first 20%");
         if (json is not null)
         {
             File.WriteAllBytes(json.FullName, JsonSerializer.SerializeToUtf8Bytes(marks));

@@ -105,7 +105,7 @@ internal sealed class GrpcSubmitter : ISubmitter
             isAnswered |= type == DataFrame && length > GrpcPrefixBytes;
             if (type == ResetFrame || (flags & EndStream) != 0)
             {
-                return isAnswered ? null : "the server answered with an error";
+                return isAnswered ? null : "the server returned an error";
             }
         }
     }
@@ -136,7 +136,7 @@ internal sealed class GrpcSubmitter : ISubmitter
                 _window += BinaryPrimitives.ReadInt32BigEndian(payload.Span);
                 break;
             case GoAwayFrame:
-                throw new IOException("the server said that it goes away");
+                throw new IOException("the server sent GOAWAY");
             default:
                 // Settings and windows of single streams do not matter to messages this small.
                 break;

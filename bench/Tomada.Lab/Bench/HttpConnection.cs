@@ -72,7 +72,7 @@ internal sealed class HttpConnection : IDisposable
 
             if (length == ResponseBytesMax)
             {
-                throw new IOException("the answer is too long");
+                throw new IOException("the response is too long");
             }
 
             if (length == _response.Length)

@@ -21,7 +21,7 @@ internal static class ImportBench
     {
         if (!file.Exists)
         {
-            throw new UserException(ExitCodes.Usage, $"{file.FullName} is not there");
+            throw new UserException(ExitCodes.Usage, $"The map {file.FullName} does not exist.");
         }
 
         byte[] map = File.ReadAllBytes(file.FullName);
@@ -48,7 +48,7 @@ internal static class ImportBench
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{file.Name}: plain read {plainLeast:F0} ms, import {importLeast:F0} ms, "
-            + $"{ratio:F2} times as long; at most {RatioMax} {(passed ? "ok" : "MISSED")}"));
+            + $"{ratio:F2} times as long (limit {RatioMax}): {(passed ? "ok" : "MISSED")}"));
         if (json is not null)
         {
             Write(json, file.Name, runs, plainLeast, importLeast, passed);

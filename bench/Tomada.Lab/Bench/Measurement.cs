@@ -37,14 +37,14 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
             longer < longerMax && await CompilesAsync(stop);
             longer += s_compilerLook)
         {
-            BenchRun.Say($"{system.Name}: the nodes still compile");
+            BenchRun.Say($"{system.Name}: waiting for JIT compilation to finish");
         }
 
         Sample[] samples = await load.EndAsync();
         if (samples.Length == 0)
         {
             throw UserException.Failed(
-                $"{system.Name} decided nothing: {load.FirstFailure ?? "no answer"}");
+                $"{system.Name} decided nothing: {load.FirstFailure ?? "no response"}");
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class MemoryRun(TomadaSystem system, string folder, int transact
 
         yield return new Criterion(
             "memory-growth", Math.Round(BytesPerTransaction(), 1), null, "B/transaction", true,
-            "own memory of the largest node over the last three quarters");
+            "private memory of the largest node over the last three quarters of the run");
     }
 
     public async Task RunAsync(int submitters, CancellationToken stop)
@@ -49,7 +49,7 @@ internal sealed class MemoryRun(TomadaSystem system, string folder, int transact
                 if (load.HasEnded)
                 {
                     throw UserException.Failed(
-                        $"every submitter ended: {load.FirstFailure ?? "no answer"}");
+                        $"all clients stopped: {load.FirstFailure ?? "no response"}");
                 }
             }
 
@@ -60,13 +60,13 @@ internal sealed class MemoryRun(TomadaSystem system, string folder, int transact
         await load.EndAsync();
         AnsiConsole.Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"own memory grows by {BytesPerTransaction():F0} bytes a transaction"));
+            $"private memory grows by {BytesPerTransaction():F0} bytes per transaction"));
     }
 
     private static string Line(Look look) => string.Create(
         CultureInfo.InvariantCulture,
         $"{look.Decided,9} decided, {look.After.TotalSeconds,7:F0} s: resident "
-        + $"{look.ResidentMb,6:F0} MB, of it own {look.OwnMb,6:F0} MB, disk {look.DiskMb,7:F0} MB");
+        + $"{look.ResidentMb,6:F0} MB, private {look.OwnMb,6:F0} MB, disk {look.DiskMb,7:F0} MB");
 
     private Look Now(long decided, TimeSpan after)
     {

@@ -36,7 +36,7 @@ internal static class PlannerBench
         if (places is null)
         {
             AnsiConsole.WriteLine(
-                "Roads are made up; --places names a folder with real places to measure too.");
+                "Using synthetic roads. To measure real places too, pass --places FOLDER.");
         }
         else
         {

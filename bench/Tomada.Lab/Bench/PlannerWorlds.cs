@@ -145,7 +145,7 @@ internal static class PlannerWorlds
         string path = Path.Combine(folder.FullName, name);
         return File.Exists(path)
             ? File.ReadLines(path).Skip(1).Select(line => line.Split(','))
-            : throw UserException.Configuration($"--places: there is no {path}");
+            : throw UserException.Configuration($"--places: {path} does not exist.");
     }
 
     private static int E6(string text) =>

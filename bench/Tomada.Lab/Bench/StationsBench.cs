@@ -36,8 +36,8 @@ internal static class StationsBench
             + $"{largeMs:F0} ms, {largeBytes >> 20} MiB"));
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"an EVSE of the large feed costs {time:F2} times the time and {memory:F2} times the "
-            + $"memory; at most {GrowthMax} {(passed ? "ok" : "MISSED")}"));
+            $"Per EVSE, the large feed takes {time:F2} times the time and {memory:F2} times the "
+            + $"memory (limit {GrowthMax}): {(passed ? "ok" : "MISSED")}"));
         if (json is not null)
         {
             using FileStream stream = json.Create();

@@ -35,7 +35,7 @@ internal static class SyncBench
             founder.Run(founder.Open());
             await GrowAsync(founder.Desk, transactions, stop);
             Say("chain", $"{transactions} transactions in {founder.Desk.State.Height} blocks, "
-                + $"made in {Seconds(elapsed)}");
+                + $"generated in {Seconds(elapsed)}");
             await founder.StopAsync();
 
             elapsed.Restart();
@@ -90,7 +90,7 @@ internal static class SyncBench
         await newcomer.StopAsync();
         elapsed.Restart();
         newcomer.Open();
-        Say(name, $"{Seconds(elapsed)} to start again");
+        Say(name, $"{Seconds(elapsed)} to restart");
         newcomer.Store.Dispose();
     }
 

@@ -51,7 +51,7 @@ internal static class TripsBench
         await using TomadaSystem network = new(folder, Companies);
         await BenchRun.StartAsync(network, stop);
         await using TripSystem trips = new(network);
-        BenchRun.Say("trips: publishing sites, prices and EVSEs");
+        BenchRun.Say("trips: publishing locations, tariffs and EVSEs");
         await trips.StartAsync(stop);
         Measurement measurement = new(trips, options);
         await measurement.WarmAsync(s_compilingMax, stop);
@@ -77,7 +77,7 @@ internal static class TripsBench
             .. OfShared("", rush, free, RefusalsOf(trips)),
             Criterion.Exactly(
                 "trips-failed", one.Failed + free.Failed + same.Failed + rush.Failed, 0, "trips",
-                "neither confirmed nor refused because of taken time"),
+                "neither confirmed nor rejected for a taken window"),
         ];
         return Tell(options, all, criteria);
     }
@@ -152,7 +152,7 @@ internal static class TripsBench
         IAnsiConsole console = AnsiConsole.Console;
         BenchReport.PrintLoads(
             console,
-            $"{Companies} companies, a leg at each, {options.Window.TotalSeconds} s each load",
+            $"{Companies} companies, a leg at each, {options.Window.TotalSeconds} s per load",
             all);
         BenchReport.PrintCriteria(console, criteria);
         BenchReport.PrintFailures(console, all);

@@ -62,14 +62,14 @@ internal sealed class ZooKeeperSubmitter : ISubmitter
             stop);
         return made is 0 or NodeExists
             ? submitter
-            : throw new IOException($"the server answered with error {made}");
+            : throw new IOException($"the server returned error {made}");
     }
 
     public async Task<string?> SubmitAsync(CancellationToken stop)
     {
         BenchBody.WriteNumber(_request.AsSpan(_dataAt, BenchBody.NumberDigits), _exchange);
         int error = await AskAsync(_request, stop);
-        return error == 0 ? null : $"the server answered with error {error}";
+        return error == 0 ? null : $"the server returned error {error}";
     }
 
     public void Dispose() => _socket.Dispose();
@@ -80,7 +80,7 @@ internal sealed class ZooKeeperSubmitter : ISubmitter
         BinaryPrimitives.WriteInt32BigEndian(request.AsSpan(sizeof(int)), ++_exchange);
         int length = await ExchangeAsync(request, stop);
         return length < ReplyHeaderBytes
-            ? throw new IOException("the answer is too short")
+            ? throw new IOException("the response is too short")
             : BinaryPrimitives.ReadInt32BigEndian(_answer.AsSpan(ReplyHeaderBytes - sizeof(int)));
     }
 
@@ -92,7 +92,7 @@ internal sealed class ZooKeeperSubmitter : ISubmitter
         int length = BinaryPrimitives.ReadInt32BigEndian(_answer);
         if (length < 0 || length > _answer.Length)
         {
-            throw new IOException($"an answer of {length} bytes is too long");
+            throw new IOException($"a response of {length} bytes is too long");
         }
 
         await FillAsync(length, stop);

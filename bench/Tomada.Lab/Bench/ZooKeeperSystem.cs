@@ -39,7 +39,7 @@ internal sealed class ZooKeeperSystem : IBenchSystem
     /// <summary>The installed ZooKeeper; null, and how to install it, when there is none.</summary>
     public static ZooKeeperSystem? Find(string folder, out string missing)
     {
-        missing = "zookeeper is not installed: apt-get install zookeeper";
+        missing = "zookeeper is not installed. Run: apt-get install zookeeper";
         if (!File.Exists(Library))
         {
             return null;

@@ -2,11 +2,12 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Tomada.Demo.Cars;
+using Tomada.Lab.Bench;
 
 namespace Tomada.Lab.Sim;
 
 /// <summary>
-/// <c>tomada sim</c>: whole networks in simulated time, each decided by one number, the seed.
+/// <c>tomada sim</c>: runs whole networks in simulated time. A seed determines each run.
 /// </summary>
 internal static class SimCommand
 {
@@ -14,47 +15,50 @@ internal static class SimCommand
     private const int HistoriesDefault = 1_000;
 
     private const string About = """
-        Runs simulated histories with crashes, partitions and lying members, and checks each.
+        Test simulated networks with crashes, partitions and Byzantine faults.
+
+        Each run, called a history, is determined by its seed and is checked for violations of the
+        protocol's guarantees. The command exits with code 1 if it finds one.
 
         Examples:
-          tomada sim --kind consensus --for 10m      explore for ten minutes
-          tomada sim --seed 5000 --histories 200     two hundred histories of whole networks
-          tomada sim --replay 77 --trace 77.txt      one history again, message by message
-          tomada sim --mutants                       plant every known defect and find it
+          tomada sim --kind consensus --for 10m      Test the consensus core for ten minutes.
+          tomada sim --seed 5000 --histories 200     Run 200 histories, starting at seed 5000.
+          tomada sim --replay 77 --trace 77.txt      Replay one history and save every message.
+          tomada sim --mutants                       Check that every known defect is detected.
         """;
 
     public static Command Create()
     {
         Option<ulong> seed = new("--seed")
         {
-            Description = "The first seed; the others follow it.",
+            Description = "The first seed. Each further history uses the next number.",
             DefaultValueFactory = _ => 1,
         };
         Option<int?> histories = new("--histories")
         {
-            Description = $"How many seeds to run; 1 to {HistoriesMax}, default"
-                + $" {HistoriesDefault}, with --for as many as there is time for.",
+            Description = $"The number of histories, from 1 to {HistoriesMax}. Default:"
+                + $" {HistoriesDefault}, or as many as fit into --for.",
         };
-        histories.Validators.Add(RefuseOutside);
+        histories.Validators.Add(ValidateHistories);
         Option<TimeSpan?> time = new("--for")
         {
-            Description = "How long to run: a number with s, m or h, as in 90s or 10m.",
+            Description = "How long to run, from 1s to 24h, such as 90s or 10m. Default: no limit.",
             CustomParser = result => OptionValue.Parse<TimeSpan?>(result, text => ParseTime(text)),
         };
         Option<ulong?> replay = new("--replay")
         {
-            Description = "Runs this one seed again and says what it met.",
+            Description = "Replay the history with this seed and show the faults that occurred.",
         };
         Option<FileInfo?> trace = new("--trace")
         {
-            Description = "With --replay: writes every message, crash, block and submission here.",
+            Description = "With --replay, write every message, crash and block to this file.",
         };
         Option<string> kind = Kind();
         Option<bool> mutants = new("--mutants")
         {
-            Description = "Plants each known defect in all members; tells what finds it.",
+            Description = "Inject each known defect into all members and show what detects it.",
         };
-        Option<FileInfo?> json = new("--json") { Description = "Writes the result here as JSON." };
+        Option<FileInfo?> json = BenchCommand.Json();
         Command command = new("sim", About)
         {
             seed, histories, time, replay, trace, kind, mutants, json,
@@ -63,7 +67,7 @@ internal static class SimCommand
         {
             if (result.GetValue(trace) is not null && result.GetValue(replay) is null)
             {
-                result.AddError("--trace belongs to --replay.");
+                result.AddError("--trace needs --replay. Add --replay with the seed to trace.");
             }
         });
         command.SetAction((parsed, stop) => RunAsync(
@@ -85,8 +89,8 @@ internal static class SimCommand
     {
         Option<string> kind = new("--kind")
         {
-            Description = "cluster: companies, trips and money over real replicators; "
-                + "consensus: the consensus core alone.",
+            Description = "What to simulate: cluster (whole networks with trips and payments) or "
+                + "consensus (only the consensus core).",
             DefaultValueFactory = _ => SimKind.Cluster.Name,
         };
         return kind.AcceptOnlyFromAmong(SimKind.Cluster.Name, SimKind.Consensus.Name);
@@ -112,11 +116,11 @@ internal static class SimCommand
         return run.Report(asked.JsonFile);
     }
 
-    private static void RefuseOutside(OptionResult result)
+    private static void ValidateHistories(OptionResult result)
     {
-        if (result.GetValueOrDefault<int?>() is < 1 or > HistoriesMax)
+        if (result.GetValueOrDefault<int?>() is { } given and (< 1 or > HistoriesMax))
         {
-            result.AddError($"{result.Option.Name} is 1 to {HistoriesMax}.");
+            result.AddError($"{result.Option.Name} must be from 1 to {HistoriesMax}, not {given}.");
         }
     }
 
@@ -134,7 +138,8 @@ internal static class SimCommand
                 out double number)
             && number * unit is >= 1 and <= 86_400
             ? TimeSpan.FromSeconds(number * unit)
-            : throw new FormatException($"'{text}' is no time from 1s to 24h, such as 90s or 10m");
+            : throw new FormatException(
+                $"'{text}' is not a duration from 1s to 24h. Use a value such as 90s or 10m");
     }
 
     private sealed record Asked(

@@ -75,7 +75,7 @@ internal sealed class SimRun(SimKind kind)
     /// <returns>The process's exit code.</returns>
     public int Report(string? jsonFile)
     {
-        Table table = new Table().AddColumns("met", "times");
+        Table table = new Table().AddColumns("fault or event", "count");
         table.Columns[1].RightAligned();
         foreach (string each in kind.Faults)
         {
