@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Builds the pages of web/ into src/Tomada.Node/wwwroot. Exit code 3: npm is missing.
+# Builds the web apps in web/ into src/Tomada.Node/wwwroot. Exits with code 3 if npm is missing.
 set -eu
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 command -v npm > /dev/null || exit 3
 cd "$root/web"
 mkdir -p "$root/artifacts"
 
-# Two builds at a time would write the same folders; the second waits, and then finds them new.
+# Concurrent builds would write to the same folders. The second waits, then finds them up to date.
 if command -v flock > /dev/null; then
   exec 9> "$root/artifacts/.pages-lock"
   flock 9

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Builds in Release with one compiler for all projects, which would else each start a cold one, and
-# leaves nothing running. eng/build.sh PROJECT [OPTION ...]
+# Builds in Release mode. All projects share one compiler server, which is stopped at the end.
+# Usage: eng/build.sh PROJECT [OPTION ...]
 set -u
-# The build's tools leave folders behind; they stay out of the machine's temporary folder.
+# The build tools leave temporary files behind, so they get a folder that is deleted afterwards.
 folder=$(mktemp -d) || exit 1
 compiler=tomada-$$
 end() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Puts the published schemas of ISO 20022 payment messages into a folder, for tests: a package of
-# Debian has them beside its own. Ends with 1 where that package cannot be had.
+# Extracts the ISO 20022 payment schemas that tests need from a Debian package that includes them.
+# Fails if the package cannot be downloaded. Usage: eng/payment-schemas.sh FOLDER
 set -eu
 to=$1
 [ -e "$to/pain.001.001.03.xsd" ] && exit 0

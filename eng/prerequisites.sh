@@ -1,6 +1,6 @@
-# What ./tomada and ./check need on the machine. Sourced by both.
+# Checks for and installs required tools. Sourced by ./tomada, ./check and ./package.
 
-# The two things that a person installs: the .NET 10 SDK and Node 20 (or newer).
+# Checks for the two tools that you must install yourself: the .NET 10 SDK and Node 20 or newer.
 require_tools() {
   local ok=0
   if ! command -v dotnet > /dev/null || ! dotnet --list-sdks 2> /dev/null | grep -q '^10\.'; then
@@ -16,7 +16,7 @@ require_tools() {
   return $ok
 }
 
-# Real clients that tests use. Installed when we may; else those tests say that they are skipped.
+# Installs the third-party tools that tests use, if permitted. Tests without their tool are skipped.
 install_test_tools() {
   local missing=() folder
   for folder in "$root"/test/Tomada.{Oracle,Contract,Ocpp}.Tests/npm; do
@@ -28,7 +28,7 @@ install_test_tools() {
     fi
   done
   "$root/eng/payment-schemas.sh" "$root/artifacts/iso20022" \
-    || echo "check: no schemas of payment messages; their tests will be skipped." >&2
+    || echo "check: cannot download the ISO 20022 schemas; their tests will be skipped." >&2
   command -v mosquitto_pub > /dev/null || missing+=(mosquitto-clients)
   [ -x /usr/sbin/mosquitto ] || missing+=(mosquitto)
   command -v chromium > /dev/null || missing+=(chromium)
@@ -40,25 +40,25 @@ install_test_tools() {
   command -v bwrap > /dev/null || missing+=(bubblewrap)
   [ -d /usr/share/gocode/src/golang.org/x/mod/sumdb ] || missing+=(golang-golang-x-mod-dev)
   install_packages "${missing[@]}"
-  # It only saves time, and not every Linux has it: it must not keep the others from coming.
+  # This only saves time and some distributions lack it, so its failure must not block the others.
   command -v chromium-headless-shell > /dev/null \
     || install_packages chromium-headless-shell 2> /dev/null
 }
 
-install_packages() { # Debian's names
+install_packages() { # Debian package names
   local missing=("$@")
   [ ${#missing[@]} -eq 0 ] && return 0
   if [ "$(id -u)" -ne 0 ] || ! command -v apt-get > /dev/null; then
-    echo "check: not installed: ${missing[*]}; the tests that need them will be skipped." >&2
+    echo "check: skipping the tests that need ${missing[*]}. Install them to run all tests." >&2
     return 0
   fi
   echo "check: installing ${missing[*]} …"
   apt-get update -qq > /dev/null 2>&1
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" \
-    > /dev/null 2>&1 || echo "check: could not install all of: ${missing[*]}" >&2
+    > /dev/null 2>&1 || echo "check: apt-get failed. Install these manually: ${missing[*]}" >&2
 }
 
-# A process started in the background by a script inherits "ignore SIGINT", and so would everything
-# below it: Ctrl-C, or a test that sends it, must work however we were started.
+# A process that a script starts in the background ignores SIGINT, and so do its children. This
+# prefix restores the default, so that Ctrl-C and tests that send SIGINT always work.
 hears_interrupt=()
 env --default-signal=INT true 2> /dev/null && hears_interrupt=(env --default-signal=INT)

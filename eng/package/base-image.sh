@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# What the program needs of a Linux, as one layer out of Debian's packages: no shell, no package manager.
-# base-image.sh ARCH FILE.tar.gz
+# Builds the container's base layer from Debian packages, without a shell or a package manager.
+# Usage: base-image.sh ARCH FILE.tar.gz
 set -euo pipefail
 arch=$1 file=$2
 
-# Its $1 is the layer's folder. A volume at /data gets the owner that it has here: the image's user.
+# In this hook, $1 is the layer's root. A volume mounted at /data inherits the owner set here.
 # shellcheck disable=SC2016
 add='cd "$1"
 cat usr/share/ca-certificates/mozilla/*.crt > etc/ssl/certs/ca-certificates.crt

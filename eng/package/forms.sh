@@ -1,11 +1,10 @@
-# The forms of a package, each made by one function. Sourced by ./package, which sets root, version,
-# out (where packages go), work (a folder that is removed at the end) and made (what was made, as
-# file|command that installs it).
+# One function for each package format. Sourced by ./package, which sets root, version, out (the
+# output folder), work (a temporary folder) and made (the results, each as "file|install command").
 
 program=src/Tomada.Cli/Tomada.Cli.csproj
 
-# The programs of Debian that a form is made with.
-require_for() { # form
+# Checks for the Debian tools that a format needs.
+require_for() { # format
   local tool
   for tool in $(case $1 in deb) echo dpkg-deb ;; image) echo mmdebstrap ;; esac); do
     command -v "$tool" > /dev/null && continue
@@ -14,11 +13,11 @@ require_for() { # form
   done
 }
 
-step() { # what is made, command...
+step() { # label, command...
   local what=$1 started=$SECONDS log=$root/artifacts/package.log
   shift
   echo "$what …" >&2
-  # Not within 'if': there bash would go on behind a failed line of a function.
+  # Do not run this in an 'if' condition, where bash ignores 'set -e' inside functions.
   local before=$- ended
   set +e
   ("$@") > "$log" 2>&1
@@ -26,13 +25,13 @@ step() { # what is made, command...
   [[ $before != *e* ]] || set -e
   if [ "$ended" -ne 0 ]; then
     grep -E "error|^E:" "$log" | sort -u | head -20 >&2
-    echo "package: that failed; the whole log is $log" >&2
+    echo "package: the step '$what' failed. See the full log in $log" >&2
     exit 3
   fi
   echo "  done in $((SECONDS - started)) s" >&2
 }
 
-# What ./check judges is not judged again here.
+# Analyzers are off because ./check already runs them.
 dotnet_options=(-c Release -nologo -v quiet -nodeReuse:false -p:UseSharedCompilation=false
   -p:RunAnalyzers=false)
 
@@ -53,7 +52,7 @@ make_single() { # arch
   made+=("$file|sudo install $(printf %q "$file") /usr/local/bin/tomada")
 }
 
-# The program with its runtime as a folder, for the forms that have one.
+# Publishes the program and its runtime to a folder, once for each architecture.
 publish_folder() { # arch
   [ -d "$work/program-$1" ] || step "program with its runtime, $1" build_program publish \
     -r "linux-$1" --self-contained -o "$work/program-$1"
@@ -70,7 +69,7 @@ make_deb() { # arch
 
 deb_arch() { [ "$1" = x64 ] && echo amd64 || echo "$1"; }
 
-build_deb() ( # arch, arch as Debian says it, folder, file
+build_deb() ( # arch, Debian's name for it, folder, file
   set -e
   source=$root/eng/package/debian
   mkdir -p "$3"/{DEBIAN,usr/bin,usr/lib/systemd/system,usr/share/doc/tomada}
@@ -88,7 +87,7 @@ build_deb() ( # arch, arch as Debian says it, folder, file
 
 make_image() { # arch
   local file=$out/tomada-$version-image-$1.tar base=$work/base-$1.tar.gz
-  step "base of the image, $1" "$root/eng/package/base-image.sh" "$(deb_arch "$1")" "$base"
+  step "base image, $1" "$root/eng/package/base-image.sh" "$(deb_arch "$1")" "$base"
   step "container image, $1" node "$root/eng/package/serve-base.mjs" "$base" "$(deb_arch "$1")" \
     dotnet publish "$root/$program" "${dotnet_options[@]}" -r "linux-$1" --self-contained \
     -t:PublishContainer -p:ContainerArchiveOutputPath="$file"

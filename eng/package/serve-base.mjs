@@ -1,5 +1,5 @@
-// The SDK takes the base of a container image from a registry alone. This serves one layer as such a
-// base, on this machine, while a command runs: serve-base.mjs LAYER.tar.gz ARCH COMMAND...
+// The .NET SDK can pull a base image only from a registry. This script serves one layer as a base
+// image on loopback while a command runs. Usage: serve-base.mjs LAYER.tar.gz ARCH COMMAND...
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
