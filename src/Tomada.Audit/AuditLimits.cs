@@ -1,65 +1,69 @@
 namespace Tomada.Audit;
 
-/// <summary>Every limit of the verifier, and what happens at it.</summary>
+/// <summary>Limits of the audit commands, which verify the public log offline.</summary>
 public static class AuditLimits
 {
     /// <summary>
-    /// Findings that are told one by one; what is beyond is counted, and the check goes on.
+    /// Findings that are listed individually. Further findings are only counted, and the check
+    /// continues.
     /// </summary>
     public const int FindingsMax = 100;
 
     /// <summary>
-    /// Signatures that are checked together, on all cores; a block may bring more.
+    /// Signatures that are verified as one parallel batch. A large block can exceed it.
     /// </summary>
     public const int ChecksAtOnce = 2_048;
 
     /// <summary>
-    /// Threads that check signatures; more cores than that are left to others.
+    /// Maximum number of threads that verify signatures. Further cores stay idle.
     /// </summary>
     public const int ThreadsMax = 16;
 
     /// <summary>
-    /// Running sessions whose EVSE is remembered so that their stations' signatures are checked
-    /// ahead; of further ones the execution checks them itself.
+    /// Running sessions whose station signatures are verified in advance. The signatures of further
+    /// sessions are verified when their block is executed.
     /// </summary>
     public const int SessionsAheadMax = 100_000;
 
-    /// <summary>Blocks after which the replay checks every row of the state again.</summary>
+    /// <summary>Number of blocks between two checks of the whole state during a replay.</summary>
     public const int FullInvariantsEvery = 4_096;
 
     /// <summary>
-    /// Heights after a fork that are searched for contradictions; the log may go on much longer.
+    /// Heights after a fork that are searched for conflicting votes. Later heights are ignored.
     /// </summary>
     public const int ForkHeightsMax = 64;
 
-    /// <summary>Public keys that are kept imported; beyond it all are forgotten once.</summary>
+    /// <summary>Public keys in the cache. A full cache is cleared.</summary>
     public const int ImportedKeysMax = 4_096;
 
-    /// <summary>Longest genesis, certificate or evidence file that is read; longer is
-    /// refused.</summary>
+    /// <summary>
+    /// Maximum size of a genesis, certificate or evidence file. A larger file is rejected.
+    /// </summary>
     public const int FileBytesMax = 16 * 1_024 * 1_024;
 
-    /// <summary>Tiles that a proof keeps in memory; the oldest goes.</summary>
+    /// <summary>Log tiles that are cached while a proof is built. The oldest is dropped.</summary>
     public const int TilesKeptMax = 64;
 
-    /// <summary>Requests that a mirror has under way at a time.</summary>
+    /// <summary>Concurrent HTTP requests while a log is mirrored.</summary>
     public const int RequestsAtOnce = 8;
 
     /// <summary>
-    /// Longest row of an export: an entry's 65,535 bytes as JSON, quoted. A longer one is a
-    /// finding.
+    /// Maximum size of one row of an export, enough for the largest log entry as quoted JSON. A
+    /// larger row is a finding.
     /// </summary>
     public const int ExportRowBytesMax = 1_024 * 1_024;
 
     /// <summary>
-    /// Largest group of rows of an exported Parquet file, before packing; it is held whole. A
-    /// larger one is a finding.
+    /// Maximum uncompressed size of a row group in a Parquet export, which is held in memory. A
+    /// larger group is a finding.
     /// </summary>
     public const int ExportGroupBytesMax = 64 * 1_024 * 1_024;
 
-    /// <summary>Most rows of such a group; more are a finding.</summary>
+    /// <summary>
+    /// Maximum number of rows in a Parquet row group. A larger group is a finding.
+    /// </summary>
     public const int ExportGroupRowsMax = 200_000;
 
-    /// <summary>Times that a request is tried before the node counts as unreachable.</summary>
+    /// <summary>Attempts per request before the node is reported as unreachable.</summary>
     public const int TriesMax = 5;
 }

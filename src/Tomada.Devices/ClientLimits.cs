@@ -1,117 +1,119 @@
 namespace Tomada.Devices;
 
-/// <summary>Every bound of the reference clients.</summary>
+/// <summary>Limits of the car and charging station clients that come with Tomada.</summary>
 public static class ClientLimits
 {
     /// <summary>
-    /// Messages received and not yet worked on; at the bound the connection waits.
+    /// Received messages that wait to be processed. When the queue is full, the client stops
+    /// reading.
     /// </summary>
     public const int InboxMax = 1_000;
 
     /// <summary>
-    /// Session messages that wait to be sent; at the bound a new session is refused.
+    /// Session messages that wait to be sent. When the queue is full, the station rejects new
+    /// sessions.
     /// </summary>
     public const int SessionQueueMax = 10_000;
 
     /// <summary>
-    /// Sessions that a station keeps after its company has all of them, for whoever asks again;
-    /// beyond them the oldest is forgotten. What the company does not have is never forgotten.
+    /// Fully delivered sessions that a station keeps in case the node requests them again. The
+    /// oldest is deleted. Undelivered sessions are never deleted.
     /// </summary>
     public const int SessionsKeptMax = 1_000;
 
-    /// <summary>Longest line on a cable, in bytes; a longer one ends the connection.</summary>
+    /// <summary>
+    /// Maximum length of a line on a simulated cable, in bytes. A longer line closes the
+    /// connection.
+    /// </summary>
     public const int CableLineMax = 4_096;
 
-    /// <summary>Reservations that a station keeps; one more is answered with BUSY.</summary>
+    /// <summary>
+    /// Reservations that one station stores. The station replies BUSY to a further one.
+    /// </summary>
     public const int ReservationsMax = 1_000;
 
-    /// <summary>
-    /// States of an EVSE that wait to be shown; at the bound the oldest is not shown.
-    /// </summary>
+    /// <summary>EVSE status changes that wait to be displayed. The oldest is skipped.</summary>
     public const int ViewsMax = 16;
 
     /// <summary>
-    /// Orders to a running session that wait; one more ends the session.
+    /// Commands queued for a running session. A further command ends the session.
     /// </summary>
     public const int PowerOrdersMax = 16;
 
     /// <summary>
-    /// How often a car asks again by itself when it is told BUSY and when to come back; then it
-    /// takes BUSY for the answer.
+    /// Times that a car retries after a BUSY reply with a retry delay. After that, the request
+    /// fails with BUSY.
     /// </summary>
     public const int BusyRetriesMax = 5;
 
     /// <summary>
-    /// A walk-in is let in when at least so much is left for him, of the ledger clock.
+    /// Minimum free time that a station needs to authorize ad hoc charging, in ledger time.
     /// </summary>
     public static TimeSpan WalkInMin { get; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// How long a station keeps its company's word that a walk-in may charge, of the ledger clock.
+    /// How long a node's authorization for ad hoc charging stays valid at the station, in ledger
+    /// time.
     /// </summary>
     public static TimeSpan InvitedFor { get; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// How often a station asks again whose company does not know its EVSE: it may have just
-    /// introduced itself.
+    /// Times that a station retries a request when the node does not know its EVSE, which it may
+    /// have only just registered.
     /// </summary>
     public const int UnknownRetriesMax = 3;
 
-    /// <summary>Between two such questions.</summary>
+    /// <summary>Delay between the retries of <see cref="UnknownRetriesMax"/>.</summary>
     public static TimeSpan UnknownRetry { get; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// How long a station waits for its company's word about a walk-in, in wall time; then it
-    /// decides by what it knows.
+    /// How long a station waits for the node to authorize ad hoc charging. After that, it decides
+    /// from its own data.
     /// </summary>
     public static TimeSpan AskMax { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long a plug waits for its company to say whose the present time is, in wall time, when
-    /// the company has asked for it.
+    /// How long an EVSE waits for the result of a pending reservation for the current time.
     /// </summary>
     public static TimeSpan HoldWait { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>First pause before connecting again.</summary>
+    /// <summary>Initial delay before a client reconnects.</summary>
     public static TimeSpan ReconnectMin { get; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// Longest pause before connecting again; each failure doubles it up to here.
+    /// Longest delay before a client reconnects. The delay doubles after each failure.
     /// </summary>
     public static TimeSpan ReconnectMax { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long the broker may take to answer a packet.</summary>
+    /// <summary>Timeout for the broker's response to a packet.</summary>
     public static TimeSpan MqttTimeout { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a car waits between attempts to find a plug, in wall time.</summary>
+    /// <summary>Delay between a car's attempts to connect its simulated cable.</summary>
     public static TimeSpan CableRetry { get; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// How long ago a car on a cable may say it plugged in, in wall time.
+    /// How far in the past a car on a simulated cable can date the moment it plugged in.
     /// </summary>
     public static TimeSpan PlugLateMax { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long a station waits for the last word of a car on a cable, in wall time.
+    /// How long a station waits for the final message of a car on a simulated cable.
     /// </summary>
     public static TimeSpan LastWordMax { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How far the ledger clock that a station keeps on disk may be off before it is kept anew, in
-    /// wall time.
+    /// How far a station's saved ledger clock can drift before it is saved again.
     /// </summary>
     public static TimeSpan KeptClockOffMax { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Shortest time between two readings of a running session, in wall time.</summary>
+    /// <summary>Minimum interval between two meter readings of a running session.</summary>
     public static TimeSpan MeterPauseMin { get; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>
-    /// Shortest time between two lines on a cable while power flows, in wall time.
-    /// </summary>
+    /// <summary>Minimum interval between two lines on a simulated cable during charging.</summary>
     public static TimeSpan DrawPauseMin { get; } = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// Messages kept for a company that misses them; the oldest is forgotten at the bound.
+    /// Sent messages that are kept in case the node requests them again. The oldest is dropped.
     /// </summary>
     public const int SentKept = 256;
 }

@@ -3,344 +3,370 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Every bound of the ledger that is fixed by the format; what rules may change is in Rules.
+/// Limits that are fixed by the ledger format. Members cannot change them by vote. A step is the
+/// unit in which the ledger measures the work of a transaction.
 /// </summary>
 public static class LedgerLimits
 {
-    /// <summary>Largest log entry, in bytes; a larger one is malformed.</summary>
+    /// <summary>Maximum size of a log entry. A larger one is malformed.</summary>
     public const int EntryBytesMax = 65_535;
 
     /// <summary>
-    /// Largest signed transaction, in bytes: leaves room for outcome and effects in its entry.
+    /// Maximum size of a signed transaction. It leaves room in the log entry for the outcome and
+    /// the effects.
     /// </summary>
     public const int TransactionBytesMax = 32_768;
 
-    /// <summary>Most transactions of one block.</summary>
+    /// <summary>Maximum number of transactions in one block.</summary>
     public const int BlockTransactionsMax = 4_096;
 
     /// <summary>
-    /// Most entries of one block, its seal not counted; further expiries wait for the next.
+    /// Maximum number of entries in one block, excluding its header. Further expiries wait for the
+    /// next block.
     /// </summary>
     public const int BlockEntriesMax = 8_192;
 
-    /// <summary>Most bytes of all transactions of one block; the rest waits for the next.</summary>
+    /// <summary>
+    /// Maximum total size of the transactions in one block. Further ones wait for the next block.
+    /// </summary>
     public const int BlockTransactionBytesMax = 2 * 1_024 * 1_024;
 
     /// <summary>
-    /// Steps of work (<see cref="WorkMeter"/>) after which no further transaction enters a block,
-    /// from edition 3 on. The transaction that reaches them is still in.
+    /// Steps after which no further transaction enters a block, from edition 3 on. The transaction
+    /// that reaches the limit is included.
     /// </summary>
     public const int BlockStepsMax = 70_000;
 
     /// <summary>
-    /// Steps of a block that any member may use. The rest is reserved in equal shares.
+    /// Steps of a block that any member can use. The remaining steps are reserved for the members
+    /// in equal shares.
     /// </summary>
     public const int SharedStepsMax = 45_000;
 
-    /// <summary>Steps after which a block acts on no further deadline.</summary>
+    /// <summary>Steps after which a block processes no further deadline.</summary>
     public const int SweepStepsMax = 15_000;
 
     /// <summary>Steps after which a block removes no further trip from the state.</summary>
     public const int RetiringStepsMax = 8_000;
 
-    /// <summary>Steps after which long timer work stops and continues in a later block.</summary>
+    /// <summary>
+    /// Steps after which long work for a deadline pauses. It continues in a later block.
+    /// </summary>
     public const int TimerStepMax = 5_000;
 
     /// <summary>Steps after which a trip is rejected as too complex to check.</summary>
     public const int TripStepsMax = 15_000;
 
-    /// <summary>Most locations of one member, from edition 3 on.</summary>
+    /// <summary>
+    /// Maximum number of locations per member, from edition 3 on. A further one is rejected.
+    /// </summary>
     public const int LocationsPerMemberMax = 100_000;
 
-    /// <summary>Most EVSEs of one member, from edition 3 on.</summary>
+    /// <summary>
+    /// Maximum number of EVSEs per member, from edition 3 on. A further one is rejected.
+    /// </summary>
     public const int EvsesPerMemberMax = 250_000;
 
-    /// <summary>Most tariff IDs of one member, from edition 3 on.</summary>
+    /// <summary>
+    /// Maximum number of tariff IDs per member, from edition 3 on. A further one is rejected.
+    /// </summary>
     public const int TariffsPerMemberMax = 50_000;
 
     /// <summary>
-    /// Most legs of one eMSP's trips in the state, from edition 3 on. A leg counts until it is
-    /// settled and <see cref="EndedStaysMs"/> have passed.
+    /// Maximum number of legs of one eMSP in the state, from edition 3 on. A leg counts until it is
+    /// settled and <see cref="EndedStaysMs"/> has passed.
     /// </summary>
     public const int LegsPerMemberMax = 2_000_000;
 
     /// <summary>
-    /// Key changes that a member can make at any pace, from edition 3 on. It gets one more for each
-    /// day since genesis.
+    /// Key changes that a member can make at any rate, from edition 3 on. It gets one more for each
+    /// day since the network was created.
     /// </summary>
     public const int KeyChangesAheadMax = 100;
 
-    /// <summary>Longest reservation window from edition 3 on, extensions included: 24 hours.
-    /// </summary>
+    /// <summary>Longest reservation window, including extensions, from edition 3 on.</summary>
     public const long WindowMaxMs = 24L * 60 * 60 * 1_000;
 
     /// <summary>
-    /// The least power, in W, that an EVSE counts as having when a penalty is computed. A CPO could
-    /// otherwise publish 1 W for a moment to avoid the penalty.
+    /// Minimum power assumed for an EVSE when a penalty is computed. A CPO could otherwise publish
+    /// 1 W for a moment to avoid the penalty.
     /// </summary>
     public const int PenaltyPowerWMin = 22_000;
 
-    /// <summary>How long a CPO must wait for a driver before it can free the EVSE: 15 minutes.
-    /// </summary>
+    /// <summary>How long a CPO must wait for a driver before it can free the EVSE.</summary>
     public const long NoShowMs = 15L * 60 * 1_000;
 
-    /// <summary>How long a former member's EVSEs stay published, in case it returns: 30 days.
-    /// </summary>
+    /// <summary>How long a former member's EVSEs stay published, in case it returns.</summary>
     public const long FormerEvsesStayMs = 30L * 24 * 60 * 60 * 1_000;
 
     /// <summary>
-    /// Most deadlines that one block acts on; the rest waits for the next.
+    /// Maximum number of deadlines that one block processes. The rest wait for the next block.
     /// </summary>
     public const int SweepMax = 1_024;
 
     /// <summary>
-    /// Bytes of what deadlines did after which a block acts on no other one; the entry that reaches
-    /// them is still in. Half of what consensus carries: a block must be decided whatever fell due.
+    /// Size of deadline entries after which a block processes no further deadline. The entry that
+    /// reaches the limit is included. It is half of the largest block, so a block can always be
+    /// decided.
     /// </summary>
     public const int SweepBytesMax = 2 * 1_024 * 1_024;
 
     /// <summary>
-    /// Most trips and periods that one block lets go of, and as many price lists; the rest waits
-    /// for the next.
+    /// Maximum number of trips and periods that one block removes from the state. The same number
+    /// applies to tariffs. The rest wait for the next block.
     /// </summary>
     public const int RetiringMax = 1_024;
 
     /// <summary>
-    /// Most sets of tariff contents that a node tries in order to repeat a block of edition 2 after
-    /// a snapshot of the old program. It covers every choice among 12 loose contents.
+    /// Sets of tariff contents that a node tries in order to replay a block of edition 2 after a
+    /// snapshot from an older version. It covers every subset of 12 unreferenced contents.
     /// </summary>
     public const int LegacyCleanupTriesMax = 4_096;
 
     /// <summary>
-    /// How long a trip or period stays in the state after the last that happened to it, in ms of
-    /// the ledger clock: 7 days. A company that was away for less still finds there what it missed.
+    /// How long a finished trip or period stays in the state after its last change, in ledger time.
+    /// A company that was offline for less still finds it there.
     /// </summary>
     public const long EndedStaysMs = 7L * 24 * 60 * 60 * 1_000;
 
     /// <summary>
-    /// Most passed holds that one proposal sweeps out of its way; at the limit its window counts as
-    /// taken until the sweep has come further, for an entry holds only so many effects.
+    /// Expired holds that one trip proposal can clear, because an entry holds only
+    /// <see cref="EffectsMax"/> effects. With more, the window counts as taken until later blocks
+    /// have cleared them.
     /// </summary>
     public const int ExpiriesPerProposalMax = 256;
 
     /// <summary>
-    /// Latest block time: every time that the rules add to it can still be written.
+    /// Latest block time. Every deadline that the rules add to it can still be encoded.
     /// </summary>
     public static Timestamp BlockTimeMax { get; } = Timestamp.Parse("9990-01-01T00:00:00Z");
 
-    /// <summary>Most bookings of one EVSE at a time; a further one is refused.</summary>
+    /// <summary>
+    /// Maximum number of reservations of one EVSE before edition 3. A further one is rejected.
+    /// </summary>
     public const int BookingsMax = 10_000;
 
     /// <summary>
-    /// The same from edition 3 on, because a change hashes the whole calendar.
+    /// Maximum number of reservations of one EVSE from edition 3 on. It is lower because each
+    /// change hashes the whole calendar. A further one is rejected.
     /// </summary>
     public const int BoundedBookingsMax = 1_500;
 
     /// <summary>
-    /// Of <see cref="BoundedBookingsMax"/>, so many are kept for windows that begin within
-    /// <see cref="WindowMaxMs"/>. Else bookings far ahead could block an EVSE that is free today.
+    /// The part of <see cref="BoundedBookingsMax"/> that is kept for windows that start within
+    /// <see cref="WindowMaxMs"/>. Reservations far in the future could otherwise block an EVSE that
+    /// is free today.
     /// </summary>
     public const int NearBookingsReserved = 300;
 
-    /// <summary>Most other choices of a trip that may wait.</summary>
+    /// <summary>Maximum number of alternative choices for a trip on the waiting list.</summary>
     public const int ChoicesMax = 12;
 
     /// <summary>
-    /// Most trips of one company that wait for an EVSE; one more is refused, so that nobody can
-    /// fill a waiting list alone.
+    /// Trips of one company that can wait for one EVSE. A further one is rejected, so that no
+    /// company can fill a waiting list alone.
     /// </summary>
     public const int WaitingPerCompanyMax = 100;
 
-    /// <summary>Days for which the ledger counts how a company keeps its word.</summary>
+    /// <summary>How long the ledger keeps a company's reliability statistics.</summary>
     public const int ConductDays = 30;
 
     /// <summary>
-    /// Confirmed trips of the day before for which a company may claim one emergency.
+    /// Confirmed trips on the previous day for which a company can claim one emergency trip. It can
+    /// always claim at least one per day.
     /// </summary>
     public const int TripsPerEmergency = 100;
 
     /// <summary>
-    /// Most trips that leave the waiting list in one block; what is free beyond them is offered by
-    /// the next.
+    /// Maximum number of trips that leave the waiting list in one block. The next block continues.
     /// </summary>
     public const int ServedMax = 1_024;
 
-    /// <summary>
-    /// How far ahead the word on an EVSE's availability may reach, in ms: 30 days.
-    /// </summary>
+    /// <summary>How far ahead an EVSE's published availability can extend.</summary>
     public const long AvailabilityMaxMs = 30L * 24 * 60 * 60 * 1_000;
 
     /// <summary>
-    /// Bytes of rows after which a part of a snapshot is full; the row that fills it is still in.
+    /// Size at which a snapshot part is full. The record that fills it is included.
     /// </summary>
     public const int SnapshotPartBytes = 512 * 1_024;
 
     /// <summary>
-    /// Largest value of a row in a snapshot, in bytes: the calendar of one EVSE with every booking.
+    /// Maximum size of one state record in a snapshot, enough for an EVSE with a full calendar.
     /// </summary>
     public const int SnapshotRowBytesMax = 2 * 1_024 * 1_024;
 
-    /// <summary>Most rows in one section of a part; more go into a further part.</summary>
+    /// <summary>
+    /// Maximum number of records in one section of a snapshot part. Further records go into the
+    /// next part.
+    /// </summary>
     public const int SnapshotRowsMax = 8_192;
 
     /// <summary>
-    /// Largest certificate inside a seal, in bytes; a block with a larger one is malformed. More
-    /// than the votes of <see cref="MembersMax"/> members take (8 KiB), so that a seal is far from
-    /// <see cref="EntryBytesMax"/>. Promises of ballots above 0 are never in a seal.
+    /// Maximum size of the certificate in a block header. A block with a larger one is malformed.
+    /// The votes of <see cref="MembersMax"/> members take 8 KiB, and a header never contains
+    /// promises of ballots above 0.
     /// </summary>
     public const int CertificateBytesMax = 16_384;
 
-    /// <summary>Highest lane of a company.</summary>
+    /// <summary>Highest number of a company's transaction stream (lane).</summary>
     public const int LaneMax = 255;
 
-    /// <summary>Highest transaction number of a lane.</summary>
+    /// <summary>Highest sequence number in a transaction stream.</summary>
     public const long NumberMax = 1L << 52;
 
-    /// <summary>How far below the lane's highest number a transaction may still come in.</summary>
+    /// <summary>
+    /// How far a transaction's sequence number can be below the highest one in its stream. An older
+    /// transaction is rejected.
+    /// </summary>
     public const int LaneWindow = 1_024;
 
-    /// <summary>Most members of a network that the format can carry.</summary>
+    /// <summary>Maximum number of members that the format supports.</summary>
     public const int MembersMax = 100;
 
-    /// <summary>
-    /// How long a proposed change of the members stands, and its votes with it, in ms of wall time:
-    /// 7 days. Times the clock factor.
-    /// </summary>
+    /// <summary>How long a membership proposal and its votes stay open, in real time.</summary>
     public const long ProposalLastsMs = 7L * 24 * 60 * 60 * 1_000;
 
-    /// <summary>Open proposals of one member; one more is refused.</summary>
+    /// <summary>Open membership proposals per member. A further one is rejected.</summary>
     public const int ProposalsPerMemberMax = 3;
 
     /// <summary>
-    /// Open proposals in all; one more is refused. So many that one change, which may end them all,
-    /// still fits into one entry.
+    /// Open membership proposals in total. A further one is rejected. One change can close all of
+    /// them, and that must fit into one entry.
     /// </summary>
     public const int ProposalsMax = 300;
 
     /// <summary>
-    /// Most votes, and words of being ready, that one proposal holds: those of all members and of
-    /// as many who were members meanwhile.
+    /// Maximum number of votes, and of Ready confirmations, in one proposal, including those of
+    /// former members.
     /// </summary>
     public const int ProposalVotesMax = 2_000;
 
     /// <summary>
-    /// How long a Ready counts, in ms of wall time: 60 s. Times the clock factor.
+    /// How long a Ready confirmation for a membership change counts, in real time.
     /// </summary>
     public const long ReadyValidMs = 60_000;
 
     /// <summary>
-    /// How far the tip that a Ready names may be behind the newest block, in ms of wall time: 30 s.
-    /// Times the clock factor.
+    /// How much older than the newest block the block named in a Ready confirmation can be, in real
+    /// time.
     /// </summary>
     public const long ReadyTipAgeMsMax = 30_000;
 
     /// <summary>
-    /// Proofs of guilt that the ledger keeps against one company; one more is refused, for one
-    /// suffices and a liar may make any number.
+    /// Proofs of equivocation stored against one company. Further ones are rejected, because one is
+    /// enough and a Byzantine member can create any number.
     /// </summary>
     public const int GuiltsPerCompanyMax = 16;
 
-    /// <summary>Longest free text (names, addresses), in UTF-8 bytes.</summary>
+    /// <summary>
+    /// Maximum length of free text, such as a name or an address, in UTF-8 bytes.
+    /// </summary>
     public const int TextMax = 200;
 
-    /// <summary>Most effects of one entry; the rules never need more for one transaction.</summary>
+    /// <summary>Maximum number of effects in one log entry. No transaction needs more.</summary>
     public const int EffectsMax = 512;
 
-    /// <summary>Most legs of one <see cref="AcceptLegs"/>; a driver's receipt holds them all.
+    /// <summary>
+    /// Maximum number of legs in one <see cref="AcceptLegs"/> transaction. A driver's receipt
+    /// contains all of them.
     /// </summary>
     public const int AcceptedLegsMax = 64;
 
-    /// <summary>Most connectors of one EVSE.</summary>
+    /// <summary>Maximum number of connectors of one EVSE.</summary>
     public const int ConnectorsMax = 8;
 
-    /// <summary>Most stretches of a site's week, and of its exceptions of either kind.</summary>
+    /// <summary>
+    /// Maximum number of intervals in a location's weekly opening hours. The same number applies to
+    /// exceptional openings and to exceptional closings.
+    /// </summary>
     public const int OpenSpansMax = 64;
 
-    /// <summary>Most elements of a tariff, and price components of an element.</summary>
+    /// <summary>
+    /// Maximum number of elements in a tariff, and of price components in an element.
+    /// </summary>
     public const int TariffElementsMax = 32;
 
     /// <summary>
-    /// Readings kept of a session; beyond them the newest replaces the one before it.
+    /// Meter readings stored per session. At the limit, each new reading replaces the last one.
     /// </summary>
     public const int ReadingsMax = 200;
 
-    /// <summary>Largest energy of one leg or session, in Wh.</summary>
+    /// <summary>Maximum energy of one leg or session.</summary>
     public const long EnergyWhMax = 1_000_000;
 
-    /// <summary>Largest meter reading, in Wh.</summary>
+    /// <summary>Highest meter reading.</summary>
     public const long MeterWhMax = 1L << 50;
 
-    /// <summary>Largest power, in W.</summary>
+    /// <summary>Highest power.</summary>
     public const int PowerWMax = 10_000_000;
 
     /// <summary>Highest clock factor of a simulated network.</summary>
     public const int ClockFactorMax = 7_200;
 
-    /// <summary>Highest settlement period.</summary>
+    /// <summary>Highest number of a settlement period.</summary>
     public const int PeriodMax = 1_000_000;
 
     /// <summary>
-    /// Periods that may be closed as fast as anybody likes. A network has no more than these and
-    /// one for each <see cref="PeriodPaceMs"/> since its genesis, so that nobody can use up all
-    /// that the format can number: one more is refused until its time has come.
+    /// Periods that can be closed at any rate. A network gets one more for each
+    /// <see cref="PeriodPaceMs"/> since it was created. Closing a further period is rejected, so
+    /// that nobody can use up the period numbers.
     /// </summary>
     public const int PeriodsAheadMax = 1_000;
 
-    /// <summary>Ledger time in ms in which one more period may be closed: an hour.</summary>
+    /// <summary>Ledger time after which one more period can be closed.</summary>
     public const long PeriodPaceMs = 60L * 60 * 1_000;
 
     /// <summary>
-    /// How far a station's clock may be ahead of block time, in ms of wall time: 2 s. Times the
-    /// clock factor.
+    /// How far a station's clock can be ahead of block time, in real time. A session message with a
+    /// later time is rejected.
     /// </summary>
     public const long DeviceAheadMsMax = 2_000;
 
     /// <summary>
-    /// Longest session, in ms: 1,000 days. A session starts inside its window and ends, by the
-    /// rules if nobody ends it, when the window's grace is over; horizon and grace of every
-    /// possible
-    /// <see cref="Rules"/> stay below this.
+    /// Longest charging session that the format supports. A session ends at the latest when the
+    /// grace time after its window is over, which is earlier under any network rules.
     /// </summary>
     public const long SessionMsMax = 1_000L * 24 * 60 * 60 * 1_000;
 
     /// <summary>
-    /// Most net positions of one period: what still fits into one entry with its postings and
-    /// payments. CDRs in currencies that no longer fit wait for the next period.
+    /// Maximum number of net positions in one period, so that they fit into one entry with their
+    /// postings and payments. CDRs in currencies that do not fit wait for the next period.
     /// </summary>
     public const int PeriodPositionsMax = 400;
 
     /// <summary>
-    /// Most payments of one period, those included that came when losses returned: each may tell of
-    /// itself in one entry. A loss for which there is no room stays where netting left it.
+    /// Maximum number of payments in one period, including those created when a loss is shared. A
+    /// loss whose payments do not fit stays with the creditor that netting assigned.
     /// </summary>
     public const int PeriodPaymentsMax = 500;
 
     /// <summary>
-    /// Most CDRs and penalties that one period settles in edition 1; penalties, and CDRs with the
-    /// highest ids, wait for the next.
+    /// Maximum number of CDRs and penalties that one period settles in edition 1. Penalties and the
+    /// CDRs with the highest IDs wait for the next period.
     /// </summary>
     public const int PeriodCdrsMax = 10_000;
 
     /// <summary>
-    /// Most penalties, credits and CDRs that name no period that one block nets from edition 2 on;
-    /// the next blocks go on, so that no decision waits long for a period's end.
+    /// Maximum number of penalties, credits and CDRs without a period that one block nets in
+    /// edition 2. Later blocks continue, so that closing a period does not delay other
+    /// transactions.
     /// </summary>
     public const int NettingStepMax = 2_000;
 
     /// <summary>
-    /// Currencies in which a company may limit what another one owes it; one more is refused.
+    /// Currencies in which a creditor can set a credit limit for one debtor. A further one is
+    /// rejected.
     /// </summary>
     public const int LimitCurrenciesMax = 10;
 
     /// <summary>
-    /// Most that a creditor may let a debtor owe, in minor units. What two companies owe each other
-    /// for broken legs grows with it, and its sums stay far from the largest number.
+    /// Highest credit limit that a creditor can set for a debtor, in minor units. Penalties grow
+    /// with it, and their sums must not overflow.
     /// </summary>
     public const long CreditorLimitMax = 10_000_000_000;
 
     /// <summary>
-    /// Share of a creditor's limit, in thousandths, from which on creditor and debtor are told that
-    /// it is near.
+    /// Share of a credit limit at which both the creditor and the debtor get a warning.
     /// </summary>
     public const int NearLimitPermille = 800;
 }

@@ -1,129 +1,141 @@
 namespace Tomada.Ocpp;
 
-/// <summary>Every bound of the gateway for chargers that speak OCPP.</summary>
+/// <summary>Limits of the gateway for OCPP charging stations.</summary>
 public static class OcppLimits
 {
-    /// <summary>Chargers of one gateway.</summary>
+    /// <summary>Maximum number of charging stations per gateway.</summary>
     public const int ChargersMax = 10_000;
 
-    /// <summary>EVSEs of one charger.</summary>
+    /// <summary>Maximum number of EVSEs per station.</summary>
     public const int EvsesMax = 64;
 
-    /// <summary>Highest number that a connector can have.</summary>
+    /// <summary>Highest connector number.</summary>
     public const int ConnectorMax = 64;
 
     /// <summary>
-    /// Largest message of a charger, in bytes: a StopTransaction may carry its whole session. A
-    /// larger one is answered as if it were empty.
+    /// Maximum size of a message from a station, enough for a StopTransaction with a whole session.
+    /// A larger message is treated as empty.
     /// </summary>
     public const int MessageBytesMax = 1 << 20;
 
-    /// <summary>Calls of one charger that wait for their turn; beyond them it waits.</summary>
+    /// <summary>
+    /// Calls from one station that wait to be processed. When the queue is full, the station must
+    /// wait.
+    /// </summary>
     public const int WaitingCallsMax = 256;
 
-    /// <summary>Transactions of one charger that are kept to know a repeated message.</summary>
+    /// <summary>Transactions per station that are kept to recognize duplicate messages.</summary>
     public const int TransactionsKept = 200;
 
     /// <summary>
-    /// Readings of a transaction that happened while nobody heard it; beyond them every second one
-    /// is left out.
+    /// Meter readings kept for a transaction that ran offline. At the limit, every second reading
+    /// is dropped.
     /// </summary>
     public const int ReadingsKept = 1_000;
 
-    /// <summary>Kinds of messages of one charger that are told though nothing depends on them.
+    /// <summary>
+    /// Kinds of unused messages that are logged for one station, once each. Further kinds are not
+    /// logged.
     /// </summary>
     public const int NotedMax = 100;
 
-    /// <summary>Longest idTag that OCPP 1.6 carries; a plug code is as long.</summary>
+    /// <summary>Maximum length of an idTag in OCPP 1.6, and the length of a plug code.</summary>
     public const int TagLength = 20;
 
-    /// <summary>Bytes of a request to <c>/plug</c>.</summary>
+    /// <summary>Maximum size of a request to <c>/plug</c>.</summary>
     public const int PlugBytesMax = 4_096;
 
-    /// <summary>Bytes of messages that are kept of a charger's day; what is more is not.</summary>
+    /// <summary>Messages stored per station and day. Further messages are not stored.</summary>
     public const long MessageFileBytesMax = 64L << 20;
 
-    /// <summary>Refused connections that are told at once; then one in
-    /// <see cref="RefusalPause"/>.</summary>
+    /// <summary>Rejected connections that are logged in a burst.</summary>
     public const int RefusalsTold = 20;
 
-    /// <summary>How long messages are kept for who disputes a price.</summary>
+    /// <summary>How long a station's messages are stored as evidence for disputes.</summary>
     public static TimeSpan MessagesKept { get; } = TimeSpan.FromDays(90);
 
-    /// <summary>How long a charger is traced after it was last asked for.</summary>
+    /// <summary>How long a station is still traced after the last trace request.</summary>
     public static TimeSpan TraceMax { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How soon a gateway that runs takes up the order of a person.</summary>
+    /// <summary>Timeout for a running gateway to pick up an operator's command.</summary>
     public static TimeSpan OrderTakenMax { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How often one more refused connection is told.</summary>
+    /// <summary>Time after which one more rejected connection can be logged.</summary>
     public static TimeSpan RefusalPause { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a charger may take to answer what a driver waits for.</summary>
+    /// <summary>Timeout for a station's response to a call that a driver is waiting for.</summary>
     public static TimeSpan CallMax { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long it may take to answer everything else.</summary>
+    /// <summary>Timeout for a station's response to any other call.</summary>
     public static TimeSpan QuietCallMax { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How often a charger is told to send a heartbeat.</summary>
+    /// <summary>The heartbeat interval that the gateway sets on a station.</summary>
     public static TimeSpan HeartbeatInterval { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>After so long without a message a charger is asked for one.</summary>
+    /// <summary>
+    /// Time without a message after which the gateway requests one from the station.
+    /// </summary>
     public static TimeSpan SilenceAsked { get; } = TimeSpan.FromSeconds(45);
 
-    /// <summary>After so long without a message it counts as gone.</summary>
+    /// <summary>Time without a message after which a station counts as offline.</summary>
     public static TimeSpan SilenceMax { get; } = TimeSpan.FromSeconds(75);
 
-    /// <summary>How long to wait for a BootNotification before asking for it.</summary>
+    /// <summary>How long the gateway waits for a BootNotification before it requests one.</summary>
     public static TimeSpan BootAsked { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long a driver whose code was taken has to plug in (OCPP: ConnectionTimeOut).
+    /// Time for a driver to plug in after authorization (ConnectionTimeOut in OCPP).
     /// </summary>
     public static TimeSpan PlugInMax { get; } = TimeSpan.FromMinutes(3);
 
-    /// <summary>How long the answer to a start waits for the station's word.</summary>
+    /// <summary>
+    /// How long the response to a transaction start waits for the session to be accepted.
+    /// </summary>
     public static TimeSpan StartAnswerMax { get; } = TimeSpan.FromSeconds(8);
 
     /// <summary>
-    /// A message that says it is older than this was kept by the charger while it had no network.
+    /// Age above which a message counts as having been queued while the station was offline.
     /// </summary>
     public static TimeSpan LiveFor { get; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How far the clock of a charger without network may be off its window.
+    /// Clock error that is tolerated when an offline transaction is matched to a reservation
+    /// window.
     /// </summary>
     public static TimeSpan ClockOffMax { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// How long ago a transaction may have begun that is told late; the ledger takes none later.
+    /// Maximum age of the start of a transaction that is reported late. The ledger rejects older
+    /// ones.
     /// </summary>
     public static TimeSpan LateMax { get; } = TimeSpan.FromHours(24);
 
-    /// <summary>How long a charger may take to say what had flowed when it was stopped.</summary>
+    /// <summary>
+    /// Timeout for a station to report the final meter reading after it is stopped.
+    /// </summary>
     public static TimeSpan LastWordMax { get; } = TimeSpan.FromSeconds(90);
 
     /// <summary>
-    /// How long a transaction may stay silent after its charger started anew, or began while it had
-    /// no network; then it is taken for ended, or for running.
+    /// How long the gateway waits for news of a transaction. After a reboot of the station, the
+    /// transaction then counts as ended. If it started offline, it then counts as running.
     /// </summary>
     public static TimeSpan QuietMax { get; } = TimeSpan.FromSeconds(150);
 
     /// <summary>
-    /// After so long without a reading of a transaction its charger is asked for one: two of the
-    /// intervals that it is set to.
+    /// Time without a meter reading after which the gateway requests one. It is twice the
+    /// configured sample interval.
     /// </summary>
     public static TimeSpan ReadingAsked { get; } = TimeSpan.FromSeconds(120);
 
     /// <summary>
-    /// What a connector showed long ago counts after so long without a newer word of it: a charger
-    /// that comes back may tell a whole day, and in any order.
+    /// How long the gateway waits for a newer connector status before it applies an old one. A
+    /// station that reconnects can send a whole day of statuses in any order.
     /// </summary>
     public static TimeSpan OldStatusWaits { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often each charger is looked after.</summary>
+    /// <summary>Interval at which each station's timers are checked.</summary>
     public static TimeSpan WatchInterval { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often the file with the chargers is looked at for changes.</summary>
+    /// <summary>Interval between checks for changes to the file that lists the stations.</summary>
     public static TimeSpan LookInterval { get; } = TimeSpan.FromSeconds(1);
 }

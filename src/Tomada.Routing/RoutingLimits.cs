@@ -1,167 +1,174 @@
 namespace Tomada.Routing;
 
 /// <summary>
-/// Every bound of this project. Data beyond a bound is refused with the field's name.
+/// Limits of road data and the trip planner. Input that exceeds a limit is rejected, and the error
+/// names the field.
 /// </summary>
 public static class RoutingLimits
 {
-    /// <summary>Most places of a road graph; a larger list is refused.</summary>
+    /// <summary>Maximum number of places in a road graph.</summary>
     public const int PlacesMax = 500_000;
 
-    /// <summary>Most roads of a road graph; a larger list is refused.</summary>
+    /// <summary>Maximum number of roads in a road graph.</summary>
     public const int RoadsMax = 1_500_000;
 
-    /// <summary>Most nodes of a graph file; a larger one is refused.</summary>
+    /// <summary>Maximum number of nodes in a graph file.</summary>
     public const int GraphNodesMax = 2_000_000;
 
-    /// <summary>Most edges of a graph file, one for each direction; more are refused.</summary>
+    /// <summary>Maximum number of edges in a graph file, counting each direction.</summary>
     public const int GraphEdgesMax = 5_000_000;
 
-    /// <summary>Longest sign or name of a road, in bytes of UTF-8; a longer one is refused.
-    /// </summary>
+    /// <summary>Maximum length of a road's number or name in UTF-8.</summary>
     public const int HighwayBytesMax = 40;
 
-    /// <summary>Longest road, in metres; a longer one is refused.</summary>
+    /// <summary>Maximum length of one road.</summary>
     public const int RoadLengthMaxM = 2_000_000;
 
-    /// <summary>Most metres that one road gains or loses, added up; more are refused.</summary>
+    /// <summary>Maximum total ascent or descent of one road.</summary>
     public const int RiseMaxM = 100_000;
 
-    /// <summary>Slowest typical speed of a road, in km/h.</summary>
+    /// <summary>Lowest typical speed of a road.</summary>
     public const int SpeedMinKmh = 5;
 
-    /// <summary>Fastest typical speed of a road, in km/h.</summary>
+    /// <summary>Highest typical speed of a road.</summary>
     public const int SpeedMaxKmh = 150;
 
-    /// <summary>Most sites the planner is given; a longer list is refused.</summary>
+    /// <summary>Maximum number of locations that the planner accepts.</summary>
     public const int SitesMax = 20_000;
 
-    /// <summary>Most EVSEs of a site; a longer list is refused.</summary>
+    /// <summary>Maximum number of EVSEs per location.</summary>
     public const int EvsesPerSiteMax = 200;
 
-    /// <summary>Most connectors of an EVSE; a longer list is refused.</summary>
+    /// <summary>Maximum number of connectors per EVSE.</summary>
     public const int ConnectorsPerEvseMax = 8;
 
-    /// <summary>Strongest connector, in W.</summary>
+    /// <summary>Maximum power of a connector.</summary>
     public const int PowerMaxW = 1_500_000;
 
-    /// <summary>Largest usable battery, in Wh.</summary>
+    /// <summary>Maximum usable battery capacity.</summary>
     public const int BatteryMaxWh = 1_000_000;
 
-    /// <summary>Most points of a DC curve; a longer list is refused.</summary>
+    /// <summary>Maximum number of points in a DC charging curve.</summary>
     public const int CurvePointsMax = 64;
 
     /// <summary>
-    /// Most labels of one search. At the bound the search for the fastest plan answers "too large",
-    /// the one for the cheapest answers with the fastest.
+    /// Partial plans (labels) in one search. At the limit, a search for the fastest plan fails as
+    /// too large, and a search for the cheapest returns the fastest.
     /// </summary>
     public const int LabelsMax = 200_000;
 
-    /// <summary>Most plans of one answer.</summary>
+    /// <summary>Maximum number of plans in one result.</summary>
     public const int PlansMax = 5;
 
-    /// <summary>Most alternatives for a lost stop; the soonest charged are kept.</summary>
+    /// <summary>
+    /// Maximum number of alternatives for a lost stop. Those that finish charging first are kept.
+    /// </summary>
     public const int AlternativesMax = 3;
 
     /// <summary>
-    /// Farthest alternative, in metres as the crow flies; a farther one is left out.
+    /// Maximum straight-line distance to an alternative for a lost stop. Farther ones are left out.
     /// </summary>
     public const int AlternativeDistanceMaxM = 60_000;
 
     /// <summary>
-    /// How fast a car gets to an alternative, in metres a second as the crow flies: about 50 km/h.
+    /// Straight-line speed assumed for the drive to an alternative, about 50 km/h.
     /// </summary>
     public const double AlternativeSpeedMps = 14;
 
-    /// <summary>Most stops of one plan: the legs that one trip may have.</summary>
+    /// <summary>Maximum number of stops in one plan, the same as the legs of one trip.</summary>
     public const int StopsMax = 16;
 
-    /// <summary>Longest wait for an alternative; one that is free later is left out.</summary>
+    /// <summary>Longest wait at an alternative. One that becomes free later is left out.</summary>
     public static TimeSpan AlternativeWaitMax { get; } = TimeSpan.FromHours(2);
 
-    /// <summary>Windows start and end on multiples of this, counted from 1970 in UTC.</summary>
+    /// <summary>
+    /// Planned windows start and end on multiples of this time, counted from 1970 in UTC.
+    /// </summary>
     public static TimeSpan Grid { get; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// At least so much of a window lies before charging starts: the car may be early.
+    /// Minimum part of a window before charging starts, in case the car is early.
     /// </summary>
     public static TimeSpan SlackBefore { get; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>
-    /// At least so much of a window lies after charging ends: the car may be late.
-    /// </summary>
+    /// <summary>Minimum part of a window after charging ends, in case the car is late.</summary>
     public static TimeSpan SlackAfter { get; } = TimeSpan.FromMinutes(20);
 
-    /// <summary>From arrival until power flows: parking, cable, identification.</summary>
+    /// <summary>
+    /// Time assumed from arrival until charging starts, for parking, plugging in and authorization.
+    /// </summary>
     public static TimeSpan PlugIn { get; } = TimeSpan.FromMinutes(3);
 
-    /// <summary>From the last watt until the car drives on.</summary>
+    /// <summary>Time assumed from the end of charging until departure.</summary>
     public static TimeSpan PlugOut { get; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Longest window; an EVSE that would need a longer one is not used.</summary>
+    /// <summary>Longest planned window. An EVSE that needs a longer one is not used.</summary>
     public static TimeSpan WindowMax { get; } = TimeSpan.FromHours(12);
 
-    /// <summary>
-    /// Battery kept above the reserve at the next arrival, in permille of the battery.
-    /// </summary>
+    /// <summary>Charge kept above the reserve on each arrival, as a share of the battery.</summary>
     public const int MarginPermille = 20;
 
     /// <summary>
-    /// Longest duration of a plan that is best in something else, in permille of the fastest one's.
+    /// Maximum duration of a plan that is optimized for something other than time, relative to the
+    /// fastest plan.
     /// </summary>
     public const int OtherDurationPermille = 1500;
 
-    /// <summary>How far alternatives may be from the best of their kind, in permille.</summary>
+    /// <summary>Optimality gap that is allowed in the search for alternative plans.</summary>
     public const int AlternativeGapPermille = 30;
 
-    /// <summary>Most places to pass on a journey; a longer list is refused.</summary>
+    /// <summary>Maximum number of waypoints in a journey.</summary>
     public const int ViasMax = 8;
 
-    /// <summary>Longest stay at a place on the way; a longer one is refused.</summary>
+    /// <summary>Longest stay at a waypoint.</summary>
     public static TimeSpan StayMax { get; } = TimeSpan.FromHours(48);
 
-    /// <summary>Longest drive without a stop; none that takes longer is planned.</summary>
+    /// <summary>Longest drive without a stop. A longer one is not planned.</summary>
     public static TimeSpan DriveMax { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>Most load beside the driver, in kg.</summary>
+    /// <summary>Maximum load in addition to the driver.</summary>
     public const int PayloadMaxKg = 5_000;
 
-    /// <summary>Coldest outside temperature, in degrees Celsius.</summary>
+    /// <summary>Lowest outside temperature.</summary>
     public const int TemperatureMinC = -40;
 
-    /// <summary>Hottest outside temperature, in degrees Celsius.</summary>
+    /// <summary>Highest outside temperature.</summary>
     public const int TemperatureMaxC = 55;
 
     /// <summary>
-    /// What a stop at a company that is not preferred must be worth, when some are.
+    /// Time penalty for a stop at a company that is not among the preferred ones.
     /// </summary>
     public static TimeSpan PreferenceWorth { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>What a stop at an EVSE of unknown state must be worth.</summary>
+    /// <summary>Time penalty for a stop at an EVSE whose availability is uncertain.</summary>
     public static TimeSpan DoubtWorth { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Parts that a leg table is made in at most; each needs memory for all nodes.
+    /// <summary>
+    /// Maximum number of parts in which a table of drives between stops is computed. Each part
+    /// needs memory for the whole graph.
     /// </summary>
     public const int LegPartsMax = 16;
 
-    /// <summary>Stops that are worth a part of their own.</summary>
+    /// <summary>Stops for which such a table gets one more part.</summary>
     public const int StopsPerPart = 50;
 
     /// <summary>
-    /// Most leg tables that are kept; beyond it the one that was not used for longest is dropped.
+    /// Tables of drives between stops in the cache. The least recently used is dropped.
     /// </summary>
     public const int LegTablesMax = 8;
 
     /// <summary>
-    /// Stops of the best plan that alternatives leave out, one each; later stops are not left out.
+    /// Stops of the best plan that are excluded, one at a time, to find alternative plans. Later
+    /// stops are not excluded.
     /// </summary>
     public const int LeftOutMax = 6;
 
-    /// <summary>Most other EVSEs that are named for a stop.</summary>
+    /// <summary>Maximum number of other EVSEs that are suggested for a stop.</summary>
     public const int OtherStopsMax = 3;
 
     /// <summary>
-    /// Arrivals within one such step are alike to a search that counts more than time.
+    /// Arrival times within one such interval count as equal in a search that optimizes more than
+    /// time.
     /// </summary>
     public static TimeSpan AlikeTimeStep { get; } = TimeSpan.FromMinutes(15);
 }

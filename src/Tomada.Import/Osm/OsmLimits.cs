@@ -1,23 +1,27 @@
 namespace Tomada.Import.Osm;
 
-/// <summary>Every bound of the import from OpenStreetMap; beyond one the file is refused.</summary>
+/// <summary>Limits of the road import from OpenStreetMap.</summary>
 internal static class OsmLimits
 {
-    /// <summary>Most nodes of a file: 16 bytes of memory each.</summary>
+    /// <summary>
+    /// Maximum number of nodes in a file. Each takes 16 bytes of memory. A larger file is rejected.
+    /// </summary>
     public const int NodesMax = 100_000_000;
 
-    /// <summary>Most ways that cars may use.</summary>
+    /// <summary>Maximum number of ways that are open to cars. A larger file is rejected.</summary>
     public const int WaysMax = 20_000_000;
 
-    /// <summary>Most turn restrictions; those beyond it are counted and not applied.</summary>
+    /// <summary>
+    /// Maximum number of turn restrictions. Further ones are counted but not applied.
+    /// </summary>
     public const int RestrictionsMax = 500_000;
 
-    /// <summary>Most ways that one restriction names on a side.</summary>
+    /// <summary>Ways on each side of a turn restriction. One with more is ignored.</summary>
     public const int RestrictionWaysMax = 16;
 
     /// <summary>
-    /// A longer stretch between two junctions gets a node on it, so that a site beside it has one
-    /// to stand at.
+    /// Maximum distance between two graph nodes. A longer road section gets extra nodes, so that
+    /// locations along it can be attached.
     /// </summary>
     public const double NodeSpacingMaxM = 2_000;
 }

@@ -94,7 +94,8 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// share.</param>
 /// <param name="State">Where it stands.</param>
 /// <param name="IssuedAt">Block time.</param>
-/// <param name="AcknowledgedAt">Block time of AcknowledgeCdr; silence counts from it.</param>
+/// <param name="AcknowledgedAt">Block time at which the eMSP acknowledged or first disputed the
+/// CDR. Before edition 3, the time to dispute started with the acknowledgment.</param>
 /// <param name="SettledIn">The period that netted it.</param>
 /// <param name="IdlePermille">Of a car that stayed after its window: the share of the price cap
 /// that this time could cost, by the rules of that day.</param>

@@ -1,12 +1,12 @@
 namespace Tomada.Ledger;
 
-/// <summary>The limits of clearing that apply from edition 3 on.</summary>
+/// <summary>Limits of clearing that apply from edition 3 on.</summary>
 public static class ClearingLimits
 {
     /// <summary>
-    /// Most that one company may owe another before reservations between them are rejected, and
-    /// most that it may hold at its own EVSEs, in minor units. A CDR costs at most eleven times
-    /// its price cap, so every amount stays within the range of money.
+    /// Maximum debt of one company to another, in minor units. Above it, reservations between them
+    /// are rejected. It also limits a company's holds at its own EVSEs. A CDR costs at most eleven
+    /// times its price cap, so no amount can overflow.
     /// </summary>
     public const long DebtMax = 1_000_000_000_000;
 
@@ -17,18 +17,21 @@ public static class ClearingLimits
     /// </summary>
     public const long TurnoverMax = 100_000_000_000_000_000;
 
-    /// <summary>Most penalties, credits and CDRs without a period that one block nets.</summary>
+    /// <summary>
+    /// Maximum number of penalties, credits and CDRs without a period that one block nets. Later
+    /// blocks continue.
+    /// </summary>
     public const int NettingStepMax = 250;
 
     /// <summary>
-    /// Most waiting records of each kind that one netting step reads. Records behind so many that
-    /// do not qualify wait for the next period.
+    /// Waiting records of each kind that one netting step reads. Records behind this many
+    /// ineligible ones wait for the next period.
     /// </summary>
     public const int NettingScanMax = 1_000;
 
     /// <summary>
-    /// Most sums by debtor, creditor and currency that a cut-off nets at once. CDRs that move no
-    /// money may use half of them. Other CDRs are netted in the steps after the cut-off.
+    /// Maximum number of sums (by debtor, creditor and currency) that are netted at a period's
+    /// cut-off. CDRs that move no money can use half of them. Other CDRs are netted in later steps.
     /// </summary>
     public const int DueSumsMax = 2_000;
 
@@ -38,21 +41,21 @@ public static class ClearingLimits
     /// </summary>
     public const int DueCurrenciesMax = 16;
 
-    /// <summary>Most CDRs without a deadline of their own that one block accepts.</summary>
+    /// <summary>Maximum number of CDRs without their own deadline that one block accepts.</summary>
     public const int UndatedStepMax = 64;
 
     /// <summary>
-    /// Where the rules set a payment time but no period length: most periods that can be closed
-    /// within <see cref="ManualClosingsMs"/>, or within the payment time if that is shorter.
+    /// Periods that can be closed within <see cref="ManualClosingsMs"/>, or within the payment time
+    /// if that is shorter. It applies when the rules set a payment time but no period length.
     /// </summary>
     public const int ManualClosingsMax = 10;
 
-    /// <summary>The time in which manual closings are counted, in ms: a day.</summary>
+    /// <summary>The interval in which manual closings of periods are counted.</summary>
     public const long ManualClosingsMs = 24L * 60 * 60 * 1_000;
 
     /// <summary>
-    /// Open disputes of one debtor with one creditor up to which a missing response credits the
-    /// charge. With more of them, the other members vote instead.
+    /// Open disputes of one debtor with one creditor up to which the CDR is credited if the
+    /// creditor does not respond. With more open disputes, the other members vote instead.
     /// </summary>
     public const int DisputesByDefaultMax = 20;
 }

@@ -4,37 +4,42 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// What the members agreed on and may change together. Durations are of the ledger clock.
+/// The network rules: settings that the members agreed on and can change by vote. Durations are in
+/// ledger time.
 /// </summary>
-/// <param name="Version">1 at genesis, then one more at each change.</param>
-/// <param name="ValidityMaxMs">How far ahead of block time validUntil may lie; default 10 min.
-/// Times the clock factor.</param>
-/// <param name="DecisionMaxMs">Longest time for owners to answer after inclusion; default 60
-/// s.</param>
-/// <param name="HorizonMs">How far ahead a window may end; default 30 days.</param>
-/// <param name="GridMs">Windows start and end on multiples of this; default 5 min.</param>
-/// <param name="LeadMs">How long before its window a station shows RESERVED; default 15
-/// min.</param>
-/// <param name="SessionGraceMs">How long after its window a session may still reach the ledger;
-/// default 24 h.</param>
-/// <param name="AcceptanceMs">Silence after AcknowledgeCdr that accepts a CDR; default 3
-/// days.</param>
-/// <param name="CreditLimit">What one company may owe, holds included, in minor units of any
-/// currency.</param>
-/// <param name="ClockFactor">Speed of the ledger clock; 1 unless genesis says simulated; 1 to
-/// 7,200.</param>
-/// <param name="BreakPenaltyPermille">What an owner owes the home company for a confirmed leg that
-/// it breaks, in thousandths of the leg's price; 1 to 1,000, default 200; absent: nothing.
-/// </param>
-/// <param name="IdleCapPermille">What the time of a car that stays after its window may cost beside
-/// the leg's price cap, in thousandths of that cap; 1 to 10,000, default 1,000; absent: nothing.
-/// </param>
-/// <param name="Edition">Number of the <see cref="Ledger.Edition"/> that blocks follow from the
-/// next one on; absent: 1. In a vote, absent: as it is.</param>
-/// <param name="PeriodMs">Length of settlement periods, which then end by themselves; 1 min to 366
-/// days; absent: somebody closes them.</param>
-/// <param name="PaymentMs">How long after its period's end a payment may take until it is
-/// confirmed; 1 min to 90 days; absent: as long as it likes.</param>
+/// <param name="Version">The version of the rules. It is 1 when the network is created, and each
+/// change adds 1.</param>
+/// <param name="ValidityMaxMs">How far ahead of block time a transaction's validUntil can be. It is
+/// multiplied by the clock factor, so it is effectively real time.</param>
+/// <param name="DecisionMaxMs">The longest time that a trip can give CPOs to accept its legs,
+/// counted from the block that includes the trip.</param>
+/// <param name="HorizonMs">How far in the future a reservation window can end.</param>
+/// <param name="GridMs">Reservation windows start and end on multiples of this time.</param>
+/// <param name="LeadMs">The lead time: how long before a reservation window the EVSE shows
+/// RESERVED. A cancellation within the lead time is late.</param>
+/// <param name="SessionGraceMs">How long after its reservation window a charging session can still
+/// reach the ledger.</param>
+/// <param name="AcceptanceMs">The time that an eMSP has to dispute a CDR before the CDR is accepted
+/// automatically. From edition 3 on, it starts when the CDR is issued. In earlier editions, it
+/// starts when the eMSP acknowledges the CDR. It is also the time to respond to a dispute and to
+/// vote on one.</param>
+/// <param name="CreditLimit">The most that one company can owe all other members together,
+/// including open reservations, in minor units of each currency. It applies where the creditor has
+/// not set its own limit.</param>
+/// <param name="ClockFactor">The speed of the ledger clock relative to real time. Only a simulated
+/// network can use a value other than 1.</param>
+/// <param name="BreakPenaltyPermille">The penalty that a CPO owes the eMSP when it fails to honor a
+/// confirmed reservation, as a share of the leg's price (thousandths in JSON). If absent, there is
+/// no penalty.</param>
+/// <param name="IdleCapPermille">The most that staying after the reservation window can cost on top
+/// of the leg's price cap, as a share of that cap (thousandths in JSON). If absent, that time is
+/// free.</param>
+/// <param name="Edition">The edition (version of the ledger rules) that applies from the next block
+/// on. If absent, it is 1. A vote that omits it keeps the current edition.</param>
+/// <param name="PeriodMs">The length of a settlement period, after which it closes automatically.
+/// If absent, a member must close each period.</param>
+/// <param name="PaymentMs">The time from the end of a period until its payments must be confirmed.
+/// After that, an unreported payment is overdue. If absent, the ledger sets no deadline.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -52,7 +57,7 @@ public sealed record Rules(
     long? PeriodMs = null,
     long? PaymentMs = null)
 {
-    /// <summary>The most that <see cref="DecisionMaxMs"/> may be: an hour.</summary>
+    /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
 
     /// <summary>The longest reservation window, extensions included.</summary>
@@ -80,7 +85,7 @@ public sealed record Rules(
         .OptionalValue(14, "periodMs", x => x.PeriodMs, Codecs.Long(MinuteMs, 366 * DayMs))
         .OptionalValue(15, "paymentMs", x => x.PaymentMs, Codecs.Long(MinuteMs, 90 * DayMs));
 
-    /// <summary>What a new network is founded with, unless its founders say otherwise.</summary>
+    /// <summary>The rules of a new network.</summary>
     public static Rules Default { get; } = new(
         Version: 1,
         ValidityMaxMs: 10 * MinuteMs,
@@ -98,8 +103,8 @@ public sealed record Rules(
 }
 
 /// <summary>
-/// One member's voice for new rules. They take effect in the block in which a quorum of members
-/// has asked for the same content with Version = the current one + 1.
+/// One member's vote for new rules. They take effect in the block in which a quorum of members
+/// has voted for the same rules with the next version number.
 /// </summary>
 public sealed record SetRules(Rules Rules) : Body
 {

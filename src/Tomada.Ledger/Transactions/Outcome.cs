@@ -2,55 +2,81 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>How a transaction in a block ended. Numbers are never reused.</summary>
+/// <summary>The result of a transaction in a block. Numbers are never reused.</summary>
 public enum OutcomeCode
 {
-    /// <summary>The rules accepted it; its effects stand beside it.</summary>
+    /// <summary>The transaction succeeded, and its effects are recorded with it.</summary>
     Applied = 0,
 
-    /// <summary>The company may not do this: not its own EVSE, leg, CDR or payment.</summary>
+    /// <summary>
+    /// The company is not allowed to do this, for example because the EVSE, leg, CDR or payment
+    /// belongs to another company. Submit it from the company that is responsible.
+    /// </summary>
     NotAllowed = 1,
 
-    /// <summary>It names something that does not exist.</summary>
+    /// <summary>
+    /// The transaction refers to something that is not on the ledger. Check the ID.
+    /// </summary>
     NotFound = 2,
 
-    /// <summary>It would create something that exists with other content.</summary>
+    /// <summary>The ID is already in use with different content. Use a new ID.</summary>
     AlreadyExists = 3,
 
-    /// <summary>What it names is not in a state that allows this.</summary>
+    /// <summary>
+    /// The record's current state does not allow this step. Check its state before you retry.
+    /// </summary>
     WrongState = 4,
 
-    /// <summary>A value lies outside what the network rules allow.</summary>
+    /// <summary>
+    /// A value is outside what the network rules or the ledger's limits allow. Correct the value
+    /// that the reason names.
+    /// </summary>
     OutOfRules = 5,
 
-    /// <summary>The window of an EVSE is taken.</summary>
+    /// <summary>
+    /// The EVSE is already reserved during this window. Choose another time or EVSE.
+    /// </summary>
     WindowTaken = 6,
 
-    /// <summary>The EVSE is not offered: unavailable, or its offer has lapsed.</summary>
+    /// <summary>
+    /// The EVSE is unavailable, or its published availability has expired. Choose another EVSE.
+    /// </summary>
     NotAvailable = 7,
 
-    /// <summary>The pinned tariff is not the EVSE's tariff.</summary>
+    /// <summary>
+    /// The tariff in the request is not the EVSE's current tariff. Plan the trip again to get the
+    /// current price.
+    /// </summary>
     TariffChanged = 8,
 
-    /// <summary>The home company's credit limit does not cover the holds.</summary>
+    /// <summary>
+    /// The reservation would exceed a limit, such as the eMSP's credit limit. Settle open payments,
+    /// or ask the creditor to raise the limit.
+    /// </summary>
     LimitExceeded = 9,
 
-    /// <summary>The leg's secret does not match its hash.</summary>
+    /// <summary>The secret does not match the reservation. Use the plug code of this leg.</summary>
     WrongSecret = 10,
 
-    /// <summary>The station's signature does not verify.</summary>
+    /// <summary>
+    /// The station's signature is invalid. Check that the station signs with the key that is
+    /// published for its EVSE.
+    /// </summary>
     WrongStationSignature = 11,
 
-    /// <summary>A meter ran backwards, or times do not ascend.</summary>
+    /// <summary>
+    /// A meter reading or a time is lower than the one before it. Check the station's meter and
+    /// clock.
+    /// </summary>
     NotMonotonic = 12,
 }
 
 /// <summary>
-/// How a transaction in a block ended, with what a person needs to understand it.
+/// The result of a transaction in a block, with the reason if it was rejected.
 /// </summary>
-/// <param name="Code">The rule's answer.</param>
-/// <param name="Text">Of a refusal in edition 1: what and where, in English, as "leg 3: …".</param>
-/// <param name="Reason">Of a refusal in later editions: the same for programs.</param>
+/// <param name="Code">The result.</param>
+/// <param name="Text">The reason for a rejection in edition 1, as English text.</param>
+/// <param name="Reason">The reason in later editions, as a code with values.</param>
 public sealed record Outcome(OutcomeCode Code, string? Text, Reason? Reason)
 {
     public static Codec<Outcome> Codec { get; } = RecordCodec<Outcome>.Part()

@@ -2,118 +2,126 @@ using Tomada.Ledger;
 
 namespace Tomada.Node.Common;
 
-/// <summary>Every bound of the node's own parts, and what happens there.</summary>
+/// <summary>Limits of a node's configuration, database, startup and pruning.</summary>
 public static class NodeLimits
 {
-    /// <summary>Largest configuration file, in bytes; a larger one is refused.</summary>
+    /// <summary>Maximum size of tomada.json. A larger file is rejected.</summary>
     public const int ConfigBytesMax = 65_536;
 
-    /// <summary>Most founders a configuration may ask for; the ledger's format bounds it.</summary>
+    /// <summary>Maximum number of founders in the configuration.</summary>
     public const int FoundersMax = LedgerLimits.MembersMax;
 
     /// <summary>
-    /// Most imported public keys that are kept ready; when full the cache starts again from empty,
-    /// which costs one import (about 20 µs) for each key in use.
+    /// Public keys in the cache. A full cache is cleared, which costs about 20 µs for each key in
+    /// use.
     /// </summary>
     public const int ImportedKeysMax = 4_096;
 
     /// <summary>
-    /// Most rows one read returns; a caller that wants more asks again from where it stopped.
+    /// Maximum number of rows that one database read returns. The caller continues with another
+    /// read.
     /// </summary>
     public const int ReadRowsMax = 1_024;
 
     /// <summary>
-    /// Largest store whose pages are checked at every start (it reads the whole file, about a
-    /// second for a gibibyte); a larger one is checked when its last process was killed.
+    /// Largest database that gets an integrity check at every start, which takes about 1 s per GiB.
+    /// A larger one is checked only after an unclean shutdown.
     /// </summary>
     public const long CheckedStoreBytesMax = 1L << 30;
 
     /// <summary>
-    /// Malformed stores that are set aside; with one more the node does not start, for the disk
-    /// fails.
+    /// Corrupt databases that the node moves aside. After one more, it does not start, because the
+    /// disk is probably failing.
     /// </summary>
     public const int SetAsideMax = 8;
 
-    /// <summary>Snapshots of the state that are kept; older ones are removed.</summary>
+    /// <summary>State snapshots that are kept. Older ones are deleted.</summary>
     public const int SnapshotsKept = 2;
 
     /// <summary>
-    /// Fewest log entries between two snapshots. A larger state waits for as many entries as it
-    /// has rows, so that snapshots cost each entry about one row, however large the state grows.
+    /// Minimum number of log entries between two snapshots. A larger state waits for one entry per
+    /// state record, so the cost per entry stays constant.
     /// </summary>
     public const long SnapshotEntriesMin = 10_000;
 
-    /// <summary>Peers' requests for older blocks that wait; a further one is dropped.</summary>
+    /// <summary>
+    /// Queued requests from peers for older blocks. A further request is dropped.
+    /// </summary>
     public const int ChainRequestsMax = 64;
 
     /// <summary>
-    /// Of them, one peer's: one for the rest above its tip and one for a hole below; a further one
-    /// is dropped.
+    /// Queued requests for older blocks from one peer: one to catch up and one to fill a gap. A
+    /// further request is dropped.
     /// </summary>
     public const int ChainRequestsPerPeerMax = 2;
 
     /// <summary>
-    /// Answers with older blocks that wait to be checked; a further one is dropped and asked again.
+    /// Responses with older blocks that wait to be verified. A further one is dropped and requested
+    /// again.
     /// </summary>
     public const int ChainAnswersMax = 4;
 
-    /// <summary>How long a peer may take to send older blocks; then another one is asked.</summary>
+    /// <summary>Timeout for a peer to send older blocks. The node then asks another peer.</summary>
     public static readonly TimeSpan ChainAnswerTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Age of a network from which on a starting node asks for a snapshot; a younger one has no
-    /// history that is worth it.
+    /// Minimum age of a network before a starting node requests a snapshot. A younger network has
+    /// too few blocks to need one.
     /// </summary>
     public static readonly TimeSpan SyncNetworkAgeMin = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// How long a node that opened anew for a snapshot does not do so again; meanwhile it executes
-    /// blocks.
+    /// Minimum interval between two restarts of a node's services to load a snapshot. In between,
+    /// the node catches up by executing blocks.
     /// </summary>
     public static readonly TimeSpan OpenAnewPeriod = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// How long a starting node waits for a first peer before it goes on with what it has.
+    /// How long a starting node waits for its first peer before it continues with its local data.
     /// </summary>
     public static readonly TimeSpan SyncPeersWait = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How long a starting node looks for a snapshot in all, whoever else comes with one; then it
-    /// executes the chain. A snapshot that is on its way keeps its own time.
+    /// Total time that a starting node looks for a snapshot before it executes the blocks instead.
+    /// A download in progress keeps its own timeout.
     /// </summary>
     public static readonly TimeSpan SyncTimeMax = TimeSpan.FromMinutes(20);
 
     /// <summary>
-    /// Messages of peers that are kept until a starting node takes part; the oldest goes first.
+    /// Peer messages that are buffered while a node starts. The oldest is dropped.
     /// </summary>
     public const int KeptMessagesMax = 256;
 
-    /// <summary>How long a peer may take for an answer about a snapshot.</summary>
+    /// <summary>Timeout for a peer's response to a snapshot request.</summary>
     public static readonly TimeSpan SyncAnswerTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often progress is logged.</summary>
+    /// <summary>
+    /// Interval between progress lines in the log while a snapshot is downloaded.
+    /// </summary>
     public static readonly TimeSpan SyncSayPeriod = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Fewest days that blocks are kept: proofs of states, heard votes and peers that were away
-    /// need the newest. Less is refused in the configuration.
+    /// Shortest allowed value of keepBlocksFor. State proofs, stored votes and peers that were
+    /// offline need the recent blocks.
     /// </summary>
     public const int KeepBlocksDaysMin = 7;
 
-    /// <summary>Blocks that are removed by one write; the next follows after a rest.</summary>
+    /// <summary>Blocks that are pruned in one write. A pause follows each write.</summary>
     public const int OldBlocksMax = 16;
 
-    /// <summary>How much longer than a write takes the rest after it is.</summary>
+    /// <summary>
+    /// Length of the pause after a pruning write, as a multiple of the time that the write took.
+    /// </summary>
     public const int OldBlocksRest = 10;
 
-    /// <summary>How often it is looked for blocks that are not kept any more.</summary>
+    /// <summary>Interval between checks for blocks to prune.</summary>
     public static readonly TimeSpan OldBlocksPeriod = TimeSpan.FromMinutes(1);
 
-    /// <summary>How often the store is looked at for damaged and missing blocks.</summary>
+    /// <summary>Interval between checks for damaged and missing blocks.</summary>
     public static readonly TimeSpan RepairPeriod = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Most reading connections kept open; further ones are closed after their query.
+    /// Idle read connections to the database. Further ones are closed after their query.
     /// </summary>
     public const int IdleReadersMax = 8;
 }

@@ -2,219 +2,225 @@ using Tomada.Node.Common;
 
 namespace Tomada.Node.Peers;
 
-/// <summary>Bounds between companies' nodes, and what happens there.</summary>
+/// <summary>Limits of discovery and of the connections between nodes.</summary>
 public static class PeerLimits
 {
     /// <summary>
-    /// Largest frame, in bytes. A larger one is not sent; a received one ends its stream.
+    /// Maximum size of a frame. A larger frame is not sent, and receiving one closes the stream.
     /// </summary>
     public const int FrameBytesMax = 8 * 1024 * 1024;
 
     /// <summary>
-    /// Largest founding frame, in bytes: a genesis of the most founders fits several times. A
-    /// larger one ends its stream.
+    /// Maximum size of a frame while a network is created, several times the largest genesis. A
+    /// larger one closes the stream.
     /// </summary>
     public const int FoundingBytesMax = 256 * 1024;
 
     /// <summary>
-    /// Most bytes of small frames that are written together when several wait; a larger batch that
-    /// is received ends its stream.
+    /// Maximum size of a batch of small frames. Receiving a larger batch closes the stream.
     /// </summary>
     public const int BatchBytesMax = 64 * 1024;
 
-    /// <summary>What the message around a frame adds to it at most, in bytes.</summary>
+    /// <summary>Maximum overhead of the message that wraps a frame.</summary>
     public const int EnvelopeBytesMax = 64;
 
-    /// <summary>Largest frame of a handshake, in bytes; a larger one ends the stream.</summary>
+    /// <summary>Maximum size of a handshake frame. A larger one closes the stream.</summary>
     public const int HandshakeBytesMax = 4_096;
 
-    /// <summary>How long a handshake may take; then the stream ends.</summary>
+    /// <summary>Timeout for a handshake, after which the stream is closed.</summary>
     public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Largest announcement, in bytes, so that no network splits it; a larger one is refused.
+    /// Maximum size of a multicast announcement, small enough to avoid fragmentation. A larger one
+    /// is rejected.
     /// </summary>
     public const int DatagramBytesMax = 1_200;
 
-    /// <summary>Most datagrams looked at in a second; further ones are dropped unread.</summary>
+    /// <summary>Datagrams processed per second. Further ones are dropped unread.</summary>
     public const int DatagramsPerSecondMax = 500;
 
     /// <summary>
-    /// Most frames that wait for one peer; then the oldest is dropped, for consensus sends again.
+    /// Frames queued for one peer. The oldest is dropped, because consensus resends its messages.
     /// </summary>
     public const int SendFramesMax = 4_096;
 
-    /// <summary>Most bytes that wait for one peer; then the oldest frames are dropped.</summary>
+    /// <summary>Total size of the frames queued for one peer. The oldest are dropped.</summary>
     public const long SendBytesMax = 4L * FrameBytesMax;
 
     /// <summary>
-    /// Frames a second from one peer on average, and at once; a faster one is read no faster: its
-    /// frames wait on its own side, and its send queue drops the oldest.
+    /// Frames per second from one peer, as average and as burst. A faster peer is throttled, and
+    /// its own send queue drops the oldest frames.
     /// </summary>
     public const int FramesPerSecondMax = 20_000;
 
-    /// <summary>Bytes a second from one peer on average, and at once; as above.</summary>
+    /// <summary>
+    /// Data per second from one peer, as average and as burst. A faster peer is throttled.
+    /// </summary>
     public const int BytesPerSecondMax = 64 * 1024 * 1024;
 
     /// <summary>
-    /// Most frames of one peer that wait for this node's loop; then that peer's stream alone is not
-    /// read until there is room.
+    /// Frames from one peer that wait to be processed. At the limit, the node stops reading from
+    /// that peer only.
     /// </summary>
     public const int IncomingFramesMax = 1_024;
 
     /// <summary>
-    /// Most bytes of one peer that wait for this node's loop, the first frame not counted; as
-    /// above.
+    /// Total size of the frames from one peer that wait to be processed, excluding the first. At
+    /// the limit, the node stops reading from that peer only.
     /// </summary>
     public const long IncomingBytesMax = 2L * FrameBytesMax;
 
     /// <summary>
-    /// Founding frames a second from one peer on average; further ones are dropped, for candidates
-    /// send again.
+    /// Average frames per second from one peer while a network is created. Further ones are
+    /// dropped, and the peer resends them.
     /// </summary>
     public const int FoundingPerSecondMax = 100;
 
-    /// <summary>Founding frames from one peer at once; as above.</summary>
+    /// <summary>
+    /// Frames in a burst from one peer while a network is created. Further ones are dropped.
+    /// </summary>
     public const int FoundingBurstMax = 500;
 
     /// <summary>
-    /// Most founding frames that wait; further ones are dropped, for candidates send again.
+    /// Frames that wait to be processed while a network is created. Further ones are dropped, and
+    /// the peers resend them.
     /// </summary>
     public const int FoundingIncomingMax = 1_024;
 
     /// <summary>
-    /// Most companies whose endpoints are known; then a stranger's announcement is refused, and a
-    /// member takes the place of the stranger that was heard longest ago.
+    /// Companies whose addresses are remembered. At the limit, an announcement from a non-member is
+    /// rejected, and a member replaces the least recently seen non-member.
     /// </summary>
     public const int KnownPeersMax = 400;
 
     /// <summary>
-    /// Of them, most that are no members and came from one address; further ones are refused. As
-    /// many as may found a network, for they may share a machine.
+    /// Non-members remembered from one source address. Further ones are rejected. It equals the
+    /// maximum number of founders, which can share a machine.
     /// </summary>
     public const int KnownPerSourceMax = NodeLimits.FoundersMax;
 
-    /// <summary>Changes of one company's endpoint at once; further ones are refused.</summary>
+    /// <summary>Address changes of one company in a burst. Further ones are rejected.</summary>
     public const int MovesMax = 5;
 
-    /// <summary>In this time a company's endpoint may change once more.</summary>
+    /// <summary>Time after which a company can change its address once more.</summary>
     public static readonly TimeSpan MovePeriod = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Announcements a second that one link may pass on, on average; further ones are dropped.
+    /// Average announcements per second that one connection can forward. Further ones are dropped.
     /// </summary>
     public const int PassedOnPerSecondMax = 10;
 
     /// <summary>
-    /// Announcements that one link may pass on at once, as it does when it begins.
+    /// Announcements that one connection can forward in a burst, as it does when it opens.
     /// </summary>
     public const int PassedOnBurstMax = KnownPeersMax + 100;
 
     /// <summary>
-    /// Blocks, parts of snapshots and heights a second that one link may bring while the ledger
-    /// does not know its company; further ones are dropped. Answers come one at a time.
+    /// Messages per second with blocks, snapshot parts or heights from a company that is not on
+    /// this node's ledger. Further ones are dropped.
     /// </summary>
     public const int ChainPerSecondMax = 20;
 
-    /// <summary>Most addresses of one name that are tried.</summary>
+    /// <summary>IP addresses that are tried for one DNS name.</summary>
     public const int AddressesPerNameMax = 4;
 
-    /// <summary>How long a name may take to resolve; then it is tried again later.</summary>
+    /// <summary>Timeout for a DNS lookup. The lookup is retried later.</summary>
     public static readonly TimeSpan ResolveTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often a name that means this node itself is looked at again.</summary>
+    /// <summary>Interval between lookups of a name that resolves to this node.</summary>
     public static readonly TimeSpan ResolvePeriod = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// Most connections at once, handshakes in progress included; further ones are closed.
+    /// Concurrent connections, including handshakes in progress. Further ones are closed.
     /// </summary>
     public const int ConnectionsMax = 512;
 
     /// <summary>
-    /// Of them, most of companies that the ledger does not know; further ones are refused. More
-    /// than the founders of any network.
+    /// Connections from companies that are not on the ledger. Further ones are rejected. It exceeds
+    /// the maximum number of founders.
     /// </summary>
     public const int StrangersMax = 128;
 
     /// <summary>
-    /// Of them, most that have not shown who they are; further ones are closed, unless they come
-    /// from where a member was last heard: strangers never take the places of members.
+    /// Unauthenticated connections. Further ones are closed, unless they come from a member's last
+    /// known address, so that outsiders cannot lock members out.
     /// </summary>
     public const int UnprovenMax = 256;
 
     /// <summary>
-    /// Most connections of one address, or one IPv6 network of 64 bits, that have not
-    /// shown who they are; further ones are closed. Founders of one machine share an address.
+    /// Unauthenticated connections from one IPv4 address or IPv6 /64 network. Further ones are
+    /// closed. Founders on one machine share an address.
     /// </summary>
     public const int UnprovenPerAddressMax = 16;
 
-    /// <summary>
-    /// Refusals that are logged at once, and again after each <see cref="RefusalLogPeriod"/>; the
-    /// others are only counted.
-    /// </summary>
+    /// <summary>Rejections that are logged in a burst. Further ones are only counted.</summary>
     public const int RefusalLogsMax = 20;
 
-    /// <summary>In this time one more refusal may be logged.</summary>
+    /// <summary>Time after which one more rejection can be logged.</summary>
     public static readonly TimeSpan RefusalLogPeriod = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Streams of one connection; a peer needs one, and each can hold a frame in memory before
-    /// anybody has shown who they are. Further ones are refused.
+    /// Streams per connection. Further ones are rejected, because each can hold a frame in memory
+    /// before authentication.
     /// </summary>
     public const int StreamsPerConnectionMax = 1;
 
     /// <summary>
-    /// Wait before the first new attempt to connect; doubled each time, and drawn from half to all.
+    /// Initial delay before reconnecting. It doubles after each failure, and the actual wait is a
+    /// random 50% to 100% of it.
     /// </summary>
     public static readonly TimeSpan BackoffMin = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// Longest wait between attempts to connect, and how long the higher id of a pair waits for the
-    /// lower one to connect before it does so itself.
+    /// Longest delay before reconnecting. The node with the higher company ID also waits this long
+    /// for the other node to connect first.
     /// </summary>
     public static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(2);
 
-    /// <summary>Time between announcements at first.</summary>
+    /// <summary>Interval between the first announcements after a start.</summary>
     public static readonly TimeSpan AnnounceFast = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How many announcements are fast.</summary>
+    /// <summary>
+    /// Number of announcements that are sent at the <see cref="AnnounceFast"/> interval.
+    /// </summary>
     public const int AnnounceFastCount = 40;
 
-    /// <summary>Time between announcements later.</summary>
+    /// <summary>Interval between later announcements.</summary>
     public static readonly TimeSpan AnnounceSlow = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How often a side that has nothing to say says that it is there, and how often each side
-    /// looks whether the other still does.
+    /// Interval at which an idle connection sends a heartbeat and checks for the peer's.
     /// </summary>
     public static readonly TimeSpan AlivePeriod = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Silence after which a link counts as dead, at the second look in a row: 3 s and at most two
-    /// more. A cable that is cut one way is found as fast as one that is cut both ways.
+    /// Time without data after which a connection is dead, if two consecutive checks confirm it.
+    /// The checks add up to 2 s. A one-way failure is detected just as fast.
     /// </summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(3);
 
-    /// <summary>Who was not found so long after the start does not answer.</summary>
+    /// <summary>
+    /// Time after a start until a member that has not been found is reported as not responding.
+    /// </summary>
     public static readonly TimeSpan FindWithin = TimeSpan.FromSeconds(8);
 
     /// <summary>
-    /// Announcements of other networks that are looked at for who sent them; further ones are not.
+    /// Announcements of other networks that are inspected per second to identify the sender.
+    /// Further ones are ignored.
     /// </summary>
     public const int OthersPerSecondMax = 10;
 
     /// <summary>
-    /// How much a clock may seem to move because some words come faster than others; what changes
-    /// by less is told as it was.
+    /// Change in a peer's measured clock offset that is ignored as network jitter.
     /// </summary>
     public static readonly TimeSpan ClockWobble = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long it counts what somebody's announcement said of him.</summary>
+    /// <summary>How long the information in a peer's announcement stays valid.</summary>
     public static readonly TimeSpan HeardFor = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// How long a dead link's stream may take to end by itself; then its connection is cut. What
-    /// was written into a cable that is cut may otherwise hold it for a quarter of an hour.
+    /// How long a dead connection gets to close normally before it is aborted. Unacknowledged data
+    /// could otherwise keep it open for 15 minutes.
     /// </summary>
     public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 }

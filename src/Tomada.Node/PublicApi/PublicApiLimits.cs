@@ -1,156 +1,166 @@
 namespace Tomada.Node.PublicApi;
 
-/// <summary>Every bound of the public API, and what happens there.</summary>
+/// <summary>Limits of the public HTTP API.</summary>
 public static class PublicApiLimits
 {
-    /// <summary>How old what stations show may be when strangers ask, in wall time.</summary>
+    /// <summary>How long the live status of stations is cached for public requests.</summary>
     public static TimeSpan StationsSeenFor { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Most items of one page; a larger limit is refused with 400.</summary>
+    /// <summary>Maximum number of items per page. A larger limit gets status 400.</summary>
     public const int PageMax = 100;
 
-    /// <summary>Items of a page when none is asked for.</summary>
+    /// <summary>Items per page if the request has no limit.</summary>
     public const int PageDefault = 50;
 
     /// <summary>
-    /// Log entries whose marks one page of transactions looks at; then the page ends, perhaps
-    /// empty, with a cursor to go on from.
+    /// Index entries that are scanned for one page of transactions. The page then ends with a
+    /// cursor, even if it is empty.
     /// </summary>
     public const int ScanMarksMax = 1_048_576;
 
     /// <summary>
-    /// Log entries that one page reads; as above. More than match are read only while the index of
-    /// the history does not have them yet.
+    /// Log entries that are read for one page. The page then ends with a cursor. Entries that do
+    /// not match are read only while the history index is incomplete.
     /// </summary>
     public const int ScanEntriesMax = 5_000;
 
-    /// <summary>
-    /// Summaries of blocks kept in memory; when full the memory starts again from empty.
-    /// </summary>
+    /// <summary>Block summaries in the cache. A full cache is cleared.</summary>
     public const int SummariesMax = 4_096;
 
     /// <summary>
-    /// Other companies' pages that readers of this one may read too. With the longest names they
-    /// make a header of 3.5 KB: many web proxies take no more than 4.
+    /// Other companies' web addresses that this node's web apps can connect to. The longest names
+    /// make a 3.5 KB header, and many reverse proxies allow only 4 KB.
     /// </summary>
     public const int OtherPagesMax = 32;
 
-    /// <summary>Open event streams; a further one is answered with 503.</summary>
+    /// <summary>Open event streams. A further one gets status 503.</summary>
     public const int StreamsMax = 1_024;
 
-    /// <summary>Those of one address; a further one is answered with 503.</summary>
+    /// <summary>Open event streams per client address. A further one gets status 503.</summary>
     public const int StreamsPerAddressMax = 128;
 
-    /// <summary>Exports at the same time; a further one is answered with 503.</summary>
+    /// <summary>Concurrent exports. A further one gets status 503.</summary>
     public const int ExportsMax = 4;
 
-    /// <summary>Those of one address; a further one is answered with 503.</summary>
+    /// <summary>Concurrent exports per client address. A further one gets status 503.</summary>
     public const int ExportsPerAddressMax = 2;
 
-    /// <summary>
-    /// Pages of narrowed lists read at the same time; a further one is answered with 503.
-    /// </summary>
+    /// <summary>Concurrent requests for filtered lists. A further one gets status 503.</summary>
     public const int NarrowedMax = 64;
 
-    /// <summary>Those of one address; a further one is answered with 503.</summary>
+    /// <summary>
+    /// Concurrent requests for filtered lists per client address. A further one gets status 503.
+    /// </summary>
     public const int NarrowedPerAddressMax = 8;
 
-    /// <summary>Bytes of an export that are gathered before they are sent.</summary>
+    /// <summary>Export data that is buffered before it is sent.</summary>
     public const int ExportFlushBytes = 64 * 1_024;
 
     /// <summary>
-    /// Characters of rows that are gathered before they are packed as a group of Parquet: readers
-    /// want large groups, and each of <see cref="ExportsMax"/> holds one.
+    /// Characters that are buffered for one Parquet row group. Readers prefer large groups, and
+    /// each running export holds one in memory.
     /// </summary>
     public const int ExportGroupChars = 4 * 1_024 * 1_024;
 
-    /// <summary>Longest wait for a transaction, in s; a longer one is refused with 400.</summary>
+    /// <summary>
+    /// Longest wait for a transaction that a request can ask for. A longer one gets status 400.
+    /// </summary>
     public const int WaitSecondsMax = 10;
 
     /// <summary>
-    /// Longest wait until the history reaches the newest block, in wall time; then 503.
+    /// How long a request waits for the history index to reach the newest block. It then gets
+    /// status 503.
     /// </summary>
     public static readonly TimeSpan HistoryWait = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Longest wait until the newest state can be proven, in wall time; then 503, or an older one
-    /// when no height was asked for.
+    /// How long a request waits for a proof of the newest state. It then gets status 503, or an
+    /// older state if it named no height.
     /// </summary>
     public static readonly TimeSpan StateWait = TimeSpan.FromSeconds(2);
 
-    /// <summary>What clients are told to wait before they ask again, in s.</summary>
+    /// <summary>The Retry-After header of a response with status 429 or 503.</summary>
     public const int RetryAfterSeconds = 1;
 
-    /// <summary>Longest request line, in bytes; a longer one is answered with 414.</summary>
+    /// <summary>Maximum size of a request line. A longer one gets status 414.</summary>
     public const int RequestLineBytesMax = 4_096;
 
-    /// <summary>
-    /// Largest headers of a request, in bytes; larger ones are answered with 431.
-    /// </summary>
+    /// <summary>Maximum total size of the request headers. Larger headers get status 431.</summary>
     public const int HeaderBytesMax = 16_384;
 
-    /// <summary>Largest body: reads have none; any is answered with 413.</summary>
+    /// <summary>
+    /// Maximum size of the body of a read request. A request with a body gets status 413.
+    /// </summary>
     public const int BodyBytesMax = 0;
 
-    /// <summary>Days of statistics in one answer: a year and a month to compare with.</summary>
+    /// <summary>
+    /// Maximum range of daily statistics in one response, enough for a year and a month.
+    /// </summary>
     public const int DaysMax = 400;
 
-    /// <summary>Of them, how many when a request does not say.</summary>
+    /// <summary>Range of daily statistics if the request names none.</summary>
     public const int DaysDefault = 30;
 
     /// <summary>
-    /// Bytes of answers that are kept for who asks the same before the next block; further ones
-    /// are made each time.
+    /// Size of the response cache, which lasts until the next block. Further responses are not
+    /// cached.
     /// </summary>
     public const long AnswersKeptBytesMax = 16L * 1024 * 1024;
 
-    /// <summary>Open connections; further ones are closed at once.</summary>
+    /// <summary>Open connections. Further ones are closed immediately.</summary>
     public const int ConnectionsMax = 2_048;
 
-    /// <summary>Those of one address; further ones are closed at once.</summary>
+    /// <summary>Open connections per client address. Further ones are closed immediately.</summary>
     public const int ConnectionsPerAddressMax = 256;
 
-    /// <summary>Requests of one address in a row, before the rate counts.</summary>
+    /// <summary>Requests that one client address can send in a burst.</summary>
     public const int RateBurst = 400;
 
-    /// <summary>Requests of one address in a second; further ones are answered with 429.</summary>
+    /// <summary>
+    /// Average requests per second from one client address. Further ones get status 429.
+    /// </summary>
     public const int RatePerSecond = 100;
 
     /// <summary>
-    /// Requests that pass when a decision begins; further ones wait until <see cref="GiveWay"/> is
-    /// over.
+    /// Requests that are served while a block is being decided. Further ones wait for up to
+    /// <see cref="GiveWay"/>.
     /// </summary>
     public const int BesideDecisionMax = 8;
 
     // Under 5,000 requests/s, this wait cuts the slowdown of decisions from 1.26 to 1.15 times at
     // p50, and from 1.6 to 1.3 times at p95.
     /// <summary>
-    /// Longest wait of a request for a decision, in wall time: what one takes on a small machine.
+    /// Longest time that a request waits for a block decision, about what a decision takes on a
+    /// small machine.
     /// </summary>
     public static readonly TimeSpan GiveWay = TimeSpan.FromMilliseconds(12);
 
-    /// <summary>Places that match a name; further ones are not told.</summary>
+    /// <summary>Maximum number of results of a place search.</summary>
     public const int PlacesFoundMax = 10;
 
-    /// <summary>Places asked for by id at once; more are refused with 400.</summary>
+    /// <summary>Maximum number of place IDs in one request. More get status 400.</summary>
     public const int PlaceIdsMax = 100;
 
-    /// <summary>Longest name that is looked for, in characters; then 400.</summary>
+    /// <summary>
+    /// Maximum length of the name in a place search, in characters. A longer one gets status 400.
+    /// </summary>
     public const int PlaceNameMax = 80;
 
-    /// <summary>Words that begin alike and are compared; the later ones are not.</summary>
+    /// <summary>Prefix matches that a place search ranks. Further matches are ignored.</summary>
     public const int PlaceWordsMax = 500;
 
     /// <summary>
-    /// How long an event stream gathers blocks at most after it has sent one: a thousand viewers of
-    /// a busy network would else cost more than its decisions.
+    /// Longest time that an event stream collects blocks between two writes. A thousand viewers of
+    /// a busy network would otherwise cost more than consensus.
     /// </summary>
     public static readonly TimeSpan EventsRest = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Blocks that are sent in one write; more take the next.</summary>
+    /// <summary>
+    /// Blocks in one write to an event stream. Further blocks go into the next write.
+    /// </summary>
     public const int EventsTogetherMax = 16;
 
-    /// <summary>Between two signs of life of an event stream, in wall time.</summary>
+    /// <summary>Interval between heartbeats on an event stream.</summary>
     public static readonly TimeSpan AlivePeriod = TimeSpan.FromSeconds(10);
 }
 

@@ -1,26 +1,26 @@
 namespace Tomada.Node.Storage;
 
-/// <summary>Every bound of what a node keeps about lies, and what happens at it.</summary>
+/// <summary>Limits of the votes and evidence that a node stores to prove equivocation.</summary>
 public static class EvidenceLimits
 {
-    /// <summary>How long heard votes are kept: 24 h of wall time; older ones are dropped.</summary>
+    /// <summary>How long received votes are kept. Older ones are deleted.</summary>
     public static readonly TimeSpan VotesKept = TimeSpan.FromHours(24);
 
     /// <summary>
-    /// Bytes of kept votes; at it the oldest go first, even if younger than a day. At three
-    /// companies and a block each second a day takes about 90 MB.
+    /// Total size of stored votes. At the limit, the oldest are deleted early. Three companies with
+    /// one block per second use about 90 MB a day.
     /// </summary>
     public const long VoteBytesMax = 256L * 1_024 * 1_024;
 
-    /// <summary>Rows of evidence that wait to be reported; one more is not kept.</summary>
+    /// <summary>Evidence records that wait to be reported. A further one is dropped.</summary>
     public const int FoundMax = 256;
 
     /// <summary>
-    /// How much later each member reports than the one before it in the order of their ids: mostly
-    /// one reports, and the others see it on the ledger.
+    /// Delay between the members' reports, in the order of their IDs. Usually one member reports,
+    /// and the others see its report on the ledger.
     /// </summary>
     public static readonly TimeSpan ReportStagger = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long after a report that came to nothing it is tried again.</summary>
+    /// <summary>Delay before an unsuccessful report is retried.</summary>
     public static readonly TimeSpan ReportAgain = TimeSpan.FromSeconds(30);
 }

@@ -1,38 +1,42 @@
 namespace Tomada.Node.Storage;
 
-/// <summary>Every bound of the public log's parts, and what happens at it.</summary>
+/// <summary>Limits of a node's copy of the public log and its checkpoints.</summary>
 public static class LogLimits
 {
-    /// <summary>
-    /// Full tiles kept in memory, about 16 KiB each; when full the memory starts again from empty.
-    /// </summary>
+    /// <summary>Full log tiles in the cache, about 16 KiB each. A full cache is cleared.</summary>
     public const int TilesMax = 2_048;
 
     /// <summary>
-    /// Entries after which the end of the tree is kept again; a start reads as many again.
+    /// Entries between two saves of the log tree's right edge. A start rereads at most this many.
     /// </summary>
     public const long EdgeEntriesMax = 4_096;
 
-    /// <summary>Messages about heads that wait; a further one is dropped.</summary>
+    /// <summary>Queued checkpoint messages. A further one is dropped.</summary>
     public const int HeadInputsMax = 256;
 
     /// <summary>
-    /// Strangers' requests for a cosignature that wait; a further one is refused.
+    /// Queued cosignature requests from outside clients. A further one is rejected.
     /// </summary>
     public const int WitnessMax = 64;
 
-    /// <summary>Blocks that wait to be looked at for cosigning; who brings more waits.</summary>
+    /// <summary>
+    /// Blocks that wait to be checked for cosigning. When the queue is full, the sender waits.
+    /// </summary>
     public const int StandsMax = 64;
 
-    /// <summary>Heads with a quorum that are kept on disk; older ones go.</summary>
+    /// <summary>
+    /// Checkpoints with a quorum of cosignatures that are kept on disk. Older ones are deleted.
+    /// </summary>
     public const int HeadsKept = 256;
 
-    /// <summary>Proofs of two heads that wait to be reported; a further one is not kept.</summary>
+    /// <summary>
+    /// Proofs of conflicting checkpoints that wait to be reported. A further one is dropped.
+    /// </summary>
     public const int FoundMax = 64;
 
     /// <summary>
-    /// How long the newest cosigned head may stay unwritten, in wall time: losing it costs a
-    /// question to the peers.
+    /// Longest delay before the newest cosigned checkpoint is saved. If it is lost, the node
+    /// requests it from its peers.
     /// </summary>
     public static readonly TimeSpan KeepHeadsPeriod = TimeSpan.FromSeconds(1);
 }

@@ -1,50 +1,53 @@
 namespace Tomada.Replication;
 
-/// <summary>Every bound of cosigning, and what happens at it.</summary>
+/// <summary>Limits of the cosigning of log checkpoints.</summary>
 public static class CosigningLimits
 {
     /// <summary>
-    /// Between two heads that all cosign while blocks come fast, in milliseconds of wall time: the
-    /// first block of each such stretch of block time. See <see cref="Milestone"/>.
+    /// Interval between checkpoints that all members cosign on a busy network. They cosign the
+    /// first block of each interval, which is called a <see cref="Milestone"/>.
     /// </summary>
     public const long PeriodMs = 250;
 
     /// <summary>
-    /// How long the newest head must have stood before it is cosigned though it is no milestone,
-    /// in monotonic milliseconds.
+    /// Time without a new block after which the newest checkpoint is cosigned even if it is not a
+    /// milestone.
     /// </summary>
     public const long IdleMs = 50;
 
     /// <summary>
-    /// Newest blocks whose ends are held in memory with their cosignatures; older ones are dropped,
-    /// and not cosigned any more.
+    /// Recent checkpoints held in memory with their cosignatures. Older ones are dropped and no
+    /// longer cosigned.
     /// </summary>
     public const int HeadsMax = 1_024;
 
     /// <summary>
-    /// Cosignatures of one company over heads that are not in the own log yet; the oldest goes.
+    /// Cosignatures per company for checkpoints that this node has not reached. The oldest is
+    /// dropped.
     /// </summary>
     public const int AwaitedPerCompanyMax = 8;
 
     /// <summary>
-    /// Cosignatures of one company over heads that are not this log's; further ones prove nothing
-    /// more and are dropped.
+    /// Cosignatures per company for checkpoints that conflict with this log. Further ones add no
+    /// proof and are dropped.
     /// </summary>
     public const int ForeignPerCompanyMax = 4;
 
-    /// <summary>Cosignatures in one message; a sender puts no more into it.</summary>
+    /// <summary>Maximum number of cosignatures in one message.</summary>
     public const int PerMessageMax = 128;
 
-    /// <summary>Messages about heads of one peer in a second; further ones are dropped.</summary>
+    /// <summary>Checkpoint messages per second from one peer. Further ones are dropped.</summary>
     public const int MessagesPerSecondMax = 40;
 
     /// <summary>
-    /// Wrong cosignatures of one peer in a second; at it the rest of the second is not checked.
+    /// Invalid cosignatures per second from one peer. At the limit, no more are verified in that
+    /// second.
     /// </summary>
     public const int WrongPerSecondMax = 4;
 
     /// <summary>
-    /// How often a node that started asks who has not answered, in monotonic milliseconds.
+    /// Interval at which a node that has started repeats its request to peers that have not
+    /// responded.
     /// </summary>
     public const long AskMs = 500;
 }

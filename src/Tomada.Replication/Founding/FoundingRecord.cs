@@ -23,36 +23,40 @@ public sealed record FoundingRecord(
     public static FoundingRecord Empty { get; } = new(null, [], null);
 }
 
-/// <summary>Bounds of founding, and what happens there.</summary>
+/// <summary>
+/// Limits that apply while the founders create a network. A draft is a proposed genesis.
+/// </summary>
 public static class FoundingLimits
 {
     /// <summary>
-    /// Most drafts a candidate may abandon. Then it signs no further draft: somebody who knows the
-    /// invitation code is disturbing, and a person must look (a new code makes a new start).
+    /// Drafts that a founder can abandon. After that, it signs no further draft, because someone
+    /// who knows the invitation code is interfering. Start again with a new code.
     /// </summary>
     public const int AbandonedMax = 1_024;
 
-    /// <summary>Most candidates that are kept in view; further ones are ignored.</summary>
+    /// <summary>Candidate founders that are tracked. Further ones are ignored.</summary>
     public const int CandidatesMax = 4 * LedgerLimits.MembersMax;
 
-    /// <summary>How far ahead of the own clock a draft's time may lie, in milliseconds.</summary>
+    /// <summary>
+    /// How far a draft's time can be ahead of the local clock. A later draft is declined.
+    /// </summary>
     public const long ClockAheadMaxMs = 60_000;
 
     /// <summary>
-    /// How far apart the clocks of two that found together may be, in milliseconds: less than a
-    /// draft is allowed, so that nobody proposes what another declines by a hair.
+    /// Maximum difference between the clocks of two founders. It is less than
+    /// <see cref="ClockAheadMaxMs"/>, so that no draft is declined by a narrow margin.
     /// </summary>
     public const long ClocksApartMaxMs = 30_000;
 
     /// <summary>
-    /// Ticks for which nobody proposes after hearing FOUNDING; each waiting tick asks again.
+    /// Ticks for which a node proposes no draft after a peer reports that it is already creating a
+    /// network. The node asks again on each tick.
     /// </summary>
     public const int BusyTicks = 20;
 
     /// <summary>
-    /// Times that a candidate waits twice as long before it proposes again, from one tick on,
-    /// because a draft was given up: 1,024 ticks at most. Two whose settings differ in what they do
-    /// not tell each other would otherwise use up all drafts within minutes.
+    /// Times that the pause after an abandoned draft doubles, starting from one tick. Two founders
+    /// with mismatched settings would otherwise use up all drafts within minutes.
     /// </summary>
     public const int PauseDoublingsMax = 10;
 }

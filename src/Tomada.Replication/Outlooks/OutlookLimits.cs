@@ -1,31 +1,33 @@
 namespace Tomada.Replication;
 
-/// <summary>Every bound of outlooks, and what happens at it.</summary>
+/// <summary>Limits of the availability forecasts that CPOs send to other members.</summary>
 public static class OutlookLimits
 {
     /// <summary>
-    /// Slots that an outlook tells of, with the default grid a day; later ones are known by the
-    /// calendar alone.
+    /// Time slots in a forecast, which is one day with the default grid. For later slots, only
+    /// reservations are known.
     /// </summary>
     public const int SlotsMax = 288;
 
-    /// <summary>Bytes of the slots of one EVSE.</summary>
+    /// <summary>Size of the slot bitmap of one EVSE.</summary>
     public const int TakenBytesMax = SlotsMax / 8;
 
-    /// <summary>EVSEs in one word; an owner of more says several.</summary>
+    /// <summary>EVSEs in one forecast message. A CPO with more sends several messages.</summary>
     public const int EvsesPerWordMax = 256;
 
-    /// <summary>Bytes of a word's content; a larger one is refused.</summary>
+    /// <summary>Maximum size of a forecast message. A larger one is rejected.</summary>
     public const int ContentBytesMax = 64 * 1024;
 
-    /// <summary>EVSEs that one question may name; who needs more asks again.</summary>
+    /// <summary>
+    /// EVSEs in one forecast request. A node that needs more sends several requests.
+    /// </summary>
     public const int AskedMax = 64;
 
-    /// <summary>Longest time that a word is good for, in milliseconds of wall time.</summary>
+    /// <summary>Longest validity of a forecast.</summary>
     public const int ValidMsMax = 600_000;
 
     /// <summary>
-    /// Questions and words of one peer in a second; further ones are dropped.
+    /// Forecasts and requests per second from one peer. Further ones are dropped.
     /// </summary>
     public const int MessagesPerSecondMax = 64;
 }

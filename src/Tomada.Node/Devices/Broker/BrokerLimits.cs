@@ -4,124 +4,129 @@ using Tomada.DeviceApi;
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
-/// Every bound of the broker, and of workers at a foreign one; those of the interface are in
-/// DeviceLimits.
+/// Limits of the embedded MQTT broker and of the node's connections to an external broker.
 /// </summary>
 public static class BrokerLimits
 {
     /// <summary>
-    /// Largest first packet of a connection, in bytes: nobody has shown a credential yet.
+    /// Maximum size of a connection's first packet, which arrives before authentication, in bytes.
     /// </summary>
     public const int FirstPacketMax = 8_192;
 
-    /// <summary>Largest later packet, in bytes; the connection is reset above it.</summary>
+    /// <summary>
+    /// Maximum size of every later packet, in bytes. A larger one resets the connection.
+    /// </summary>
     public const int PacketMax = 262_144;
 
     /// <summary>
-    /// Addresses of this machine in the certificate; of more the first are taken.
+    /// Maximum number of this machine's addresses in the broker's certificate. Further ones are
+    /// left out.
     /// </summary>
     public const int OwnAddressesMax = 64;
 
-    /// <summary>Connected devices; one more is told that the server is busy.</summary>
+    /// <summary>
+    /// Maximum number of connected devices. A further one is rejected with "server busy".
+    /// </summary>
     public const int SessionsMax = 10_000;
 
-    /// <summary>Subscriptions of one session; one more is refused.</summary>
+    /// <summary>Subscriptions per MQTT session. A further one is rejected.</summary>
     public const int SubscriptionsMax = 16;
 
-    /// <summary>
-    /// Messages that a client of MQTT 5 may send before the first is acknowledged: a burst.
-    /// </summary>
+    /// <summary>Unacknowledged messages that an MQTT 5 client can send (Receive Maximum).</summary>
     public const ushort ReceiveMax = DeviceLimits.RateBurst;
 
     /// <summary>
-    /// Bytes that are read ahead of a device that sends too fast; beyond them its connection is
-    /// not read until there is room.
+    /// Bytes buffered from a throttled device. When the buffer is full, the broker stops reading
+    /// its connection.
     /// </summary>
     public const int ReadAheadMax = 65_536;
 
     /// <summary>
-    /// Messages that wait for the desks; at the bound no connection is read until there is room.
+    /// Messages that wait to be processed. When the queue is full, the broker stops reading all
+    /// connections.
     /// </summary>
     public const int InboxMax = 10_000;
 
-    /// <summary>Messages that one disk write takes together.</summary>
+    /// <summary>Maximum number of messages in one disk write.</summary>
     public const int LogBatchMax = 256;
 
     /// <summary>
-    /// Rows of the device log in which a message is kept, unless it is about a session; older ones
-    /// are dropped.
+    /// Newest rows of the device log in which messages are kept. Older ones are deleted, except for
+    /// session messages.
     /// </summary>
     public const long LogRowsMax = 1_000_000;
 
     /// <summary>
-    /// Messages about sessions that the device log keeps, however much else is said: they are money
-    /// and may have to wait for the ledger. Beyond them the oldest are dropped.
+    /// Session messages kept in the device log. They have their own limit because they are needed
+    /// for billing and may have to wait for the ledger. The oldest are deleted.
     /// </summary>
     public const long SessionRowsMax = 1_000_000;
 
     /// <summary>
-    /// Messages that a foreign broker may give to a worker before the first is acknowledged.
+    /// Unacknowledged messages that an external broker can send to one of the node's connections.
     /// </summary>
     public const int WorkerUnackedMax = 256;
 
     /// <summary>
-    /// Messages of one device that wait for an earlier one; the oldest goes on at the bound.
+    /// Messages of one device that wait for an earlier message. At the limit, the oldest is
+    /// processed without it.
     /// </summary>
     public const int HeldMax = 64;
 
     /// <summary>
-    /// Messages of one device that wait behind a foreign broker, because it sends too fast; more
-    /// are dropped.
+    /// Messages queued for one throttled device when the broker is external. Further ones are
+    /// dropped.
     /// </summary>
     public const int EarlyMax = 1_000;
 
     /// <summary>
-    /// Gaps of one device that are remembered; the oldest is given up at the bound.
+    /// Gaps that are tracked in one device's message sequence. The oldest is abandoned.
     /// </summary>
     public const int GapsMax = 16;
 
     /// <summary>
-    /// Requests whose MQTT 5 response topic is remembered; beyond it the oldest is answered on
-    /// dn/reply/{op}.
+    /// Requests whose MQTT 5 response topic is remembered. At the limit, the reply to the oldest
+    /// goes to dn/reply/{op}.
     /// </summary>
     public const int ReplyRoutesMax = 10_000;
 
-    /// <summary>Longest correlation data, in bytes; a request with more is refused.</summary>
+    /// <summary>Maximum size of MQTT 5 correlation data. A request with more is rejected.</summary>
     public const int CorrelationBytesMax = 256;
 
-    /// <summary>How often a gap is asked for before it is given up.</summary>
+    /// <summary>Times that missing messages are requested before the gap is abandoned.</summary>
     public const int GapAsksMax = 3;
 
-    /// <summary>
-    /// How long a message of a foreign broker waits for an earlier one, in wall time.
-    /// </summary>
+    /// <summary>How long a message from an external broker waits for an earlier message.</summary>
     public static TimeSpan HeldFor { get; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
-    /// How long a foreign broker keeps what came while the node was away, in wall time.
+    /// How long an external broker keeps messages for a node that is offline (session expiry).
     /// </summary>
     public static TimeSpan WorkerSession { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>
-    /// How long a foreign broker waits before it reads a new credential, in wall time.
-    /// </summary>
+    /// <summary>Delay before an external broker is reloaded after a credential changes.</summary>
     public static TimeSpan ReloadAfter { get; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How often the certificate of a foreign broker is looked at, in wall time.
+    /// Interval between checks whether an external broker's certificate needs renewal.
     /// </summary>
     public static TimeSpan RenewalLook { get; } = TimeSpan.FromDays(1);
 
-    /// <summary>First pause before a foreign broker is tried again; it doubles.</summary>
+    /// <summary>
+    /// Initial delay before the node reconnects to an external broker. It doubles after each
+    /// failure.
+    /// </summary>
     public static TimeSpan WorkerRetryMin { get; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>And the longest.</summary>
+    /// <summary>Longest delay before the node reconnects to an external broker.</summary>
     public static TimeSpan WorkerRetryMax { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a connection may take for its CONNECT, and for any packet's end.</summary>
+    /// <summary>
+    /// Timeout for a client to send CONNECT, and to complete any packet that it has started.
+    /// </summary>
     public static TimeSpan CommunicationTimeout { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long closing waits for connections to end.</summary>
+    /// <summary>How long the broker waits for connections to close when it stops.</summary>
     public static TimeSpan ShutdownTimeout { get; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Creates one device's rate limit. The burst grows with the rate.</summary>

@@ -1,42 +1,45 @@
 namespace Tomada.Node.Storage.History;
 
-/// <summary>Every bound of the index of the history, and what happens there.</summary>
+/// <summary>Limits of the history index, which serves the lists of the public API.</summary>
 public static class HistoryLimits
 {
     /// <summary>
-    /// Bytes of blocks that wait to be written; when more come faster than the disk takes them,
-    /// they are left out and read again from the store.
+    /// Total size of the blocks that wait to be indexed. Further blocks are skipped and read from
+    /// the database later.
     /// </summary>
     public const long WaitingBytesMax = 64L * 1024 * 1024;
 
-    /// <summary>Blocks that wait; a further one is left out likewise.</summary>
+    /// <summary>
+    /// Blocks that wait to be indexed. Further blocks are skipped and read from the database later.
+    /// </summary>
     public const int WaitingBlocksMax = 4_096;
 
-    /// <summary>Entries from which on no further block joins a write: readers wait for
-    /// it.</summary>
+    /// <summary>
+    /// Entries after which no further block joins one write, because readers wait for the write.
+    /// </summary>
     public const int GatheredEntriesMax = 512;
 
     /// <summary>
-    /// Bytes of memory for which marks occur in each row of them: enough for some ten million
-    /// entries. When full it starts again from empty.
+    /// Size of the cache of index summaries, enough for about ten million entries. A full cache is
+    /// cleared.
     /// </summary>
     public const long MarksKeptBytesMax = 4L * 1024 * 1024;
 
-    /// <summary>How long the writer rests between what it writes, unless somebody waits.</summary>
+    /// <summary>Pause between two writes, unless a request is waiting.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// How long old blocks are read or executed in one go; then as long nothing is done, because
-    /// the same processors decide blocks.
+    /// How long old blocks are indexed at a time. An equally long pause follows, to leave processor
+    /// time for consensus.
     /// </summary>
     public static readonly TimeSpan FillPiece = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Blocks that are read in one go.</summary>
+    /// <summary>Old blocks that are read at a time.</summary>
     public const int FillBlocksMax = 64;
 
-    /// <summary>How often it is looked for blocks that the index does not have.</summary>
+    /// <summary>Interval between checks for blocks that are missing from the index.</summary>
     public static readonly TimeSpan FillPeriod = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often progress is logged.</summary>
+    /// <summary>Interval between progress lines in the log.</summary>
     public static readonly TimeSpan SayPeriod = TimeSpan.FromSeconds(10);
 }

@@ -1,50 +1,55 @@
 namespace Tomada.Node.Storage.States;
 
-/// <summary>Every bound of the history of states, and what happens there.</summary>
+/// <summary>Limits of the state history, from which a node proves past states.</summary>
 public static class StateHistoryLimits
 {
     /// <summary>
-    /// How long the state of every height can be proven, in wall time of the blocks; older heights
-    /// may go, except the ends of periods, which stay for ever.
+    /// How long the state at every height can be proven. Older heights can be deleted, but the ends
+    /// of settlement periods are kept forever.
     /// </summary>
     public static readonly TimeSpan Kept = TimeSpan.FromHours(24);
 
     /// <summary>
-    /// Bytes of all heights together; above, the oldest go before their time. The newest part is
-    /// never dropped, so a very large state needs about two and a half times its own bytes.
+    /// Total size of the state history. Above it, the oldest heights are deleted early. The newest
+    /// part is never deleted, so a very large state needs about 2.5 times its own size.
     /// </summary>
     public const long BytesMax = 4L * 1024 * 1024 * 1024;
 
     /// <summary>
-    /// Fewest bytes of changes before a new part begins with a copy of the whole state.
+    /// Minimum size of the changes in a part before the next part starts with a full copy of the
+    /// state.
     /// </summary>
     public const long PartBytesMin = 256L * 1024 * 1024;
 
     /// <summary>
-    /// Bytes of rows that wait to be written; when more come faster than the disk takes them, they
-    /// are dropped and the history goes on from a later height, with a gap.
+    /// Total size of the records that wait to be written. Further records are dropped, which leaves
+    /// a gap in the history.
     /// </summary>
     public const long WaitingBytesMax = 64L * 1024 * 1024;
 
-    /// <summary>How long the writer rests between what it writes.</summary>
+    /// <summary>Pause between two writes.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Blocks that wait; a further one is dropped likewise.</summary>
+    /// <summary>
+    /// Blocks that wait to be written. A further one is dropped, which leaves a gap in the history.
+    /// </summary>
     public const int WaitingBlocksMax = 16_384;
 
     /// <summary>
-    /// Bytes that the system is left to write when it likes. It would write hundreds of megabytes
-    /// at once, and the sync of a vote waits behind them.
+    /// Data written between two syncs to disk. The operating system would otherwise flush hundreds
+    /// of megabytes at once and delay the sync of a vote.
     /// </summary>
     internal const long UnsyncedBytesMax = 8L * 1024 * 1024;
 
-    /// <summary>Bytes gathered before they are handed to the system.</summary>
+    /// <summary>Size of the write buffer.</summary>
     internal const int WriteBytes = 1024 * 1024;
 
-    /// <summary>A copy encodes every row again: its bytes cost far more than a change's.</summary>
+    /// <summary>
+    /// A copy encodes every record, so its bytes cost far more than those of a change.
+    /// </summary>
     private const int ChangesPerCopy = 16;
 
-    /// <summary>A part goes as a whole, so several share the room and the time.</summary>
+    /// <summary>Parts are deleted whole, so several must share the space and time limits.</summary>
     private const int PartsMin = 4;
 
     /// <summary>
