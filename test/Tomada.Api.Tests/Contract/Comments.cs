@@ -23,6 +23,10 @@ internal static class Comments
                 .FirstOrDefault(each => (string?)each.Attribute("name") == property.Name));
     }
 
+    /// <summary>Returns the summary of a constant or an enum value; null without one.</summary>
+    public static string? Of(FieldInfo field) => TextOf(
+        Find(field.DeclaringType!.Assembly, $"F:{NameOf(field.DeclaringType)}.{field.Name}"));
+
     private static string NameOf(Type type) =>
         (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.');
 

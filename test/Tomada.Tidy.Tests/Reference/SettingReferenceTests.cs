@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Reflection;
+using System.Text;
+using System.Text.RegularExpressions;
+using Tomada.Api.Tests.Contract;
+using Tomada.Cli.Clearing;
+using Tomada.Ledger;
+using Tomada.Node.Configuration;
+using Tomada.Primitives.Encoding;
+using Xunit;
+
+namespace Tomada.Tidy.Tests.Reference;
+
+/// <summary>Generates the pages on tomada.json and the network rules from their codecs.</summary>
+public partial class SettingReferenceTests
+{
+    private const string ConfigurationPage = "docs/reference/configuration.md";
+
+    [Fact]
+    public void The_page_on_the_configuration_is_current() => GeneratedPage.AssertCurrent(
+        ConfigurationPage, Section(typeof(NodeConfig), path: null));
+
+    [Fact]
+    public void The_examples_of_a_configuration_are_valid()
+    {
+        MatchCollection examples =
+            JsonBlock().Matches(string.Join('\n', Repository.Lines(ConfigurationPage)));
+        Assert.NotEmpty(examples);
+        foreach (Match example in examples)
+        {
+            byte[] json = Encoding.UTF8.GetBytes(example.Groups[1].Value);
+            Assert.True(NodeConfig.TryParse(json, out _, out string? why), why);
+        }
+    }
+
+    [Fact]
+    public void The_page_on_the_rules_is_current() => GeneratedPage.AssertCurrent(
+        "docs/reference/rules.md",
+        Markdown.Table(
+            ["JSON field", "Option", "Default", "Range", "Description"],
+            FieldsOf(typeof(Rules)).Select(RuleRow)));
+
+    private static string[] RuleRow(RecordField field)
+    {
+        PropertyInfo property = PropertyOf(typeof(Rules), field);
+        object? usual = property.GetValue(Rules.Default);
+        RuleOption? option = RuleOption.All.SingleOrDefault(each => each.Field == field.Name);
+        IEnumerable<string> bounds =
+            from bound in Number().Matches(field.Allowed)
+            select Units.Show(field.Name, long.Parse(bound.Value, CultureInfo.InvariantCulture));
+        return
+        [
+            $"`{field.Name}`",
+            option is null ? "none" : $"`{option.Name}`",
+            usual is null ? "absent" : Units.Show(field.Name, usual),
+            string.Join(" to ", bounds) + (field.IsRequired ? "" : ", or absent"),
+            DescriptionOf(property),
+        ];
+    }
+
+    /// <summary>Returns the table of one JSON object, then those of the objects in it.</summary>
+    private static string Section(Type type, string? path)
+    {
+        string prefix = path is null ? "" : $"{path}.";
+        RecordField[] fields = [.. FieldsOf(type)];
+        string table = Markdown.Table(
+            ["Setting", "Required", "Allowed values", "Description"],
+            fields.Select(field => new[]
+            {
+                $"`{prefix}{field.Name}`",
+                field.IsRequired ? "yes" : "no",
+                IsObject(field) ? LinkTo(prefix + field.Name) : field.Allowed,
+                DescriptionOf(PropertyOf(type, field)),
+            }));
+        IEnumerable<string> inner =
+            fields.Where(IsObject).Select(field => Section(field.Type, prefix + field.Name));
+        return $"## {(path is null ? "Top level" : $"`{path}`")}\n\n{table}{string.Concat(inner)}";
+    }
+
+    private static bool IsObject(RecordField field) =>
+        field.Type.Name.EndsWith("Config", StringComparison.Ordinal);
+
+    private static string LinkTo(string path) =>
+        $"[an object](#{path.Replace(".", "", StringComparison.Ordinal).ToLowerInvariant()})";
+
+    private static IEnumerable<RecordField> FieldsOf(Type type) =>
+        (IEnumerable<RecordField>)Read(
+            Read(type.GetProperty("Codec")!.GetValue(null)!, "Declaration"), "Fields");
+
+    // Codecs are generic, and a nested object's type is known only at run time.
+    private static object Read(object codec, string property) =>
+        codec.GetType().GetProperty(property)!.GetValue(codec)!;
+
+    private static PropertyInfo PropertyOf(Type type, RecordField field) => type.GetProperty(
+        field.Name, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)!;
+
+    private static string DescriptionOf(PropertyInfo property) => Comments.Of(property)
+        ?? throw new InvalidOperationException(
+            $"{property.DeclaringType}.{property.Name} has no comment.");
+
+    [GeneratedRegex(@"```json\n(.*?)```", RegexOptions.Singleline)]
+    private static partial Regex JsonBlock();
+
+    [GeneratedRegex("[0-9]+")]
+    private static partial Regex Number();
+}
