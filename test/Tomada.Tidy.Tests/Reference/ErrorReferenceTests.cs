@@ -33,9 +33,9 @@ public partial class ErrorReferenceTests
         + Described(typeof(OutcomeCode), field => Wire(field.Name))
         + Section(
             "Rejection reasons",
-            "The reason identifies the rule that rejected a transaction. In the message, each "
-            + "name in braces stands for a value. Exports use a fixed wording for the same "
-            + "reasons, so match on the code and not on the text.")
+            "The reason identifies the rule that rejected a transaction. The public API returns "
+            + "it as `reasonCode`. In the message, each name in braces stands for a value. "
+            + "Exports use a different, fixed wording, so match on the code and not on the text.")
         + Markdown.Table(
             ["Reason", "Outcome", "Message"], Enum.GetValues<ReasonCode>().Select(ReasonRow)));
 
