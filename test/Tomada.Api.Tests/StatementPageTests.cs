@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -68,13 +69,14 @@ public sealed class StatementPageTests(OneCompany company)
     public async Task A_period_that_never_was_is_refused_with_the_open_ones_number()
     {
         HistoryView history = await HistoryAsync();
-        ProblemHttpResult refused = Assert.IsType<ProblemHttpResult>(MoneyStatements.Answer(
-            history, new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company,
-            999_999, long.MaxValue));
-        Assert.Equal(StatusCodes.Status404NotFound, refused.StatusCode);
+        ControlProblemException refused = Assert.Throws<ControlProblemException>(
+            () => StatementEndpoints.Page(
+                history, new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company,
+                999_999, long.MaxValue));
+        Assert.Equal(StatusCodes.Status404NotFound, refused.Status);
         Assert.Contains(
             $"the open one is {history.State.Periods.Keys.Last()}",
-            refused.ProblemDetails.Detail,
+            refused.Message,
             StringComparison.Ordinal);
     }
 
@@ -83,10 +85,10 @@ public sealed class StatementPageTests(OneCompany company)
         HistoryView history = await HistoryAsync();
         // The log's tree grows behind the state.
         await company.Client.TextAsync($"/v1/log/{history.State.Size - 1}/receipt?wait=10s");
-        FileContentHttpResult answer = Assert.IsType<FileContentHttpResult>(MoneyStatements.Answer(
+        StatementPageAnswer page = StatementEndpoints.Page(
             history, new MoneyProofs(company.Log, company.Store.Chain), party, period,
-            long.MaxValue));
-        return JsonDocument.Parse(answer.FileContents).RootElement;
+            long.MaxValue);
+        return JsonSerializer.SerializeToElement(page, ControlJson.Default.StatementPageAnswer);
     }
 
     private async Task<HistoryView> HistoryAsync()

@@ -33,7 +33,7 @@ public class FreeEvseTests
     private static (BreakLeg? Free, string? Why) Make(
         TripWorld world, string name, StationShown station)
     {
-        NoShowControl.TryMake(
+        NoShowEndpoint.TryMake(
             world.Ledger.State, world.Ledger.Now(), name, [station], out BreakLeg? free,
             out string? why);
         return (free, why);

@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Ledger.Tests;
@@ -63,7 +61,7 @@ public class ToldMoneyTests
     [Fact]
     public void Staff_sees_what_is_owed_under_a_limit_and_when_that_is_near()
     {
-        Assert.Empty(MoneyMatters.Limits(_world.State));
+        Assert.Empty(MoneyEndpoints.Limits(_world.State));
         _world.Submit(LedgerWorld.B, new SetCreditLimit(LedgerWorld.A, Currency.Brl, 10_000));
         _world.Confirm(LedgerWorld.A, LedgerWorld.Leg(s_evse, 2, 7_999));
         _world.Confirm(LedgerWorld.C, LedgerWorld.Leg(s_evse, 3));
@@ -80,17 +78,9 @@ public class ToldMoneyTests
 
     private string Limit()
     {
-        ArrayBufferWriter<byte> bytes = new();
-        using (Utf8JsonWriter json = new(bytes))
-        {
-            MoneyMatters.Write(json, Assert.Single(MoneyMatters.Limits(_world.State)));
-        }
-
-        JsonElement said = JsonElement.Parse(bytes.WrittenSpan);
-        return $"{said.GetProperty("debtor")} owes {said.GetProperty("creditor")} "
-            + $"{said.GetProperty("owed").GetProperty("amount")} of "
-            + $"{said.GetProperty("limit").GetProperty("amount")}, "
-            + $"near: {said.GetProperty("near")}";
+        var limit = Assert.Single(MoneyEndpoints.Limits(_world.State));
+        return $"{limit.Debtor} owes {limit.Creditor} {limit.Owed.Amount} of "
+            + $"{limit.Limit.Amount}, near: {limit.Near}";
     }
 
     private TripId Reserved()

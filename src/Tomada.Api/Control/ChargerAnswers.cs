@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Tomada.Api.Control;
 
 /// <summary>An OCPP charging station to add. Adding a known one replaces its settings.</summary>
@@ -7,12 +9,14 @@ namespace Tomada.Api.Control;
 /// <param name="NoPassword">Whether it connects without a password.</param>
 /// <param name="MeterKwh">Whether its meter reports kWh but labels the values as Wh.</param>
 /// <param name="KeepPassword">Whether it keeps its current password.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AddChargerRequest(
     string Charger, string[] Evses, bool NoPassword = false, bool MeterKwh = false,
     bool KeepPassword = false);
 
 /// <summary>An OCPP charging station to remove.</summary>
 /// <param name="Charger">Its identity, in upper or lower case.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record RemoveChargerRequest(string Charger);
 
 /// <summary>The settings to enter in a charging station.</summary>

@@ -1,24 +1,20 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace Tomada.Api.Control;
 
-/// <summary>How the node fares.</summary>
-/// <param name="Company">Whose node.</param>
-/// <param name="Phase">FOUNDING, or RUNNING once the genesis is complete.</param>
-/// <param name="Candidates">While founding: companies with a mutual handshake, this one not
-/// counted.</param>
-/// <param name="Network">Network id; empty while founding.</param>
-/// <param name="Height">Newest block.</param>
-/// <param name="Tip">Its digest.</param>
-/// <param name="StateRoot">Root of the state.</param>
-/// <param name="ClockFactor">Speed of the ledger clock.</param>
-/// <param name="LedgerNow">The ledger clock.</param>
-/// <param name="Members">Members of the network.</param>
-/// <param name="Reachable">Companies with a live channel.</param>
-/// <param name="Pending">Own transactions that wait.</param>
-/// <param name="Counters">What this process has counted since its start, as "name
-/// tag=value".</param>
+/// <summary>The state of the node.</summary>
+/// <param name="Company">This node's company.</param>
+/// <param name="Phase">FOUNDING, MUST_JOIN, JOINING or RUNNING.</param>
+/// <param name="Candidates">Before the network is formed, the other companies that are
+/// connected.</param>
+/// <param name="Network">The network ID; empty before the network is formed.</param>
+/// <param name="Height">The height of the latest block.</param>
+/// <param name="Tip">The hash of the latest block.</param>
+/// <param name="StateRoot">The root hash of the ledger state.</param>
+/// <param name="ClockFactor">The speed of the ledger clock; 1 is real time.</param>
+/// <param name="LedgerNow">The time on the ledger clock.</param>
+/// <param name="Members">The members of the network.</param>
+/// <param name="Reachable">The companies that this node is connected to.</param>
+/// <param name="Pending">The number of transactions that wait for a block.</param>
+/// <param name="Counters">Counters since the process started, keyed by "name tag=value".</param>
 public sealed record StatusAnswer(
     string Company,
     string Phase,
@@ -34,14 +30,14 @@ public sealed record StatusAnswer(
     int Pending,
     SortedDictionary<string, long> Counters)
 {
-    /// <summary>Members proven to have contradicted themselves, each once.</summary>
+    /// <summary>Members that are proven to have signed conflicting messages.</summary>
     public string[] Guilty { get; init; } = [];
 
-    /// <summary>Why this node does not vote; empty when it does, or is no member.</summary>
+    /// <summary>Why this node does not vote; empty if it votes or is not a member.</summary>
     public string NotVoting { get; init; } = "";
 
     /// <summary>
-    /// The newest block that others have for certain; above <see cref="Height"/> while this node
+    /// The latest block that other members are known to have. It exceeds `height` while this node
     /// catches up.
     /// </summary>
     public long NetworkHeight { get; init; }
@@ -50,34 +46,59 @@ public sealed record StatusAnswer(
     public string[] Problems { get; set; } = [];
 }
 
-/// <summary>A station of this company as the node sees it.</summary>
+/// <summary>A charging station of this company.</summary>
+/// <param name="Id">Its device ID.</param>
+/// <param name="Online">Whether it is connected.</param>
+/// <param name="Evses">Its EVSEs.</param>
 public sealed record StationAnswer(string Id, bool Online, StationEvseAnswer[] Evses);
 
-/// <summary>One EVSE of it: OCPI status, and the leg it is reserved for.</summary>
+/// <summary>The live state of an EVSE.</summary>
+/// <param name="Uid">Its ID without the company.</param>
+/// <param name="Status">Its OCPI status, such as AVAILABLE.</param>
+/// <param name="Reservation">The leg that it is reserved for now, if any.</param>
+/// <param name="Acknowledged">The reserved legs that its charging station has acknowledged.</param>
 public sealed record StationEvseAnswer(
-    string Uid, string Status, string? Reservation, string[] Acknowledged);
+    string Uid,
+    string Status,
+    string? Reservation,
+    string[] Acknowledged);
 
-/// <summary>How a submitted transaction ended.</summary>
+/// <summary>The result of a submitted transaction.</summary>
+/// <param name="Id">The transaction ID.</param>
+/// <param name="End">How the wait ended; `Decided` if the transaction is in a block.</param>
+/// <param name="Outcome">`Applied` or a rejection code; null if the transaction is in no
+/// block.</param>
+/// <param name="Height">The block that contains it.</param>
+/// <param name="Index">Its index in the log.</param>
+/// <param name="Explanation">The result in English.</param>
 public sealed record SubmitAnswer(
-    string Id, string End, string? Outcome, long Height, long Index, string Explanation);
+    string Id,
+    string End,
+    string? Outcome,
+    long Height,
+    long Index,
+    string Explanation);
 
-/// <summary>A device's new credential; it is shown once.</summary>
+/// <summary>A device's new credential.</summary>
+/// <param name="Kind">`car` or `station`.</param>
+/// <param name="Id">The device ID.</param>
+/// <param name="Secret">The MQTT password or enrollment token. It is returned only once.</param>
 public sealed record EnrolAnswer(string Kind, string Id, string Secret);
 
-/// <summary>A credential of a device; what proves it is never told again.</summary>
-/// <param name="Kind">car or station.</param>
-/// <param name="Id">Its id.</param>
+/// <summary>A device's credential, without its secret.</summary>
+/// <param name="Kind">`car` or `station`.</param>
+/// <param name="Id">The device ID.</param>
 /// <param name="Credential">SECRET, CERTIFICATE or TOKEN.</param>
-/// <param name="Until">Of a token: good until then.</param>
+/// <param name="Until">When a token expires; null for other credentials.</param>
 public sealed record DeviceAnswer(string Kind, string Id, string Credential, string? Until);
 
-/// <summary>The network's companies and what is about to change among them.</summary>
+/// <summary>The network's companies and open membership changes.</summary>
 /// <param name="Phase">FOUNDING, MUST_JOIN, JOINING or RUNNING.</param>
-/// <param name="Self">Whose node.</param>
-/// <param name="Members">Who votes.</param>
-/// <param name="Parties">Who did, and still may have something open.</param>
-/// <param name="Candidates">Connected, invited, and unknown to the ledger.</param>
-/// <param name="Proposals">Open changes, the oldest first.</param>
+/// <param name="Self">This node's company.</param>
+/// <param name="Members">The companies that vote.</param>
+/// <param name="Parties">Former and suspended members.</param>
+/// <param name="Candidates">Connected companies that are not on the ledger.</param>
+/// <param name="Proposals">Open membership changes, oldest first.</param>
 public sealed record NetworkAnswer(
     string Phase,
     string Self,
@@ -86,39 +107,47 @@ public sealed record NetworkAnswer(
     CandidateAnswer[] Candidates,
     ProposalAnswer[] Proposals)
 {
-    /// <summary>Before the network is entered: for whom or what this node waits.</summary>
+    /// <summary>What the node is waiting for; empty once it has entered the network.</summary>
     public string Founding { get; init; } = "";
 
-    /// <summary>What is silent or wrong around this node, a sentence each.</summary>
+    /// <summary>Problems with peer connections, one sentence each.</summary>
     public string[] Troubles { get; init; } = [];
 
-    /// <summary>What each company calls itself.</summary>
+    /// <summary>Each company's name, keyed by its ID.</summary>
     public SortedDictionary<string, string> Names { get; init; } = [];
 
-    /// <summary>The edition of the rules; null before the network is entered.</summary>
+    /// <summary>The edition of the ledger rules; null before the network is formed.</summary>
     public UpgradeAnswer? Upgrade { get; init; }
 }
 
-/// <summary>A company that was a member.</summary>
+/// <summary>A company that no longer votes.</summary>
+/// <param name="Company">Its ID.</param>
+/// <param name="Status">Its membership status.</param>
+/// <param name="Since">When it got that status.</param>
+/// <param name="Open">Whether it still has open obligations.</param>
 public sealed record PartyAnswer(string Company, string Status, string Since, bool Open);
 
-/// <summary>A company that waits at the door.</summary>
+/// <summary>A connected company that is not a member.</summary>
+/// <param name="Company">Its ID.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="IdentityKey">Its public identity key. Verify it before you approve the
+/// company.</param>
 public sealed record CandidateAnswer(string Company, string Name, string IdentityKey);
 
-/// <summary>An open change of the members.</summary>
-/// <param name="Id">Its id.</param>
+/// <summary>An open membership change.</summary>
+/// <param name="Id">The proposal ID.</param>
 /// <param name="Kind">Admit, Suspend, Remove, Replace, Depart or Rotate.</param>
-/// <param name="Leaving">Who goes.</param>
-/// <param name="Joining">Who comes.</param>
-/// <param name="JoiningIdentity">Its identity key, to compare.</param>
-/// <param name="ProposedBy">Who asked first.</param>
-/// <param name="ProposedAt">When; it ends seven days later.</param>
-/// <param name="Votes">Members whose votes count now.</param>
-/// <param name="VotesNeeded">A quorum; 0 when nobody votes on it.</param>
-/// <param name="Approved">Whether enough stand behind it.</param>
-/// <param name="Ready">Who of the new members is ready.</param>
-/// <param name="ReadyNeeded">How many of them must be.</param>
-/// <param name="Awaited">Who of them has not said so.</param>
+/// <param name="Leaving">The company that leaves, if any.</param>
+/// <param name="Joining">The company that joins, if any.</param>
+/// <param name="JoiningIdentity">The identity key of the company that joins.</param>
+/// <param name="ProposedBy">The member that proposed it.</param>
+/// <param name="ProposedAt">When it was proposed. It expires seven days later.</param>
+/// <param name="Votes">The members whose votes count now.</param>
+/// <param name="VotesNeeded">The quorum; 0 if the change needs no vote.</param>
+/// <param name="Approved">Whether it has enough votes.</param>
+/// <param name="Ready">The members after the change that have reported ready.</param>
+/// <param name="ReadyNeeded">How many of them must be ready.</param>
+/// <param name="Awaited">The members after the change that have not reported ready.</param>
 public sealed record ProposalAnswer(
     string Id,
     string Kind,
@@ -134,44 +163,32 @@ public sealed record ProposalAnswer(
     int ReadyNeeded,
     string[] Awaited);
 
-/// <summary>One line of text, as an invitation is.</summary>
+/// <summary>A response that consists of one text.</summary>
+/// <param name="Text">The text.</param>
 public sealed record TextAnswer(string Text);
 
-/// <summary>What a check of the whole stored chain found.</summary>
-/// <param name="Height">The newest block that was checked.</param>
-/// <param name="Faults">Lowest first; none when everything is sound.</param>
+/// <summary>The result of verifying every stored block.</summary>
+/// <param name="Height">The last block that was verified.</param>
+/// <param name="Faults">The faults, lowest block first; empty if there are none.</param>
 /// <param name="From">The first block that the node keeps.</param>
 public sealed record ChainAnswer(long Height, ChainFault[] Faults, long From = 1);
 
-/// <summary>What is wrong with a stored block.</summary>
+/// <summary>A fault in a stored block.</summary>
 /// <param name="Height">The block.</param>
-/// <param name="Entry">Log index of the entry, where it can be told; null for the block.</param>
-/// <param name="What">For people.</param>
+/// <param name="Entry">The log index of the faulty entry; null if the fault is not in one
+/// entry.</param>
+/// <param name="What">The fault in English.</param>
 public sealed record ChainFault(long Height, long? Entry, string What);
 
-/// <summary>How far the newest check of the stored chain is.</summary>
-/// <param name="Checked">Blocks looked at so far; 0 before the first check.</param>
-/// <param name="Height">The newest block.</param>
+/// <summary>The progress of the latest verification of the stored blocks.</summary>
+/// <param name="Checked">The blocks verified so far; 0 before the first verification.</param>
+/// <param name="Height">The height of the latest block.</param>
 public sealed record ChainProgressAnswer(long Checked, long Height);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
-[JsonSerializable(typeof(JsonElement))]
-[JsonSerializable(typeof(StatusAnswer))]
-[JsonSerializable(typeof(StationAnswer[]))]
-[JsonSerializable(typeof(SubmitAnswer))]
-[JsonSerializable(typeof(EnrolAnswer))]
-[JsonSerializable(typeof(DeviceAnswer[]))]
-[JsonSerializable(typeof(NetworkAnswer))]
-[JsonSerializable(typeof(UpgradeAnswer))]
-[JsonSerializable(typeof(TextAnswer))]
-[JsonSerializable(typeof(ChainAnswer))]
-[JsonSerializable(typeof(ChainProgressAnswer))]
-[JsonSerializable(typeof(TimelineAnswer))]
-[JsonSerializable(typeof(LinkAnswer))]
-[JsonSerializable(typeof(SignInAnswer))]
-[JsonSerializable(typeof(AddChargerRequest))]
-[JsonSerializable(typeof(RemoveChargerRequest))]
-[JsonSerializable(typeof(ChargerAccessAnswer))]
-[JsonSerializable(typeof(RemovedChargerAnswer))]
-[JsonSerializable(typeof(ChargerAnswer[]))]
-public sealed partial class ControlJson : JsonSerializerContext;
+/// <summary>An error, as RFC 9457 problem details.</summary>
+/// <param name="Type">A link to the definition of the status code.</param>
+/// <param name="Title">The name of the status code.</param>
+/// <param name="Status">The HTTP status code.</param>
+/// <param name="Detail">What failed and what to do. The wording may change between
+/// releases.</param>
+public sealed record ControlProblemAnswer(string Type, string Title, int Status, string Detail);

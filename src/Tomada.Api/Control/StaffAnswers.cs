@@ -1,15 +1,19 @@
 namespace Tomada.Api.Control;
 
-/// <summary>A link to the staff's page.</summary>
-/// <param name="Address">Good for one sign-in.</param>
-/// <param name="Roles">What the sign-in will be allowed.</param>
-/// <param name="Until">Until when the link waits.</param>
+/// <summary>A sign-in link for the staff app.</summary>
+/// <param name="Address">The link. It works once.</param>
+/// <param name="Roles">The roles that it grants.</param>
+/// <param name="Until">When it expires.</param>
 public sealed record LinkAnswer(string Address, string[] Roles, DateTimeOffset Until);
 
-/// <summary>Who looks at the page, and whose it is.</summary>
-/// <param name="Company">Whose node.</param>
-/// <param name="Roles">look, operate, money; all of them for the token.</param>
-/// <param name="Until">When the sign-in ends; null for the token.</param>
-/// <param name="Explorer">The public page of the same node; null until it runs.</param>
+/// <summary>The current sign-in.</summary>
+/// <param name="Company">This node's company.</param>
+/// <param name="Roles">Any of `look`, `operate` and `money`; all three for the control
+/// token.</param>
+/// <param name="Until">When the sign-in expires; null for the control token.</param>
+/// <param name="Explorer">The URL of this node's explorer; null until it is served.</param>
 public sealed record SignInAnswer(
-    string Company, string[] Roles, DateTimeOffset? Until, Uri? Explorer);
+    string Company,
+    string[] Roles,
+    DateTimeOffset? Until,
+    Uri? Explorer);

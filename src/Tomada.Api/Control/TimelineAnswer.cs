@@ -2,14 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Tomada.Api.Control;
 
-/// <summary>What one company knows of a trip, in the order in which its node saw it.</summary>
-/// <param name="Trip">The trip.</param>
-/// <param name="Company">Whose view it is.</param>
-/// <param name="Home">Whose driver travels.</param>
-/// <param name="State">Where the trip stands on the ledger.</param>
-/// <param name="Reason">Why the ledger refused the proposal; otherwise null.</param>
-/// <param name="Events">The oldest first.</param>
-/// <param name="Truncated">Whether a limit left something out.</param>
+/// <summary>The events of a trip that this company's node has recorded.</summary>
+/// <param name="Trip">The trip ID.</param>
+/// <param name="Company">This node's company.</param>
+/// <param name="Home">The driver's eMSP.</param>
+/// <param name="State">The trip's state on the ledger.</param>
+/// <param name="Reason">Why the ledger rejected the trip; otherwise null.</param>
+/// <param name="Events">The events, oldest first.</param>
+/// <param name="Truncated">Whether a limit cut off events.</param>
 public sealed record TimelineAnswer(
     string Trip,
     string Company,
@@ -20,30 +20,31 @@ public sealed record TimelineAnswer(
     bool Truncated);
 
 /// <summary>One event of a trip.</summary>
-/// <param name="Source">LEDGER, DEVICE, or COMPANY for what the company did beside the
+/// <param name="Source">LEDGER, DEVICE, or COMPANY for an action of this node outside the
 /// ledger.</param>
-/// <param name="Height">The block that holds it, or the newest one when it was heard.</param>
-/// <param name="At">On the ledger clock: block time, or when it was heard.</param>
+/// <param name="Height">The block that contains it, or the latest block when it was
+/// received.</param>
+/// <param name="At">The block time or the time of receipt, on the ledger clock.</param>
 public sealed record TimelineEvent(string Source, long Height, string At)
 {
-    /// <summary>Place in the log, of a ledger event.</summary>
+    /// <summary>The log index of a ledger event.</summary>
     public long? Index { get; init; }
 
-    /// <summary>reservation, answer, session, cdr, acceptance, netting, payment.</summary>
+    /// <summary>One of reservation, answer, session, cdr, acceptance, netting, payment.</summary>
     public string? Stage { get; init; }
 
-    /// <summary>The entry's bytes in base64, of a ledger event.</summary>
+    /// <summary>The log entry of a ledger event, in base64.</summary>
     public string? Entry { get; init; }
 
-    /// <summary>kind/id of the device that it is about.</summary>
+    /// <summary>The device, as kind/id.</summary>
     public string? Device { get; init; }
 
-    /// <summary>What the device said it on, or node/… for the company's doing.</summary>
+    /// <summary>The MQTT topic of a device message, or node/… for an action of the node.</summary>
     public string? Topic { get; init; }
 
-    /// <summary>When the device says that it said so, on its own clock.</summary>
+    /// <summary>When the message was sent, on the device's clock.</summary>
     public string? DeviceTime { get; init; }
 
-    /// <summary>What the device said, without the secrets of plugs.</summary>
+    /// <summary>The device message, without reservation secrets.</summary>
     public JsonNode? Body { get; init; }
 }

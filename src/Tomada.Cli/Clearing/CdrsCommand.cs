@@ -1,9 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 using Tomada.Api.Control;
-using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
@@ -102,24 +100,16 @@ internal static class CdrsCommand
         long? before = null;
         do
         {
-            JsonElement page = await control.CdrsAsync(before, stop);
-            foreach (JsonElement each in page.GetProperty("items").EnumerateArray())
-            {
-                Cdr cdr = CompanyNode.Read(each, Cdr.Codec);
-                if (isWanted(cdr))
-                {
-                    found.Add(cdr);
-                }
-            }
-
-            if (before is null && !page.GetProperty("complete").GetBoolean())
+            CdrPageAnswer page = await control.CdrsAsync(before, stop);
+            found.AddRange(page.Items.Where(isWanted));
+            if (before is null && !page.Complete)
             {
                 await Console.Error.WriteLineAsync(
                     "warning: this node has pruned its history, so old CDRs may be missing; ask a "
                     + "member that keeps all blocks");
             }
 
-            before = page.TryGetProperty("before", out JsonElement next) ? next.GetInt64() : null;
+            before = page.Before;
         }
         while (before is not null);
 

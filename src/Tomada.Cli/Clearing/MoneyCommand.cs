@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
@@ -33,13 +32,14 @@ internal static class MoneyCommand
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            JsonElement money = await control.MoneyAsync(stop);
+            MoneyOverviewAnswer money = await control.MoneyAsync(stop);
             CompanyNode node = await CompanyNode.ReadAsync(control, stop);
             Screen.Write(
                 string.Join('\n', Lines(new MoneyView(money), node.Status.Network, node.Names)));
             if (parsed.GetValue(json) is { } file)
             {
-                await JsonFile.WriteAsync(file, money, ControlJson.Default.JsonElement, stop);
+                await JsonFile.WriteAsync(
+                    file, money, ControlJson.Default.MoneyOverviewAnswer, stop);
             }
 
             return ExitCodes.Passed;
@@ -49,23 +49,24 @@ internal static class MoneyCommand
 
     internal static IEnumerable<string> Lines(MoneyView money, string network, CompanyNames names)
     {
-        Position[] unaccepted = money.List("unaccepted", Position.Codec);
-        bool willChange = unaccepted.Length > 0 || money.List("running", Position.Codec).Length > 0;
-        string end = money.Time("cutOff") is { } cutOff
+        MoneyOverviewAnswer overview = money.Overview;
+        Position[] unaccepted = overview.Unaccepted;
+        bool willChange = unaccepted.Length > 0 || overview.Running?.Length > 0;
+        string end = overview.CutOff is { } cutOff
             ? $" and ends at {Display.Time(cutOff)}"
             : "";
-        Position[] positions = money.List("positions", Position.Codec);
+        Position[] positions = overview.Positions;
         return
         [
-            $"Period {money.OpenPeriod} opened at {Display.Time(money.Time("from")!.Value)}{end}. "
+            $"Period {money.OpenPeriod} opened at {Display.Time(overview.From)}{end}. "
                 + "If it closed now:",
             .. positions.Length == 0 ? ["  Nobody owes anything."] : Positions(positions, names),
-            .. from each in money.List("payments", Payment.Codec)
+            .. from each in overview.Payments
                select $"  {names[each.From]} would pay {names[each.To]} {each.Amount}",
             .. Section("Not accepted yet, and not included above", Positions(unaccepted, names)),
             .. Section(
                 "Forecast, including unaccepted CDRs and sessions in progress",
-                Positions(willChange ? money.List("forecast", Position.Codec) : [], names)),
+                Positions(willChange ? overview.Forecast ?? [] : [], names)),
             .. Section(
                 "Open payments",
                 money.Unpaid.SelectMany(each => Lines(each, network, names))

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
@@ -159,19 +158,14 @@ internal static class RulesCommand
     {
         public static async Task<Poll> ReadAsync(CompanyNode node)
         {
-            JsonElement json = await node.Control.RulesAsync(node.Stop);
+            RulesAnswer rules = await node.Control.RulesAsync(node.Stop);
             return new Poll(
-                RulesOf(json),
-                json.GetProperty("votesNeeded").GetInt32(),
+                rules.Rules,
+                rules.VotesNeeded,
                 [
-                    .. from each in json.GetProperty("asked").EnumerateArray()
-                       let voters = each.GetProperty("votes").EnumerateArray()
-                           .Select(voter => CompanyNode.Read(voter, CompanyId.Codec))
-                       select new Proposal(RulesOf(each), [.. voters]),
+                    .. from each in rules.Asked
+                       select new Proposal(each.Rules, [.. each.Votes.Select(CompanyId.Parse)]),
                 ]);
         }
-
-        private static Rules RulesOf(JsonElement json) =>
-            CompanyNode.Read(json.GetProperty("rules"), Rules.Codec);
     }
 }

@@ -1,8 +1,5 @@
-using System.Text.Json;
 using Tomada.Api.Control;
-using Tomada.Common;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Cli.Publish;
 
@@ -18,13 +15,6 @@ internal sealed record CompanyNode(
         NetworkAnswer network = await control.NetworkAsync(stop);
         return new CompanyNode(control, status, new CompanyNames(network.Names), stop);
     }
-
-    /// <summary>Reads a ledger record from a response of the node.</summary>
-    public static T Read<T>(JsonElement json, Codec<T> codec) =>
-        codec.TryReadJson(json, out T? value, out string? why)
-            ? value
-            : throw UserException.Failed(
-                $"cannot read the node's response ({why}); use the same version as the node");
 
     /// <summary>Counts the members other than the given companies.</summary>
     public int MembersExcept(params CompanyId[] parties) =>

@@ -1,11 +1,15 @@
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
+using Tomada.Node.Control.Chargers;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control;
 
-/// <summary>The control API's own listener, with the page of the company's staff.</summary>
+/// <summary>
+/// Serves the control API and the staff app. <see cref="StaffGuard"/> checks every request.
+/// </summary>
 internal static class ControlServer
 {
     public static async Task<WebApplication> StartAsync(
@@ -24,16 +28,28 @@ internal static class ControlServer
     {
         WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
         builder.WebHost.ConfigureKestrel(
-            kestrel => kestrel.Limits.MaxRequestBodySize = ControlApi.BodyBytesMax);
+            kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
         builder.ExpectBusyConnections();
         WebApplication app = builder.Build();
         SignIns signIns = new(wall);
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), signIns, logger);
         app.Use(next => context => guard.PassAsync(context, next));
-        app.UsePages(StaffControl.Page);
-        RouteGroupBuilder control = app.MapGroup("/control/v1");
-        control.MapControl(status, dataDirectory);
-        control.MapStaff(status, signIns, logger);
+        app.UsePages(SignInEndpoints.Page);
+        ControlRoutes routes = new(app, status);
+        routes.MapStatus(status);
+        routes.MapTransactions();
+        routes.MapPublished(status);
+        routes.MapPriceEstimate(status);
+        routes.MapNoShows(status);
+        routes.MapTrips(status);
+        routes.MapMoney(status);
+        routes.MapStatements(status);
+        routes.MapStatementFile(status);
+        routes.MapDevices(status);
+        routes.MapChargers(status, dataDirectory);
+        routes.MapRules(status);
+        routes.MapMembership(status);
+        routes.MapSignIns(status, signIns, logger);
         return app;
     }
 }

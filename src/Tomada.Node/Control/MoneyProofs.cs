@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Storage;
@@ -7,26 +8,21 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
 
-/// <summary>The log as it ended at a block: what an entry is proven under.</summary>
-/// <param name="Size">Entries.</param>
-/// <param name="Root">Root of the log's tree.</param>
-internal readonly record struct LogHead(long Size, Digest Root);
-
 /// <summary>Finds the entries that made a claim, so that each can be proven.</summary>
 internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
 {
-    /// <summary>The log at the end of a period's last block, or as it is now. Not by the
-    /// transaction that closed it: the rules may have.</summary>
-    /// <param name="history">The ledger.</param>
-    /// <param name="period">Any period.</param>
-    /// <returns>Null where this node does not know the block.</returns>
-    public LogHead? HeadOf(HistoryView history, Period period)
+    /// <summary>
+    /// Returns the log's size and root after a period's last block, or now for the open period.
+    /// The block is found by time, because the rules can close a period without a transaction.
+    /// </summary>
+    /// <returns>Null if this node does not have the block.</returns>
+    public LogHeadAnswer? HeadOf(HistoryView history, Period period)
     {
         LogView view = log.View;
         long? size = period.Until is { } until
             ? BlockAt(until)?.Entries[^1].Index + 1
             : Math.Min(view.Size, history.State.Size);
-        return size <= view.Size ? new LogHead(size.Value, view.RootAt(size.Value)) : null;
+        return size <= view.Size ? new LogHeadAnswer(size.Value, view.RootAt(size.Value)) : null;
     }
 
     /// <summary>Log index of the entry that issued the CDR; null where it is not kept.</summary>
@@ -66,7 +62,7 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
         _ => [],
     };
 
-    /// <summary>The block of a time; block times only grow, so that halving finds it.</summary>
+    /// <summary>Finds a block by binary search; block times strictly increase.</summary>
     private BlockView? BlockAt(Timestamp time)
     {
         long low = chain.KeptHeight;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -170,10 +171,11 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
         }
     }
 
-    /// <summary>Answers and counts a bad input.</summary>
-    public IResult BadInput(string border, string why)
-    {
-        metrics.Refused(border, "malformed");
-        return ControlApi.Problem(StatusCodes.Status400BadRequest, why);
-    }
+    /// <exception cref="ControlProblemException">The network is not formed yet.</exception>
+    public LedgerClient RequireLedger() => _desk ?? throw ControlProblem.NotReady();
+
+    /// <exception cref="ControlProblemException">The broker is not running yet.</exception>
+    public CompanyDevices RequireDevices() => _devices ?? throw ControlProblem.NotReady();
+
+    public void CountBadInput() => metrics.Refused("control", "malformed");
 }

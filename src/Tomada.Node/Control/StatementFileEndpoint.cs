@@ -1,7 +1,5 @@
-using System.Globalization;
-using System.Text.Json;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Tomada.Common;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Settlement.Statements;
 
@@ -12,46 +10,36 @@ internal static class StatementFileEndpoint
 {
     private const int BufferBytes = 64 * 1024;
 
-    public static void MapStatementFile(this IEndpointRouteBuilder control, NodeStatus status) =>
-        control.MapGet(
-            "/statements/{period:int}/file",
-            (int period, string? format, CancellationToken stop) =>
-                AnswerAsync(status, period, format ?? "csv", stop)).Needs(StaffRole.Look);
+    private static readonly ControlParameter s_format =
+        new("format", typeof(string), "`csv`, `json` or `parquet`. Default: `csv`.");
 
-    private static async Task<JsonElement> ReadPageAsync(
-        NodeStatus status, int period, long? before, CancellationToken stop)
-    {
-        IResult page = await MoneyControl.ReadAsync(
-            status,
-            history => status.Proofs is { } proofs
-                ? MoneyStatements.Answer(
-                    history, proofs, status.Company, period, before ?? long.MaxValue)
-                : ControlApi.NotFormed(),
-            stop);
-        return page is FileContentHttpResult json
-            ? JsonElement.Parse(json.FileContents.Span)
-            : throw UserException.Failed(((ProblemHttpResult)page).ProblemDetails.Detail!);
-    }
-
-    private static async Task<IResult> AnswerAsync(
-        NodeStatus status, int period, string name, CancellationToken stop)
-    {
-        (StatementFormat Format, string Type)? form = name switch
+    private static readonly Dictionary<string, (StatementFormat Format, string Type)> s_formats =
+        new(StringComparer.Ordinal)
         {
-            "csv" => (StatementFormat.Csv, "text/csv"),
-            "json" => (StatementFormat.Json, "application/json"),
-            "parquet" => (StatementFormat.Parquet, "application/vnd.apache.parquet"),
-            _ => null,
+            ["csv"] = (StatementFormat.Csv, "text/csv"),
+            ["json"] = (StatementFormat.Json, "application/json"),
+            ["parquet"] = (StatementFormat.Parquet, "application/vnd.apache.parquet"),
         };
-        if (form is not var (format, type))
+
+    public static void MapStatementFile(this ControlRoutes routes, NodeStatus status) => routes.Map(
+        HttpMethods.Get,
+        new("/statements/{period:int}/file", "getStatementFile", StaffRole.Look,
+            "Download this company's statement for a settlement period.",
+            StatementEndpoints.PeriodNumber, s_format),
+        new ControlBodies(null, typeof(string), [.. s_formats.Values.Select(each => each.Type)]),
+        context => SendAsync(context, status));
+
+    private static async Task SendAsync(HttpContext context, NodeStatus status)
+    {
+        int period = (int)StatementEndpoints.PeriodNumber.Number(context)!;
+        string name = s_format.Text(context) ?? "csv";
+        if (!s_formats.TryGetValue(name, out (StatementFormat Format, string Type) format))
         {
-            return TypedResults.Problem(
-                $"Unknown format '{name}'. Use csv, json or parquet.",
-                statusCode: StatusCodes.Status400BadRequest);
+            throw ControlProblem.Invalid("format", name, "csv, json or parquet");
         }
 
         // The totals are checked after the last line, so nothing is sent before that.
-        FileStream whole = new(Path.GetTempFileName(), new FileStreamOptions
+        await using FileStream file = new(Path.GetTempFileName(), new FileStreamOptions
         {
             Mode = FileMode.Open,
             Access = FileAccess.ReadWrite,
@@ -61,25 +49,19 @@ internal static class StatementFileEndpoint
         try
         {
             Statement statement = await Statement.OpenAsync(
-                (before, stopped) => ReadPageAsync(status, period, before, stopped), stop);
-            await StatementWriter.WriteAsync(statement, format, whole, stop);
-            whole.Position = 0;
-            return TypedResults.Stream(
-                whole,
-                type,
-                string.Create(
-                    CultureInfo.InvariantCulture, $"{statement.Company}-{period}.{name}"));
+                (before, stop) =>
+                    StatementEndpoints.ReadPageAsync(status, status.Company, period, before, stop),
+                context.RequestAborted);
+            await StatementWriter.WriteAsync(
+                statement, format.Format, file, context.RequestAborted);
         }
-        catch (Exception failed)
+        catch (Exception failed) when (failed is UserException or ControlProblemException)
         {
-            await whole.DisposeAsync();
-            if (failed is not UserException refused)
-            {
-                throw;
-            }
-
-            return TypedResults.Problem(
-                refused.Message, statusCode: StatusCodes.Status409Conflict);
+            throw new ControlProblemException(StatusCodes.Status409Conflict, failed.Message);
         }
+
+        file.Position = 0;
+        await TypedResults.Stream(file, format.Type, $"{status.Company}-{period}.{name}")
+            .ExecuteAsync(context);
     }
 }

@@ -16,7 +16,7 @@ public static class BankFindings
         IReadOnlyList<BankEntry> entries,
         CancellationToken stop)
     {
-        int open = (await control.MoneyAsync(stop)).GetProperty("period").GetInt32();
+        int open = (await control.MoneyAsync(stop)).Period;
         Dictionary<int, Period> periods = [];
         foreach (int number in entries.Where(IsOurs)
             .Select(each => each.Reference!.Period).Distinct().Where(each => each < open))

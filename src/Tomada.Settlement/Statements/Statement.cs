@@ -1,34 +1,28 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Settlement.Statements;
 
 /// <summary>Every claim of a period that a company pays or is paid for, page by page.</summary>
 public sealed class Statement
 {
-    private readonly Func<long?, CancellationToken, Task<JsonElement>> _read;
-    private readonly JsonElement _first;
+    private readonly Func<long?, CancellationToken, Task<StatementPageAnswer>> _read;
+    private readonly StatementPageAnswer _first;
     private readonly SortedDictionary<Currency, StatementTotal> _totals = [];
 
     private Statement(
-        Func<long?, CancellationToken, Task<JsonElement>> read, JsonElement first)
+        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first)
     {
         (_read, _first) = (read, first);
-        Company = CompanyId.Parse(first.GetProperty("company").GetString()!);
-        Period = Read(first.GetProperty("period"), Period.Codec);
-        Positions = first.TryGetProperty("positions", out JsonElement positions)
-            ? [.. positions.EnumerateArray().Select(each => Read(each, Position.Codec))]
-            : Period.Positions;
-        if (first.TryGetProperty("head", out JsonElement head))
-        {
-            HeadSize = head.GetProperty("size").GetInt64();
-            HeadRoot = head.GetProperty("root").GetString();
-        }
+        Company = CompanyId.Parse(first.Company);
+        Period = first.Period;
+        Positions = first.Positions is { } positions ? [.. positions] : Period.Positions;
+        HeadSize = first.Head?.Size;
+        HeadRoot = first.Head?.Root.ToString();
     }
 
     public CompanyId Company { get; }
@@ -49,16 +43,16 @@ public sealed class Statement
     /// <param name="read">Asks the node for the page before a log index.</param>
     /// <param name="stop">Stops it.</param>
     public static async Task<Statement> OpenAsync(
-        Func<long?, CancellationToken, Task<JsonElement>> read, CancellationToken stop) =>
+        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, CancellationToken stop) =>
         new(read, await read(null, stop));
 
     /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>
     public async IAsyncEnumerable<StatementLine> LinesAsync(
         [EnumeratorCancellation] CancellationToken stop)
     {
-        for (JsonElement page = _first; ;)
+        for (StatementPageAnswer page = _first; ;)
         {
-            foreach (JsonElement each in page.GetProperty("items").EnumerateArray())
+            foreach (StatementItemAnswer each in page.Items)
             {
                 StatementLine line = Line(each);
                 Currency currency = line.Total.Currency;
@@ -68,13 +62,13 @@ public sealed class Statement
                 yield return line;
             }
 
-            if (!page.TryGetProperty("before", out JsonElement before))
+            if (page.Before is not { } before)
             {
                 yield break;
             }
 
-            page = await _read(before.GetInt64(), stop);
-            if (Read(page.GetProperty("period"), Period.Codec).Until != Period.Until)
+            page = await _read(before, stop);
+            if (page.Period.Until != Period.Until)
             {
                 throw UserException.Failed(
                     $"period {Period.Number} was closed during the export; run the command again");
@@ -105,24 +99,13 @@ public sealed class Statement
         }
     }
 
-    private static StatementLine Line(JsonElement item)
+    private static StatementLine Line(StatementItemAnswer item) => item switch
     {
-        long? entry = item.TryGetProperty("index", out JsonElement index) ? index.GetInt64() : null;
-        return item.TryGetProperty("cdr", out JsonElement cdr)
-            ? StatementLine.Of(
-                Read(cdr, Cdr.Codec),
-                item.TryGetProperty("price", out JsonElement price)
-                    ? Read(price, CdrPrice.Codec)
-                    : null,
-                entry)
-            : item.TryGetProperty("credit", out JsonElement credit)
-            ? StatementLine.Of(Read(credit, Dispute.Codec), entry)
-            : StatementLine.Of(Read(item.GetProperty("broken"), BrokenLeg.Codec), entry);
-    }
-
-    private static T Read<T>(JsonElement json, Codec<T> codec) =>
-        codec.TryReadJson(json, out T? value, out string? why)
-            ? value
-            : throw UserException.Failed(
-                $"cannot read the node's response ({why}); use the same version as the node");
+        { Cdr: { } cdr } => StatementLine.Of(cdr, item.Price, item.Index),
+        { Credit: { } credit } => StatementLine.Of(credit, item.Index),
+        { Broken: { } broken } => StatementLine.Of(broken, item.Index),
+        _ => throw UserException.Failed(
+            "The node returned an unknown kind of claim. Use the same version of Tomada as the "
+            + "node."),
+    };
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.OpenApi;
+using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
@@ -13,7 +14,7 @@ namespace Tomada.Api.Tests.Contract;
 /// What the serializer's forms of answers do not say: names, words, which fields are always there,
 /// and what codecs write.
 /// </summary>
-internal sealed class AnswerSchemas
+internal sealed class AnswerSchemas(ApiContract api)
 {
     private readonly SortedDictionary<string, Type> _named = new(StringComparer.Ordinal);
 
@@ -23,7 +24,9 @@ internal sealed class AnswerSchemas
         Type type = form.Type;
         string? name = Is(type, typeof(PageAnswer<>))
             ? Short(type.GetGenericArguments()[0]) + "Page"
-            : type.Name.EndsWith("Answer", StringComparison.Ordinal) ? Short(type) : null;
+            : type.Name.EndsWith("Answer", StringComparison.Ordinal) ? Short(type)
+            : !type.IsArray && type.Namespace == typeof(ControlJson).Namespace ? type.Name
+            : null;
         if (name is not null)
         {
             _named[name] = type;
@@ -35,14 +38,15 @@ internal sealed class AnswerSchemas
     /// <summary>Finishes every schema that was named.</summary>
     public void Finish(OpenApiDocument document)
     {
-        CodecSchemas codecs = new(document);
+        CodecSchemas codecs = new(document, api.ListsTransactionKinds);
         foreach ((string name, Type type) in _named)
         {
             OpenApiSchema schema = (OpenApiSchema)document.Components!.Schemas![name];
             schema.Description = Comments.Of(type);
             HashSet<string> always = [];
             schema.Required = always;
-            IDictionary<string, IOpenApiSchema> fields = schema.Properties!;
+            IDictionary<string, IOpenApiSchema> fields =
+                schema.Properties ?? new Dictionary<string, IOpenApiSchema>();
             foreach ((string field, IOpenApiSchema form) in fields.ToArray())
             {
                 PropertyInfo property = type.GetProperties().Single(each =>
@@ -120,9 +124,21 @@ internal sealed class AnswerSchemas
         (Nullable.GetUnderlyingType(declared) ?? declared) is { IsEnum: true } type
         && type.Namespace != typeof(ApiAnswers).Namespace;
 
-    private static bool IsAlways(PropertyInfo property) => !IsNullable(property)
-        || property.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition
-            == JsonIgnoreCondition.Never;
+    /// <summary>Returns whether a request must have the field, or a response always has it.
+    /// </summary>
+    private bool IsAlways(PropertyInfo property)
+    {
+        Type type = property.DeclaringType!;
+        if (type.Name.EndsWith("Request", StringComparison.Ordinal))
+        {
+            return !type.GetConstructors().Single().GetParameters()
+                .Single(each => each.Name == property.Name).HasDefaultValue;
+        }
+
+        JsonIgnoreCondition omitted = property.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition
+            ?? api.Json.Options.DefaultIgnoreCondition;
+        return !IsNullable(property) || omitted == JsonIgnoreCondition.Never;
+    }
 
     private static bool IsNullable(PropertyInfo property) =>
         Nullable.GetUnderlyingType(property.PropertyType) is not null

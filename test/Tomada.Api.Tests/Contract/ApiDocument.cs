@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,17 +18,34 @@ using Tomada.Primitives;
 namespace Tomada.Api.Tests.Contract;
 
 /// <summary>
-/// Makes the OpenAPI document of the routes that a node serves: forms from the serializer that
-/// writes the answers, words from the comments beside the records.
+/// Generates the OpenAPI document of an API. Schemas come from its serializer, and descriptions
+/// from the comments on its records.
 /// </summary>
 internal static class ApiDocument
 {
-    public static async Task<string> MakeAsync(IEnumerable<Endpoint> served)
+    private static readonly ApiContract s_public = new(
+        "Tomada public API",
+        "The read-only API that every node serves without a login. For the rules that apply to all "
+            + "routes, see docs/reference/public-api.md.",
+        ApiAnswers.Default,
+        typeof(ProblemAnswer))
+    {
+        OtherTypes = [typeof(AliveAnswer)],
+    };
+
+    /// <summary>Generates the document of the public API.</summary>
+    public static Task<string> MakeAsync(IEnumerable<Endpoint> served) =>
+        MakeAsync(served, s_public);
+
+    /// <param name="served">Routes that have an <see cref="ApiRoute"/> as metadata.</param>
+    /// <param name="api">What else the document needs.</param>
+    public static async Task<string> MakeAsync(IEnumerable<Endpoint> served, ApiContract api)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.Services.ConfigureHttpJsonOptions(json => WriteAsTheNode(json.SerializerOptions));
-        builder.Services.AddOpenApi("v1", Describe);
+        builder.Services.ConfigureHttpJsonOptions(
+            json => WriteAsTheNode(json.SerializerOptions, api.Json));
+        builder.Services.AddOpenApi("v1", options => Describe(options, api));
         await using WebApplication application = builder.Build();
         application.UseRouting();
         // These are routes of another application: none is registered here.
@@ -49,10 +67,10 @@ internal static class ApiDocument
         new EndpointMetadataCollection([.. route.Metadata, route.RequestDelegate!.Method]),
         route.DisplayName);
 
-    private static void WriteAsTheNode(JsonSerializerOptions options)
+    private static void WriteAsTheNode(JsonSerializerOptions options, JsonSerializerContext json)
     {
-        JsonSerializerOptions node = ApiAnswers.Default.Options;
-        options.TypeInfoResolver = ApiAnswers.Default;
+        JsonSerializerOptions node = json.Options;
+        options.TypeInfoResolver = json;
         options.PropertyNamingPolicy = node.PropertyNamingPolicy;
         options.DefaultIgnoreCondition = node.DefaultIgnoreCondition;
         options.NumberHandling = node.NumberHandling;
@@ -62,55 +80,77 @@ internal static class ApiDocument
         }
     }
 
-    private static void Describe(OpenApiOptions options)
+    private static void Describe(OpenApiOptions options, ApiContract api)
     {
-        AnswerSchemas schemas = new();
+        AnswerSchemas schemas = new(api);
         options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
         options.ShouldInclude = each => each.HttpMethod != HttpMethods.Head;
         options.CreateSchemaReferenceId = schemas.NameOf;
         options.AddOperationTransformer((operation, context, _) =>
         {
-            ApiRoute route = context.Description.ActionDescriptor.EndpointMetadata
-                .OfType<ApiRoute>().Single();
-            Describe(operation, route, context.Document!);
-            (string form, OpenApiMediaType answer) =
-                operation.Responses!["200"].Content!.Single();
-            Type type = context.Description.SupportedResponseTypes[0].Type!;
-            answer.Schema = AnswerSchemas.Written(type, new CodecSchemas(context.Document!))
-                ?? (type == typeof(string) ? Text(form) : answer.Schema);
+            IList<object> metadata = context.Description.ActionDescriptor.EndpointMetadata;
+            SetSchemas(operation, metadata, api, context.Document!);
+            Describe(operation, metadata.OfType<ApiRoute>().Single(), context.Document!);
+            api.FinishOperation?.Invoke(operation, metadata, context.Document!);
             return Task.CompletedTask;
         });
         options.AddDocumentTransformer(async (document, context, stop) =>
         {
-            // What no route has as its one answer.
-            foreach (Type type in (Type[])[typeof(ProblemAnswer), typeof(AliveAnswer)])
+            // These types are not the success response of any route.
+            foreach (Type type in (Type[])[api.Problem, .. api.OtherTypes])
             {
                 OpenApiSchema schema =
                     await context.GetOrCreateSchemaAsync(type, cancellationToken: stop);
-                document.AddComponent(
-                    schemas.NameOf(ApiAnswers.Default.GetTypeInfo(type)!)!, schema);
+                document.AddComponent(schemas.NameOf(api.Json.GetTypeInfo(type)!)!, schema);
             }
 
+            string problem = schemas.NameOf(api.Json.GetTypeInfo(api.Problem)!)!;
             document.AddComponent("Problem", new OpenApiResponse
             {
                 Description = "An error (RFC 9457).",
                 Content = new Dictionary<string, OpenApiMediaType>
                 {
                     [ApiProblem.MediaType] =
-                        new() { Schema = new OpenApiSchemaReference("Problem", document) },
+                        new() { Schema = new OpenApiSchemaReference(problem, document) },
                 },
             });
             document.Info = new OpenApiInfo
             {
-                Title = "Tomada public API",
+                Title = api.Title,
                 Version = "1",
-                Description = "The read-only API that every node serves without a login. For the "
-                    + "rules that apply to all routes, see docs/reference/public-api.md.",
+                Description = api.Description,
                 License = new OpenApiLicense { Name = "MIT", Identifier = "MIT" },
             };
             document.Tags?.Clear();
             schemas.Finish(document);
+            api.FinishDocument?.Invoke(document);
         });
+    }
+
+    /// <summary>Sets the schemas of bodies that are files or ledger records.</summary>
+    private static void SetSchemas(
+        OpenApiOperation operation, IList<object> metadata, ApiContract api,
+        OpenApiDocument document)
+    {
+        CodecSchemas codecs = new(document, api.ListsTransactionKinds);
+        if (metadata.OfType<IAcceptsMetadata>().SingleOrDefault()?.RequestType is { } request)
+        {
+            Set(operation.RequestBody!.Content!, request);
+        }
+
+        if (operation.Responses!.TryGetValue("200", out IOpenApiResponse? success))
+        {
+            Set(success.Content!, metadata.OfType<IProducesResponseTypeMetadata>().First().Type!);
+        }
+
+        void Set(IDictionary<string, OpenApiMediaType> content, Type type)
+        {
+            foreach ((string mediaType, OpenApiMediaType body) in content)
+            {
+                body.Schema = AnswerSchemas.Written(type, codecs)
+                    ?? (type == typeof(string) ? Text(mediaType) : body.Schema);
+            }
+        }
     }
 
     private static void Describe(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.OpenApi;
+using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -9,7 +10,7 @@ namespace Tomada.Api.Tests.Contract;
 /// <summary>
 /// Schemas of what codecs write, from the declarations of the codecs: fields, kinds and limits.
 /// </summary>
-internal sealed class CodecSchemas(OpenApiDocument document)
+internal sealed class CodecSchemas(OpenApiDocument document, bool listsTransactionKinds)
 {
     /// <summary>Schemas that answers share with records of the ledger.</summary>
     private static readonly Dictionary<Type, string> s_shared = new()
@@ -94,6 +95,10 @@ internal sealed class CodecSchemas(OpenApiDocument document)
         {
             (schema.Type, schema.Pattern) = (JsonSchemaType.String, "^[0-9a-f]{64}$");
         }
+        else if (type == typeof(Body) && listsTransactionKinds)
+        {
+            schema.OneOf = [.. CasesOf(type).Select(KindAndBody)];
+        }
         else if (codec.GetType().GetGenericTypeDefinition() == typeof(UnionCodec<>))
         {
             schema.Type = JsonSchemaType.Object;
@@ -117,6 +122,17 @@ internal sealed class CodecSchemas(OpenApiDocument document)
             schema.Properties = fields.ToDictionary(each => each.Name, each => Field(type, each));
         }
     }
+
+    private IOpenApiSchema KindAndBody(Type kind) => new OpenApiSchema
+    {
+        Type = JsonSchemaType.Object,
+        Required = new HashSet<string> { "kind", "body" },
+        Properties = new Dictionary<string, IOpenApiSchema>
+        {
+            ["kind"] = new OpenApiSchema { Type = JsonSchemaType.String, Enum = [kind.Name] },
+            ["body"] = Of(kind),
+        },
+    };
 
     /// <summary>What a reader is told first, and then what is allowed.</summary>
     public static string? Join(string? told, string? allowed) =>

@@ -28,7 +28,8 @@ internal sealed class SchemaCheck(JsonElement document)
         return Fault(_routes.First(each => each.Path.IsMatch(route)).Schema, answer, path);
     }
 
-    private string? Fault(JsonElement schema, JsonElement value, string at)
+    /// <summary>Returns the first mismatch with a schema of the document, or null.</summary>
+    public string? Fault(JsonElement schema, JsonElement value, string at)
     {
         if (schema.TryGetProperty("$ref", out JsonElement reference))
         {

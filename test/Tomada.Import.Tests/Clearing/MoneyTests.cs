@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Publish;
 using Tomada.Common;
@@ -31,7 +32,9 @@ public class MoneyTests
         "forecast": [
           {"company": "br-aaa", "net": {"amount": -700, "currency": "BRL"}},
           {"company": "br-bbb", "net": {"amount": 700, "currency": "BRL"}}],
-        "overdue": [{"period": 3, "due": "2026-12-04T00:00:00.000Z", "payment": {"number": 1}}]
+        "overdue": [{"period": 3, "due": "2026-12-04T00:00:00.000Z",
+          "payment": {"number": 1, "from": "br-aaa", "to": "br-bbb", "state": "INSTRUCTED",
+            "amount": {"amount": 1200, "currency": "BRL"}}}]
         """;
 
     [Fact]
@@ -110,7 +113,9 @@ public class MoneyTests
             "\"INSTRUCTED\"", $"\"OVERDUE\", \"referenceHash\": \"{hash}\"",
             StringComparison.Ordinal);
         string open = $$"""
-            , "open": [{"period": 3, "payment": {"number": 1}, "contest": {"denial": "{{hash}}",
+            , "open": [{"period": 3, "payment": {"number": 1, "from": "br-aaa", "to": "br-bbb",
+              "amount": {"amount": 1200, "currency": "BRL"}, "state": "OVERDUE"},
+              "contest": {"denial": "{{hash}}",
               "votes": [{"company": "br-ccc", "isPaid": false}]} }]
             """;
 
@@ -127,6 +132,7 @@ public class MoneyTests
     {
         using JsonDocument money = JsonDocument.Parse($"{{{fields}}}");
         CompanyNames names = new(new Dictionary<string, string> { ["br-aaa"] = "Aratu" });
-        return [.. MoneyCommand.Lines(new MoneyView(money.RootElement), "0123abcd", names)];
+        MoneyView view = new(money.Deserialize(ControlJson.Default.MoneyOverviewAnswer)!);
+        return [.. MoneyCommand.Lines(view, "0123abcd", names)];
     }
 }

@@ -1,5 +1,4 @@
-using System.Text;
-using System.Text.Json;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
@@ -33,77 +32,27 @@ internal static class PeriodOfThree
         return lines;
     }
 
-    private static JsonElement Page(bool isFirst, long ledgerBrl)
+    private static StatementPageAnswer Page(bool isFirst, long ledgerBrl)
     {
-        using MemoryStream text = new();
-        using (Utf8JsonWriter json = new(text))
-        {
-            json.WriteStartObject();
-            json.WriteString("company", Company.Value);
-            json.WritePropertyName("period");
-            Period.Codec.WriteJson(json, PeriodWith(ledgerBrl));
-            json.WriteStartObject("head");
-            json.WriteNumber("size", 90);
-            json.WriteString("root", Root);
-            json.WriteEndObject();
-            json.WriteStartArray("items");
-            if (isFirst)
-            {
-                Cdr taxed = Charge('a', "br-bbb/dc-1", 2_000, Currency.Brl);
-                Write(json, "cdr", taxed, Cdr.Codec.WriteJson, 71, new CdrPrice(
-                    taxed.Session, [], new Money(2_000, Currency.Brl),
-                    new Money(2_500, Currency.Brl), MetLimit.None));
-                Write(
-                    json, "cdr", Charge('b', "br-aaa/dc-9", 700, Currency.Brl),
-                    Cdr.Codec.WriteJson, 72);
-            }
-            else
-            {
-                Write(
-                    json, "cdr", Charge('c', "jp-ccc/dc-1", 1_500, Currency.Parse("JPY")),
-                    Cdr.Codec.WriteJson, 60);
-                Write(
-                    json, "cdr", Charge('e', "br-bbb/dc-1", 540, Currency.Brl),
-                    Cdr.Codec.WriteJson, null);
-                Write(json, "broken", s_broken, BrokenLeg.Codec.WriteJson, 55);
-            }
-
-            json.WriteEndArray();
-            json.WriteBoolean("complete", true);
-            if (isFirst)
-            {
-                json.WriteNumber("before", 40);
-            }
-
-            json.WriteEndObject();
-        }
-
-        return JsonDocument.Parse(Encoding.UTF8.GetString(text.ToArray())).RootElement;
-    }
-
-    private static void Write<T>(
-        Utf8JsonWriter json,
-        string name,
-        T value,
-        Action<Utf8JsonWriter, T> write,
-        long? index,
-        CdrPrice? price = null)
-    {
-        json.WriteStartObject();
-        json.WritePropertyName(name);
-        write(json, value);
-        if (price is not null)
-        {
-            json.WritePropertyName("price");
-            CdrPrice.Codec.WriteJson(json, price);
-        }
-
-        if (index is { } at)
-        {
-            json.WriteNumber("index", at);
-        }
-
-        json.WriteEndObject();
+        Cdr taxed = Charge('a', "br-bbb/dc-1", 2_000, Currency.Brl);
+        CdrPrice price = new(
+            taxed.Session, [], new Money(2_000, Currency.Brl), new Money(2_500, Currency.Brl),
+            MetLimit.None);
+        StatementItemAnswer[] items = isFirst
+            ?
+            [
+                new(taxed, price, Index: 71),
+                new(Charge('b', "br-aaa/dc-9", 700, Currency.Brl), Index: 72),
+            ]
+            :
+            [
+                new(Charge('c', "jp-ccc/dc-1", 1_500, Currency.Parse("JPY")), Index: 60),
+                new(Charge('e', "br-bbb/dc-1", 540, Currency.Brl)),
+                new(Broken: s_broken, Index: 55),
+            ];
+        return new StatementPageAnswer(
+            Company.Value, PeriodWith(ledgerBrl), null, new LogHeadAnswer(90, Digest.Parse(Root)),
+            items, [], Complete: true, isFirst ? 40 : null);
     }
 
     private static Period PeriodWith(long ledgerBrl) => new(

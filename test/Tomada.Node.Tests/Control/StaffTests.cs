@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Tests.Control;
@@ -82,7 +83,8 @@ public sealed class StaffTests : IAsyncLifetime
         Assert.Contains(
             _node.Log.All,
             line => line.EndsWith(
-                "(look, operate): POST /control/v1/devices  → 503", StringComparison.Ordinal));
+                "(look, operate) sent POST /control/v1/devices: HTTP 503",
+                StringComparison.Ordinal));
     }
 
     [Fact]
@@ -146,7 +148,7 @@ public sealed class StaffTests : IAsyncLifetime
     {
         Assert.Equal(
             [$"/control/v1{StaffNode.Unnamed}"],
-            _node.Routes.Where(each => each.Metadata.GetMetadata<RouteRole>() is null)
+            _node.Routes.Where(each => each.Metadata.GetMetadata<ControlRoute>() is null)
                 .Select(each => each.RoutePattern.RawText!));
         await _node.SignInAsync();
         Assert.Equal(

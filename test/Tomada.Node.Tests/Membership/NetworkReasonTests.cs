@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Tomada.Ledger;
 using Tomada.Node.Control;
 using Tomada.Primitives.Encoding;
@@ -30,6 +29,5 @@ public class NetworkReasonTests
         Assert.Equal(reason, s_ledgerText.Decode(s_ledgerText.Encode(reason)));
     }
 
-    private static string Reason(string written) => NetworkControl.Reason(
-        JsonSerializer.SerializeToElement(new Dictionary<string, string> { ["reason"] = written }));
+    private static string Reason(string written) => MembershipEndpoints.Reason(written);
 }

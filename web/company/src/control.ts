@@ -1,6 +1,6 @@
 // The one place that talks to the node.
 import type {
-  Accounts, Bill, Device, Estimate, Facts, Network, Published, RulesAnswer, Running, SignIn,
+  Accounts, CdrPage, Device, Estimate, Facts, Network, Published, RulesAnswer, Running, SignIn,
   Statement, Station, Status,
 } from './answers';
 
@@ -53,7 +53,7 @@ export class Control {
   }
 
   /** A page of charges, the newest first. */
-  bills(before: number | null): Promise<{ items: Bill[]; disputable: string[]; before?: number }> {
+  bills(before: number | null): Promise<CdrPage> {
     return this.get(before === null ? '/cdrs' : `/cdrs?before=${before}`);
   }
 

@@ -15,8 +15,10 @@ export type { Listed };
 
 export const fieldsOf = (list: PriceList): Field[] =>
   list.tariff.elements.flatMap((each, element) =>
-    each.components.map(({ type, priceMicros }, component) => (
-      { element, component, type, priceMicros, restrictions: each.restrictions ?? null })));
+    each.components.map(({ type, priceMicros }, component) => ({
+      element, component, type, priceMicros,
+      restrictions: 'restrictions' in each ? each.restrictions ?? null : null,
+    })));
 
 /** As people type it: "2,09" in Portuguese, with two decimals or as many as it has. */
 export function typed(micros: number, language: Language): string {
@@ -40,5 +42,6 @@ export function withPrices(list: Listed, micros: readonly number[]): Listed {
     components: element.components.map((each) => (
       { ...each, priceMicros: micros[next++] ?? each.priceMicros })),
   }));
-  return { ...list, body: { ...list.body, tariff: { ...list.body.tariff, elements } } };
+  // The kind and the shape of the body are unchanged, which the compiler cannot follow.
+  return { ...list, body: { ...list.body, tariff: { ...list.body.tariff, elements } } } as Listed;
 }

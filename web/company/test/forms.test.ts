@@ -10,10 +10,12 @@ describe('prices', () => {
       id: 'br-aaa/dc',
       tariff: {
         currency: 'BRL',
+        taxIncluded: 'YES',
+        timeZones: '2026a',
         elements: [
           {
             components: [{ type: 'ENERGY', priceMicros: 1_200_000, stepSize: 1 }],
-            restrictions: { startTime: '22:00' },
+            restrictions: { startTime: '22:00', days: [] },
           },
           {
             components: [

@@ -11,8 +11,9 @@ const brl = (amount: number) => ({ amount, currency: 'BRL' });
 
 const dispute = (state: string, debtor: string, creditor: string): Dispute => ({
   session: 's', debtor, creditor, reason: 'LESS_TIME', evidence: '', total: brl(9), admitted: brl(1),
-  state, votes: [],
+  state, votes: [], at: '',
 });
+const listed = (until: string, dispute: Dispute) => ({ until, dispute, impossibleEnergy: false });
 
 const payment = (from: string, to: string, due: string, referenceHash?: string): OpenPayment => ({
   period: 1, due, reference: 'R', referenceHash: 'h',
@@ -32,7 +33,10 @@ describe('what needs somebody', () => {
 
   test('is each plug that cannot be used, with why', () => {
     const shown = (status: string, online = true) => texts({
-      ...calm, stations: [{ id: 'feira', online, evses: [{ uid: 'feira-1', status, reservation: null }] }],
+      ...calm,
+      stations: [{
+        id: 'feira', online, evses: [{ uid: 'feira-1', status, reservation: null, acknowledged: [] }],
+      }],
     });
     expect(shown('OUTOFORDER')).toEqual(['now.broken']);
     expect(shown('UNKNOWN', false)).toEqual(['now.offline']);
@@ -49,7 +53,7 @@ describe('what needs somebody', () => {
 
   test('is a dispute whose turn it is, and not one that waits for others', () => {
     const about = (...of: [string, string, string]) =>
-      texts(withMoney({ disputes: [{ until: soon, dispute: dispute(...of) }] }));
+      texts(withMoney({ disputes: [listed(soon, dispute(...of))] }));
     expect(about('AWAITS_OWNER', 'br-bbb', 'br-aaa')).toEqual(['now.dispute']);
     expect(about('AWAITS_OWNER', 'br-aaa', 'br-bbb')).toEqual([]);
     expect(about('AWAITS_VOTES', 'br-bbb', 'br-ccc')).toEqual(['now.judge']);
@@ -78,7 +82,7 @@ describe('what needs somebody', () => {
   });
 
   test('is a vote that this company has not given', () => {
-    const rules = { version: 2, leadMs: 1 };
+    const rules = { ...calm.rules!.rules, version: 2, leadMs: 1 };
     const asked = (votes: string[]) => texts({
       ...calm, rules: { ...calm.rules!, asked: [{ rules, votes }] },
     });
@@ -90,7 +94,7 @@ describe('what needs somebody', () => {
     expect(mattersOf({
       ...withMoney({
         open: [payment('br-aaa', 'br-ccc', soon), payment('br-aaa', 'br-bbb', past)],
-        disputes: [{ until: '2026-12-24T13:00:00Z', dispute: dispute('AWAITS_VOTES', 'br-bbb', 'br-ccc') }],
+        disputes: [listed('2026-12-24T13:00:00Z', dispute('AWAITS_VOTES', 'br-bbb', 'br-ccc'))],
       }),
       status: { ...calm.status, reachable: ['br-bbb'] },
       devices: [{ kind: 'car', id: 'one', credential: 'TOKEN', until: soon }],

@@ -10,6 +10,7 @@ using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
 using Tomada.Ocpp;
 using Tomada.Primitives;
@@ -76,7 +77,7 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
     private (LedgerClient Ledger, DeviceRegistry Registry) RequireRunning() =>
         status is { Desk: { } ledger, Registry: { } registry }
             ? (ledger, registry)
-            : throw UserException.Failed(ControlApi.NotReadyText);
+            : throw UserException.Failed(ControlProblem.NotReadyText);
 
     private GatewayConfig LoadOrCreateConfig()
     {
@@ -92,7 +93,7 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
         }
 
         string broker = NodeEndpoints.TryLoad(dataDirectory)?.Mqtt
-            ?? throw UserException.Unreachable(ControlApi.NotReadyText);
+            ?? throw UserException.Unreachable(ControlProblem.NotReadyText);
         return new GatewayConfig(
             node.Company, (node.Ocpp?.Listen ?? s_defaultListen).ToString(), broker, null, null,
             []);

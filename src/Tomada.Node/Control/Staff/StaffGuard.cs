@@ -1,116 +1,131 @@
 using System.Net;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
 
 namespace Tomada.Node.Control.Staff;
 
 /// <summary>
-/// Stands before the control API and its page: the token opens everything, a sign-in what its roles
-/// let in, and no other site's page can use either.
+/// Authenticates requests to the control API. The control token allows everything, a sign-in allows
+/// what its roles permit, and requests from other sites are rejected.
 /// </summary>
 internal sealed partial class StaffGuard(string token, SignIns signIns, ILogger logger)
 {
     private const string SameOrigin = "same-origin";
 
-    /// <summary>The cookie of a sign-in. Browsers send cookies to every port of an address, so that
-    /// nodes on one machine need names of their own.</summary>
+    /// <summary>
+    /// Returns the name of the sign-in cookie. It includes the port, because browsers send a cookie
+    /// to every port of a host and several nodes can share a machine.
+    /// </summary>
     public static string CookieOf(HttpContext context) =>
         $"tomada-staff-{context.Connection.LocalPort}";
 
-    /// <summary>Who asks; null of the token, and of somebody who signs in.</summary>
+    /// <summary>Returns the caller's sign-in; null for the token and while signing in.</summary>
     public static SignIn? SignInOf(HttpContext context) =>
         context.Features.Get<SignIn>();
 
-    /// <summary>Adds to the line of the log what a request was about.</summary>
-    public static void Tell(HttpContext context, string subject) =>
-        context.Features.Set(new Deed(subject));
+    /// <summary>Names the subject of a request in its log line.</summary>
+    public static void SetLogSubject(HttpContext context, string subject) =>
+        context.Features.Set(new LogSubject(subject));
+
+    /// <exception cref="ControlProblemException">The sign-in has none of the roles.</exception>
+    public static void RequireRole(HttpContext context, StaffRole needed)
+    {
+        if (SignInOf(context) is not { } signIn || (signIn.Roles & needed) != StaffRole.None)
+        {
+            return;
+        }
+
+        throw ControlProblem.Forbidden(needed == StaffRole.Token
+            ? "No staff role allows this request. Use the 'tomada' command on the node's machine, "
+                + "or send the control token."
+            : $"This request needs the role {string.Join(" or ", needed.Names())}, and you have "
+                + $"{string.Join(", ", signIn.Roles.Names())}. Sign in with a link from "
+                + $"'tomada company open --role {needed.Names()[0]}'.");
+    }
 
     public async Task PassAsync(HttpContext context, RequestDelegate next)
     {
         PagePolicy.Write(context.Response.Headers);
-        if (Refuse(context) is { } refusal)
+        try
         {
-            await refusal.ExecuteAsync(context);
+            Authorize(context);
+        }
+        catch (ControlProblemException problem)
+        {
+            await problem.WriteAsync(context);
             return;
         }
 
         await next(context);
         if (SignInOf(context) is { } signIn && !IsRead(context.Request))
         {
-            string subject = context.Features.Get<Deed>()?.Subject ?? "";
             string? route = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText;
-            LogDeed(
+            string subject = context.Features.Get<LogSubject>() is { } set ? $" ({set.Text})" : "";
+            LogRequest(
                 logger, signIn, context.Request.Method, route, subject,
                 context.Response.StatusCode);
         }
     }
 
-    private ProblemHttpResult? Refuse(HttpContext context)
+    private void Authorize(HttpContext context)
     {
         HttpRequest request = context.Request;
         if (ControlToken.Matches(token, request.Headers.Authorization))
         {
-            return null;
+            return;
         }
 
         SignIn? signIn = signIns.Find(request.Cookies[CookieOf(context)]);
+        // A route that declares no roles needs the token. The staff app's files are not routes.
         StaffRole? needed = context.GetEndpoint() is RouteEndpoint route
-            ? route.Metadata.GetMetadata<RouteRole>()?.Roles ?? StaffRole.Token
+            ? route.Metadata.GetMetadata<ControlRoute>()?.Roles ?? StaffRole.Token
             : null;
         if (needed is not (null or StaffRole.None) && signIn is null)
         {
-            return ControlApi.Problem(
-                StatusCodes.Status401Unauthorized,
-                "The control API needs 'Authorization: Bearer TOKEN' with the content of "
-                + $"{ControlToken.FileName}, or a sign-in: 'tomada company open' makes a link.");
+            throw ControlProblem.Unauthorized(
+                "The request has no valid token or sign-in. Send 'Authorization: Bearer TOKEN' "
+                + $"with the content of {ControlToken.FileName}, or sign in with a link from "
+                + "'tomada company open'.");
         }
 
         if (!IsOwnAddress(request.Host.Host))
         {
-            return Forbidden(
-                "Open this page by the node's IP address or as localhost. Another name may be "
-                + "somebody else's, who leads it here.");
+            throw ControlProblem.Forbidden(
+                $"The host name '{ControlProblem.Shorten(request.Host.Host)}' is rejected to "
+                + "prevent DNS rebinding. Use the node's IP address or localhost.");
         }
 
         if (needed is null)
         {
-            return null;
+            return;
         }
 
         if (IsOfAnotherSite(request))
         {
-            return Forbidden("This request comes from the page of another site.");
+            throw ControlProblem.Forbidden(
+                "Cross-site requests are rejected. Use the staff app that this node serves, or "
+                + "send the control token.");
         }
 
-        if (signIn is null || needed == StaffRole.None)
+        if (signIn is not null && needed != StaffRole.None)
         {
-            return null;
+            context.Features.Set(signIn);
+            RequireRole(context, needed.Value);
         }
-
-        context.Features.Set(signIn);
-        return MayNot(signIn, needed.Value);
     }
 
-    /// <summary>Why a sign-in may not do it; null when it may.</summary>
-    public static ProblemHttpResult? MayNot(SignIn? signIn, StaffRole needed) =>
-        signIn is null || (signIn.Roles & needed) != StaffRole.None ? null
-        : Forbidden(needed == StaffRole.Token
-            ? "No sign-in may do this: it needs the token."
-            : $"This needs the role {string.Join(" or ", needed.Names())}; you have "
-                + $"{string.Join(", ", signIn.Roles.Names())}.");
-
     /// <summary>
-    /// A name that resolves to this machine may be a stranger's, whose page then is of the same
-    /// origin (DNS rebinding). Nobody else can own an address.
+    /// An attacker's host name can resolve to this machine, which makes the attacker's page
+    /// same-origin (DNS rebinding). An IP address cannot be taken over in that way.
     /// </summary>
     private static bool IsOwnAddress(string host) =>
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || IPAddress.TryParse(host.Trim('[', ']'), out _);
 
     /// <summary>
-    /// Browsers say where a request comes from; for what changes something they must. A page of
-    /// another port is another site here, though its requests carry the cookie.
+    /// Checks the headers in which browsers name a request's origin. Writes must have them. Another
+    /// port counts as another site, although its requests carry the cookie.
     /// </summary>
     private static bool IsOfAnotherSite(HttpRequest request)
     {
@@ -126,15 +141,11 @@ internal sealed partial class StaffGuard(string token, SignIns signIns, ILogger 
     private static bool IsRead(HttpRequest request) =>
         HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
 
-    private static ProblemHttpResult Forbidden(string why) =>
-        ControlApi.Problem(StatusCodes.Status403Forbidden, why);
-
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{SignIn}: {Method} {Route} {Subject} → {Status}")]
-    private static partial void LogDeed(
-        ILogger logger, SignIn signIn, string method, string? route, string subject,
-        int status);
+        Message = "{SignIn} sent {Method} {Route}{Subject}: HTTP {Status}")]
+    private static partial void LogRequest(
+        ILogger logger, SignIn signIn, string method, string? route, string subject, int status);
 
-    private sealed record Deed(string Subject);
+    private sealed record LogSubject(string Text);
 }

@@ -1,6 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
+using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
@@ -8,27 +11,21 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>Lets the CPO free an EVSE whose driver has not arrived.</summary>
-internal static class NoShowControl
+internal static class NoShowEndpoint
 {
-    public static void MapNoShows(this IEndpointRouteBuilder control, NodeStatus status) =>
-        control.MapPost("/no-shows", (HttpRequest request, CancellationToken stop) =>
-            ControlApi.WithJsonAsync(request, status, status.Devices, async (json, devices) =>
-            {
-                string name = ControlApi.Text(json, "evse") ?? "";
-                if (status.Desk is not { } ledger)
-                {
-                    return ControlApi.NotFormed();
-                }
-
-                IReadOnlyList<StationShown> stations = await devices.StationsAsync(stop);
-                if (!TryMake(ledger.State, ledger.Now(), name, stations, out var free, out var why))
-                {
-                    return status.BadInput("control", why);
-                }
-
-                return ControlApi.Answer(
-                    request.HttpContext, free.Kind, await ledger.SubmitAsync(free, stop));
-            }, stop)).Needs(StaffRole.Operate);
+    public static void MapNoShows(this ControlRoutes routes, NodeStatus status) => routes.Submit(
+        new("/no-shows", "freeEvse", StaffRole.Operate,
+            "End the current reservation of an EVSE as a no-show."),
+        async Task<Body> (NoShowRequest request, HttpContext context) =>
+        {
+            IReadOnlyList<StationShown> stations =
+                await status.RequireDevices().StationsAsync(context.RequestAborted);
+            LedgerClient ledger = status.RequireLedger();
+            return TryMake(
+                ledger.State, ledger.Now(), request.Evse, stations, out var free, out var why)
+                ? free
+                : throw ControlProblem.BadRequest(why);
+        });
 
     /// <summary>Makes the transaction that ends the current reservation of an EVSE.</summary>
     /// <param name="state">The ledger.</param>

@@ -1,0 +1,78 @@
+using System.Text.Json.Serialization;
+using Tomada.Ledger;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Api.Control;
+
+/// <summary>Serializes the control API's records. Ledger records use their own codecs.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    Converters =
+    [
+        typeof(DigestConverter), typeof(MoneyConverter), typeof(TimestampConverter),
+        typeof(BodyConverter), typeof(BrokenLegConverter), typeof(CdrConverter),
+        typeof(CdrPriceConverter), typeof(DisputeConverter), typeof(PaymentConverter),
+        typeof(PaymentContestConverter), typeof(PeriodConverter), typeof(PositionConverter),
+        typeof(RulesConverter), typeof(SessionConverter),
+    ])]
+[JsonSerializable(typeof(AddChargerRequest))]
+[JsonSerializable(typeof(ApproveRequest))]
+[JsonSerializable(typeof(DeviceRequest))]
+[JsonSerializable(typeof(EmptyRequest))]
+[JsonSerializable(typeof(JoinRequest))]
+[JsonSerializable(typeof(LinkRequest))]
+[JsonSerializable(typeof(MemberRequest))]
+[JsonSerializable(typeof(NoShowRequest))]
+[JsonSerializable(typeof(RemoveChargerRequest))]
+[JsonSerializable(typeof(ReplaceMemberRequest))]
+[JsonSerializable(typeof(RotateKeyRequest))]
+[JsonSerializable(typeof(SignInRequest))]
+[JsonSerializable(typeof(UpgradeRequest))]
+[JsonSerializable(typeof(ActiveSessionAnswer[]))]
+[JsonSerializable(typeof(Body[]))]
+[JsonSerializable(typeof(CdrPageAnswer))]
+[JsonSerializable(typeof(ChainAnswer))]
+[JsonSerializable(typeof(ChainProgressAnswer))]
+[JsonSerializable(typeof(ChargerAccessAnswer))]
+[JsonSerializable(typeof(ChargerAnswer[]))]
+[JsonSerializable(typeof(ControlProblemAnswer))]
+[JsonSerializable(typeof(DeviceAnswer[]))]
+[JsonSerializable(typeof(EnrolAnswer))]
+[JsonSerializable(typeof(EstimateAnswer))]
+[JsonSerializable(typeof(LinkAnswer))]
+[JsonSerializable(typeof(MoneyOverviewAnswer))]
+[JsonSerializable(typeof(NetworkAnswer))]
+[JsonSerializable(typeof(RemovedChargerAnswer))]
+[JsonSerializable(typeof(RulesAnswer))]
+[JsonSerializable(typeof(SignInAnswer))]
+[JsonSerializable(typeof(StatementPageAnswer))]
+[JsonSerializable(typeof(StationAnswer[]))]
+[JsonSerializable(typeof(StatusAnswer))]
+[JsonSerializable(typeof(SubmitAnswer))]
+[JsonSerializable(typeof(TextAnswer))]
+[JsonSerializable(typeof(TimelineAnswer))]
+[JsonSerializable(typeof(UpgradeAnswer))]
+public sealed partial class ControlJson : JsonSerializerContext;
+
+internal sealed class BodyConverter() : CodecConverter<Body>(Body.Codec);
+
+internal sealed class BrokenLegConverter() : CodecConverter<BrokenLeg>(BrokenLeg.Codec);
+
+internal sealed class CdrConverter() : CodecConverter<Cdr>(Cdr.Codec);
+
+internal sealed class CdrPriceConverter() : CodecConverter<CdrPrice>(CdrPrice.Codec);
+
+internal sealed class DisputeConverter() : CodecConverter<Dispute>(Dispute.Codec);
+
+internal sealed class PaymentConverter() : CodecConverter<Payment>(Payment.Codec);
+
+internal sealed class PaymentContestConverter()
+    : CodecConverter<PaymentContest>(PaymentContest.Codec);
+
+internal sealed class PeriodConverter() : CodecConverter<Period>(Period.Codec);
+
+internal sealed class PositionConverter() : CodecConverter<Position>(Position.Codec);
+
+internal sealed class RulesConverter() : CodecConverter<Rules>(Rules.Codec);
+
+internal sealed class SessionConverter() : CodecConverter<Session>(Session.Codec);

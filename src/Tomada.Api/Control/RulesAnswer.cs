@@ -1,0 +1,14 @@
+using Tomada.Ledger;
+
+namespace Tomada.Api.Control;
+
+/// <summary>The network's rules and the changes that members have voted for.</summary>
+/// <param name="Rules">The rules in force.</param>
+/// <param name="VotesNeeded">The number of votes that a change needs.</param>
+/// <param name="Asked">The proposed changes.</param>
+public sealed record RulesAnswer(Rules Rules, int VotesNeeded, ProposedRulesAnswer[] Asked);
+
+/// <summary>Rules that members have voted for.</summary>
+/// <param name="Rules">The complete proposed rules.</param>
+/// <param name="Votes">The members that voted for them.</param>
+public sealed record ProposedRulesAnswer(Rules Rules, string[] Votes);

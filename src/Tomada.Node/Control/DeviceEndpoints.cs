@@ -1,0 +1,102 @@
+using System.Diagnostics;
+using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes behind <c>tomada device</c>.</summary>
+internal static class DeviceEndpoints
+{
+    public static void MapDevices(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/devices", "listDevices", StaffRole.Look, "List the credentials of all devices."),
+            _ => status.RequireDevices().Registry.Credentials.Select(Describe).ToArray());
+        routes.Get(
+            new("/devices/authority", "getDeviceAuthority", StaffRole.Look,
+                "Get the CA certificate that devices trust, in PEM format."),
+            _ => new TextAnswer(status.RequireDevices().Registry.Authority.Pem));
+        Post(
+            "/devices", "enrollDevice", "Create or replace a device's MQTT password.",
+            (registry, kind, id) =>
+                new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.Enroll(kind, id)));
+        Post(
+            "/devices/tokens", "createDeviceToken",
+            "Create a token with which a device enrolls itself.",
+            (registry, kind, id) =>
+                new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)));
+        Post("/devices/revoked", "revokeDevice", "Revoke all credentials of a device.", Revoke);
+        Post(
+            "/devices/erased", "eraseDevice", "Erase this node's data about a revoked car.",
+            (registry, kind, id) => Erase(registry, kind, id, status));
+
+        void Post<T>(
+            string path, string name, string summary,
+            Func<DeviceRegistry, DeviceKind, string, T> handle) => routes.Post(
+            new(path, name, StaffRole.Operate, summary),
+            (DeviceRequest device, HttpContext context) =>
+            {
+                DeviceRegistry registry = status.RequireDevices().Registry;
+                DeviceKind kind = Validate(device);
+                StaffGuard.SetLogSubject(context, $"{DeviceAddress.KindName(kind)}/{device.Id}");
+                return handle(registry, kind, device.Id);
+            });
+    }
+
+    private static DeviceKind Validate(DeviceRequest device)
+    {
+        if (!DeviceAddress.TryParseKind(device.Kind, out DeviceKind kind))
+        {
+            throw ControlProblem.Invalid("kind", device.Kind, "'car' or 'station'");
+        }
+
+        return IdRules.IsName(device.Id)
+            ? kind
+            : throw ControlProblem.Invalid("id", device.Id, IdRules.NameAllowed);
+    }
+
+    private static TextAnswer Revoke(DeviceRegistry registry, DeviceKind kind, string id) =>
+        registry.Revoke(kind, id)
+            ? new TextAnswer("revoked")
+            : throw ControlProblem.NotFound(
+                $"Cannot revoke {DeviceAddress.KindName(kind)}/{id}, because it has no "
+                + "credential. Check the ID with 'tomada device list'.");
+
+    private static TextAnswer Erase(
+        DeviceRegistry registry, DeviceKind kind, string id, NodeStatus status)
+    {
+        if (kind != DeviceKind.Car)
+        {
+            throw ControlProblem.BadRequest(
+                $"Cannot erase station/{id}, because its messages are evidence for its CDRs. "
+                + "Only kind 'car' can be erased. Revoke the charging station instead.");
+        }
+
+        Erasure result = registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
+        return result switch
+        {
+            Erasure.Done => new TextAnswer("erased"),
+            Erasure.Unknown => throw ControlProblem.NotFound(
+                $"This node has no data about car/{id}. Check the ID; it may be erased already."),
+            Erasure.NotRevoked => throw ControlProblem.Unprocessable(
+                $"Cannot erase car/{id} while it has a credential; revoke it first."),
+            Erasure.UnderWay => throw ControlProblem.Unprocessable(
+                $"Cannot erase car/{id} while it has an open request or trip. Try again when "
+                + "that has ended."),
+            _ => throw new UnreachableException(result.ToString()),
+        };
+    }
+
+    private static bool IsActive(LedgerState state, TripId trip) =>
+        state.Trips.GetValueOrDefault(trip)?.State
+            is TripState.Waiting or TripState.Held or TripState.Confirmed;
+
+    private static DeviceAnswer Describe(KnownCredential each) => new(
+        DeviceAddress.KindName(each.Device.Kind), each.Device.Id,
+        each.Kind.ToString().ToUpperInvariant(), each.Until?.ToString());
+}

@@ -1,0 +1,29 @@
+using System.Globalization;
+
+namespace Tomada.Node.Control.Http;
+
+/// <summary>A parameter of a route. It is in the path if the path names it, else in the query.
+/// </summary>
+internal sealed record ControlParameter(string Name, Type Type, string Description)
+{
+    public static ControlParameter Before { get; } = new(
+        "before", typeof(long), "The `before` field of the previous page. Omit it for the first.");
+
+    /// <summary>Returns the value, or null if the request omits it.</summary>
+    public string? Text(HttpContext context) =>
+        context.Request.RouteValues[Name] as string ?? (string?)context.Request.Query[Name];
+
+    /// <inheritdoc cref="Text"/>
+    /// <exception cref="ControlProblemException">The value is not an integer.</exception>
+    public long? Number(HttpContext context)
+    {
+        if (Text(context) is not { Length: > 0 } text)
+        {
+            return null;
+        }
+
+        return long.TryParse(text, CultureInfo.InvariantCulture, out long number)
+            ? number
+            : throw ControlProblem.Invalid(Name, text, "an integer");
+    }
+}

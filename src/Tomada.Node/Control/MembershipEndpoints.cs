@@ -1,0 +1,143 @@
+using System.Text;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers.Bootstrap;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes behind <c>tomada network</c>.</summary>
+internal static class MembershipEndpoints
+{
+    private const int RuneBytesMax = 4;
+
+    public static void MapMembership(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/network", "getNetwork", StaffRole.Look,
+                "Get the members, candidates, open proposals and edition."),
+            _ => status.Network!.Snapshot());
+        routes.Get(
+            new("/network/invitation", "getInvitation", StaffRole.Operate,
+                "Get an invitation for a new member."),
+            _ => new TextAnswer(status.Network!.Invite(status.RequireLedger()).ToText()));
+        routes.Post(
+            new("/network/join", "joinNetwork", StaffRole.Token,
+                "Start joining the network of an invitation."),
+            (JoinRequest request, HttpContext _) =>
+                JoinInvitation.TryParse(request.Invitation, out var invitation, out string? why)
+                    ? Confirm("joining", status.Network!.Join(invitation))
+                    : throw ControlProblem.BadRequest(why));
+        routes.Post(
+            new("/network/abandon", "abandonGenesis", StaffRole.Token,
+                "Abandon a genesis that this company signed but that was never completed."),
+            (EmptyRequest _, HttpContext _) => Confirm("abandoned", status.Network!.Abandon()));
+        routes.MapVotes(status);
+        routes.Submit(
+            new("/network/leave", "leaveNetwork", StaffRole.Token, "Leave the network."),
+            (EmptyRequest _, HttpContext _) => new Leave());
+        routes.Submit(
+            new("/network/rotate-key", "rotateKey", StaffRole.Token,
+                "Replace one of this company's keys."),
+            (RotateKeyRequest request, HttpContext _) =>
+                Enum.TryParse(request.Key, ignoreCase: true, out KeyKind key) && Enum.IsDefined(key)
+                    ? status.Network!.Rotation(status.RequireLedger(), key)
+                    : throw ControlProblem.Invalid("key", request.Key, "identity, voting or tls"));
+    }
+
+    /// <summary>Turns a reason into ledger text: one line, of limited length.</summary>
+    internal static string Reason(string? written)
+    {
+        StringBuilder reason = new();
+        foreach (Rune each in (written ?? "").EnumerateRunes()
+            .Take(LedgerLimits.TextMax / RuneBytesMax))
+        {
+            reason.Append(Rune.IsControl(each) ? " " : each.ToString());
+        }
+
+        return reason.Length > 0 ? reason.ToString() : "no reason given";
+    }
+
+    private static void MapVotes(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Submit(
+            new("/network/approve", "approveChange", StaffRole.Operate,
+                "Vote for an open proposal, or to admit a candidate."),
+            (ApproveRequest request, HttpContext _) => Approve(request, status));
+        routes.Submit(
+            new("/network/suspend", "suspendMember", StaffRole.Operate,
+                "Vote to suspend a member."),
+            (MemberRequest request, HttpContext _) => new ProposeMember(
+                new MemberChange.Suspend(Company(request.Company), Reason(request.Reason))));
+        routes.Submit(
+            new("/network/remove", "removeMember", StaffRole.Operate, "Vote to remove a member."),
+            (MemberRequest request, HttpContext _) => new ProposeMember(
+                new MemberChange.Remove(Company(request.Company), Reason(request.Reason))));
+        routes.Submit(
+            new("/network/replace", "replaceMember", StaffRole.Operate,
+                "Vote to replace a member with a candidate."),
+            (ReplaceMemberRequest request, HttpContext _) => new ProposeMember(
+                new MemberChange.Replace(
+                    Company(request.Company), Candidate(request.With, status),
+                    Reason(request.Reason))));
+        routes.Submit(
+            new("/network/upgrade", "upgradeEdition", StaffRole.Operate,
+                "Vote for the next edition of the ledger rules."),
+            (UpgradeRequest request, HttpContext _) => Upgrade(request, status));
+    }
+
+    private static Body Approve(ApproveRequest request, NodeStatus status)
+    {
+        if (Digest.TryParse(request.Proposal, out Digest proposal))
+        {
+            return new VoteMember(proposal, Approves: true);
+        }
+
+        // A company ID stands for the keys from this node's own handshake, never for keys that
+        // another member proposed under that ID. Equal keys count as a vote for the same change.
+        if (request.Company is { } company)
+        {
+            return new ProposeMember(new MemberChange.Admit(Candidate(company, status)));
+        }
+
+        throw ControlProblem.Invalid(
+            "proposal", request.Proposal ?? "",
+            "the full ID of a proposal from 'tomada network status', or send 'company' instead");
+    }
+
+    private static SetRules Upgrade(UpgradeRequest request, NodeStatus status)
+    {
+        LedgerClient ledger = status.RequireLedger();
+        UpgradeAnswer upgrade = status.Network!.Upgrade(ledger);
+        Rules next = UpgradeStatus.NextRules(ledger.State) ?? throw ControlProblem.Unprocessable(
+            $"The network uses edition {upgrade.Edition}, and this version of Tomada has no later "
+            + "one. Install a newer version first.");
+        string behind = string.Join(", ", upgrade.LeftBehind.Select(each => each.Company));
+        if (behind.Length > 0 && request.Force != true)
+        {
+            throw ControlProblem.Unprocessable(
+                $"These members are not known to support edition {next.Edition}: {behind}. Wait "
+                + "until they have upgraded, or set 'force' to vote anyway.");
+        }
+
+        return new SetRules(next);
+    }
+
+    private static SignedMember Candidate(string company, NodeStatus status) =>
+        status.Network!.FindCandidate(status.RequireLedger().State, Company(company))
+        ?? throw ControlProblem.BadRequest(
+            $"{company} is not a candidate: it is not connected to this node, or it is a member "
+            + "already. It must run 'tomada network join' with an invitation and keep its node "
+            + "running.");
+
+    private static CompanyId Company(string text) => CompanyId.TryParse(text, out CompanyId company)
+        ? company
+        : throw ControlProblem.Invalid("company", text, CompanyId.Allowed);
+
+    private static TextAnswer Confirm(string text, string? error) =>
+        error is null ? new TextAnswer(text) : throw ControlProblem.Unprocessable(error);
+}

@@ -1,0 +1,124 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Tomada.Api.Control;
+using Tomada.Api.Tests.Contract;
+using Tomada.Golden.Tests;
+using Tomada.Node.Configuration;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests.Control;
+
+/// <summary>
+/// A whole node that forms a network alone. Every exchange with its control API is checked against
+/// the OpenAPI document that it serves.
+/// </summary>
+internal sealed class ControlNode : IAsyncDisposable
+{
+    private readonly Unpacked _directory = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly HttpClient _http = new();
+    private readonly HashSet<string> _called = [];
+    private Task _running = Task.CompletedTask;
+    private JsonElement _document;
+
+    public string DataDirectory => _directory.Path;
+
+    /// <summary>The operations of the document that no request has used.</summary>
+    public IEnumerable<string> NotCalled =>
+        from path in _document.GetProperty("paths").EnumerateObject()
+        from method in path.Value.EnumerateObject()
+        let name = method.Value.GetProperty("operationId").GetString()!
+        where !_called.Contains(name)
+        select name;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public static async Task<ControlNode> StartAsync()
+    {
+        ControlNode node = new();
+        string data = node.DataDirectory;
+        CompanyId company = CompanyId.Parse("br-aaa");
+        IPEndPoint any = new(IPAddress.Loopback, 0);
+        new NodeConfig(
+            company, "Aratu",
+            new NetworkConfig("alone", null, InvitationHash.Of("alone", "abra-te-sesamo"), 1, true),
+            null, new(any), new(MqttMode.Embedded, any), new(any), new(any)).Save(data);
+        NodeKeys.Create(data, company, TimeProvider.System).Dispose();
+        node._running = NodeHost.RunAsync(data, node._stop.Token);
+        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(20));
+        while (NodeEndpoints.TryLoad(data)?.Mqtt is null)
+        {
+            Assert.False(node._running.IsCompleted, node._running.Exception?.ToString());
+            await poll.WaitForNextTickAsync(Stop);
+        }
+
+        node._http.BaseAddress = new Uri($"http://{NodeEndpoints.TryLoad(data)!.Control}");
+        node._http.DefaultRequestHeaders.Authorization =
+            new("Bearer", ControlToken.LoadOrCreate(data));
+        node._document = JsonElement.Parse(
+            await node._http.GetStringAsync($"{ControlRoutes.Prefix}/openapi.json", Stop));
+        return node;
+    }
+
+    /// <summary>Sends a request such as "GET /status"; returns the JSON response, if any.</summary>
+    public async Task<JsonElement> CallAsync(string line, string? body = null, int status = 200)
+    {
+        string[] words = line.Split(' ');
+        string target = ControlRoutes.Prefix + words[1];
+        using HttpRequestMessage request = new(new HttpMethod(words[0]), target);
+        request.Content = body is null ? null : new StringContent(body);
+        using HttpResponseMessage response = await _http.SendAsync(request, Stop);
+        string text = await response.Content.ReadAsStringAsync(Stop);
+        Assert.True((int)response.StatusCode == status, $"{line}: {response.StatusCode} {text}");
+
+        JsonElement operation = OperationOf(words[0], target.Split('?')[0]);
+        _called.Add(operation.GetProperty("operationId").GetString()!);
+        if (body is not null && status != (int)HttpStatusCode.BadRequest)
+        {
+            AssertMatches(operation.GetProperty("requestBody"), "application/json", body, line);
+        }
+
+        if (!operation.GetProperty("responses").TryGetProperty($"{status}", out JsonElement listed))
+        {
+            Assert.True(status >= 400, $"{line}: the document does not list {status}");
+            listed = _document.GetProperty("components").GetProperty("responses")
+                .GetProperty("Problem");
+        }
+
+        return response.Content.Headers.ContentType?.MediaType is { } mediaType
+            ? AssertMatches(listed, mediaType, text, line)
+            : default;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        await _stop.CancelAsync();
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stop.Dispose();
+        _directory.Dispose();
+    }
+
+    private JsonElement OperationOf(string method, string path) => _document.GetProperty("paths")
+        .EnumerateObject()
+        .Single(each => Regex.IsMatch(path, $"^{Regex.Replace(each.Name, @"\{\w+\}", "[^/]+")}$"))
+        .Value.GetProperty(method.ToLowerInvariant());
+
+    private JsonElement AssertMatches(JsonElement body, string mediaType, string text, string line)
+    {
+        JsonElement schema =
+            body.GetProperty("content").GetProperty(mediaType).GetProperty("schema");
+        if (!mediaType.EndsWith("json", StringComparison.Ordinal))
+        {
+            return default;
+        }
+
+        JsonElement json = JsonElement.Parse(text);
+        Assert.Null(new SchemaCheck(_document).Fault(schema, json, line));
+        return json;
+    }
+}

@@ -1,0 +1,169 @@
+using System.Text;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests.Control;
+
+/// <summary>A running node responds as the control API's OpenAPI document describes.</summary>
+public sealed class ControlRouteTests : IAsyncLifetime
+{
+    private const string Car = """{"kind":"car","id":"ana"}""";
+
+    private static readonly EvseId s_evse = EvseId.Parse("br-aaa/posto-1");
+    private static readonly LocationId s_location = LocationId.Parse("br-aaa/posto");
+
+    private ControlNode _node = null!;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _node = await ControlNode.StartAsync();
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Fact]
+    public async Task Every_operation_responds_as_documented()
+    {
+        await PublishAsync();
+        await UseDevicesAsync();
+        string trip = await ProposeRejectedTripAsync();
+        await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
+        foreach (string path in (string[])
+            [
+                "/status", "/stations", "/chain", "/chain/progress", "/openapi.json", "/published",
+                "/prices", "/sessions", "/cars/ana/trips", $"/trips/{trip}/timeline", "/money",
+                "/cdrs", "/cdrs?before=5", "/statements/1?company=br-bbb", "/statements/2",
+                "/statements/1/file", "/statements/1/file?format=json",
+                "/statements/1/file?format=parquet", "/rules", "/network", "/sign-in",
+            ])
+        {
+            await _node.CallAsync($"GET {path}");
+        }
+
+        await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
+        JsonElement link = await _node.CallAsync("POST /links", """{"roles":["money"]}""");
+        string code = link.GetProperty("address").GetString()!.Split('=')[1];
+        await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
+        await _node.CallAsync("DELETE /sign-in", null, 204);
+        await ChangeMembershipAsync();
+        Assert.Empty(_node.NotCalled);
+    }
+
+    [Fact]
+    public async Task An_error_names_the_value_and_what_to_do()
+    {
+        string large = $$"""{"kind":"{{new string('a', 128 * 1024)}}"}""";
+        (string Line, string? Body, int Status, string Detail)[] errors =
+        [
+            ("GET /cdrs?before=soon", null, 400, "Invalid before 'soon'. Use an integer."),
+            ("GET /statements/7", null, 404, "There is no period 7."),
+            ("GET /statements/7/file", null, 409, "There is no period 7."),
+            ("GET /statements/1/file?format=xls", null, 400, "'xls'. Use csv, json or parquet."),
+            ("POST /devices", """{"kind":"boat","id":"a"}""", 400, "'boat'. Use 'car' or"),
+            ("POST /devices", """{"kind":"car"}""", 400, "The field 'id' is missing."),
+            ("POST /devices", """{"kind":"car","id":1}""", 400, "wrong type at $.id."),
+            ("POST /devices", large, 400, "Send at most 131072 bytes"),
+            ("POST /links", """{"roles":["admin",null]}""", 400, "Invalid roles 'admin, '."),
+            ("POST /ocpp/removed", """{"charger":"a","all":1}""", 400, "Unknown field 'all'."),
+            ("POST /ocpp/chargers", """{"charger":"a","evses":[null]}""", 400, "--evse: "),
+            ("POST /prices/estimate", Json(new ClosePeriod(1)), 400, "kind 'ClosePeriod'."),
+        ];
+        foreach ((string line, string? body, int status, string detail) in errors)
+        {
+            JsonElement problem = await _node.CallAsync(line, body, status);
+            Assert.Contains(
+                detail, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Errors_about_charging_stations_keep_their_exit_codes()
+    {
+        using ControlClient client = ControlClient.Open(_node.DataDirectory);
+        string[] evses = [$"{s_evse}"];
+        (Func<Task> Call, int ExitCode)[] errors =
+        [
+            (() => client.AddChargerAsync(new("CP", evses), Stop), ExitCodes.Failed),
+            (() => client.AddChargerAsync(new("CP", evses, KeepPassword: true), Stop),
+                ExitCodes.Usage),
+            (() => client.RemoveChargerAsync("CP", Stop), ExitCodes.Configuration),
+        ];
+        foreach ((Func<Task> call, int exitCode) in errors)
+        {
+            Assert.Equal(exitCode, (await Assert.ThrowsAsync<UserException>(call)).ExitCode);
+        }
+    }
+
+    private static string Json(Body body) => Encoding.UTF8.GetString(Body.Codec.EncodeJson(body));
+
+    private static PutTariff Tariff(long priceMicros) => new(
+        TariffId.Parse("br-aaa/dc"),
+        new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, priceMicros, 1)])]));
+
+    private async Task PublishAsync()
+    {
+        PutTariff tariff = Tariff(1_950_000);
+        foreach (Body body in (Body[])
+            [
+                tariff,
+                new PutLocation(s_location, "Posto", "BR-324", "Salvador", 0, 0, "America/Bahia"),
+                new PutEvse(
+                    s_evse, s_location, new PublicKey(Digest.Of("key"u8)),
+                    [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 150_000)],
+                    tariff.Id),
+            ])
+        {
+            await _node.CallAsync("POST /transactions", Json(body));
+        }
+
+        JsonElement estimate = await _node.CallAsync(
+            "POST /prices/estimate?zone=America/Bahia&at=2026-11-23T16:55",
+            Json(Tariff(195_000_000)));
+        Assert.True(estimate.TryGetProperty("unusual", out _));
+    }
+
+    private async Task UseDevicesAsync()
+    {
+        await _node.CallAsync(
+            "POST /ocpp/chargers", $$"""{"charger":"A","evses":["{{s_evse}}"]}""");
+        Assert.Single((await _node.CallAsync("GET /ocpp/chargers")).EnumerateArray());
+        await _node.CallAsync("POST /devices", Car);
+        await _node.CallAsync("POST /devices/tokens", Car);
+        await _node.CallAsync("GET /devices");
+        await _node.CallAsync("GET /devices/authority");
+        await _node.CallAsync("POST /devices/erased", Car, 422);
+        await _node.CallAsync("POST /devices/revoked", Car);
+        await _node.CallAsync("POST /ocpp/removed", """{"charger":"a"}""");
+    }
+
+    private async Task<string> ProposeRejectedTripAsync()
+    {
+        Timestamp past = Timestamp.Parse("2026-01-01T00:00:00.000Z");
+        LegRequest leg = new(
+            s_evse, new TimeWindow(past, past.Plus(TimeSpan.FromMinutes(30))), 20_000, Digest.Zero,
+            new Money(6_000, Currency.Brl), Digest.Zero);
+        ProposeTrip trip = new(Digest.Zero, PriorityClass.Normal, 60_000, [leg]);
+        return (await _node.CallAsync("POST /transactions", Json(trip), 409))
+            .GetProperty("id").GetString()!;
+    }
+
+    /// <summary>The network has one member, so most changes are rejected.</summary>
+    private async Task ChangeMembershipAsync()
+    {
+        const string Other = """{"company":"br-bbb","reason":"offline"}""";
+        JsonElement invitation =
+            (await _node.CallAsync("GET /network/invitation")).GetProperty("text");
+        await _node.CallAsync("POST /network/join", $$"""{"invitation":"{{invitation}}"}""", 422);
+        await _node.CallAsync("POST /network/abandon", "{}", 422);
+        await _node.CallAsync("POST /network/approve", $$"""{"proposal":"{{Digest.Zero}}"}""", 409);
+        await _node.CallAsync("POST /network/suspend", Other, 409);
+        await _node.CallAsync("POST /network/remove", Other, 409);
+        await _node.CallAsync(
+            "POST /network/replace", """{"company":"br-aaa","with":"br-bbb"}""", 400);
+        await _node.CallAsync("POST /network/upgrade", """{"force":true}""", 422);
+        await _node.CallAsync("POST /network/rotate-key", """{"key":"house"}""", 400);
+        await _node.CallAsync("POST /network/leave", "{}", 409);
+    }
+}
