@@ -58,7 +58,7 @@ internal static class AuditOptions
 
     /// <exception cref="UserException">There is no such folder.</exception>
     public static MirrorFolder Open(DirectoryInfo folder) => folder.Exists
-        ? new MirrorFolder(folder.FullName)
+        ? new MirrorFolder(folder.ToString())
         : throw UserException.Configuration(
             $"The folder {folder} does not exist. Create a mirror with 'tomada audit mirror URL "
                 + $"--out {folder}'.");

@@ -4,6 +4,7 @@ using Spectre.Console;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Demo;
+using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
 
@@ -54,6 +55,11 @@ internal static class AuditOutput
 
         return report.ExitCode;
     }
+
+    /// <summary>Lists cosigners without the log's origin, which starts a member's name.</summary>
+    public static string NamesOf(IEnumerable<string> cosigners, Checkpoint head) => string.Join(
+        ", ",
+        cosigners.Select(each => each.Replace($"{head.Origin}/", "", StringComparison.Ordinal)));
 
     /// <summary>Names the time zone of the printed times.</summary>
     public static string DescribeZone(Language language) => language == Language.Portuguese

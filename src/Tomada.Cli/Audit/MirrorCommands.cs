@@ -85,7 +85,7 @@ internal static class MirrorCommands
         Example: tomada audit replay mirror
         """,
         LogReplay.Run,
-        "every block gives the recorded result");
+        "every block replays correctly");
 
     private static Command OfMirror(string name, string what, Check check, string passed)
     {

@@ -59,7 +59,7 @@ internal static class ReceiptCommands
                     AuditOptions.LanguageOf(parsed.GetRequiredValue(language))));
                 Console.Out.WriteLine(
                     $"Entry {proven.Index} of {proven.Head.Size}, cosigned by "
-                        + string.Join(", ", proven.Cosigners));
+                        + AuditOutput.NamesOf(proven.Cosigners, proven.Head));
             }
 
             return AuditOutput.End(
@@ -117,7 +117,7 @@ internal static class ReceiptCommands
                 "audit verify-checkpoint",
                 report,
                 parsed.GetValue(json),
-                $"{accepted?.Checkpoint.Size} entries, root {accepted?.Checkpoint.Root}");
+                $"the root is {accepted?.Checkpoint.Root}");
         });
         return command;
     }

@@ -96,7 +96,7 @@ internal static class StateCommand
             Block:  {proven.Seal.Height}, at {Display.Time(proven.Seal.Time)}
             Path:   {answer.Path}
             Record: {what}
-            Signed: {string.Join(", ", proven.Cosigners)} (log of {proven.Head.Size} entries)
+            Signed: {AuditOutput.NamesOf(proven.Cosigners, proven.Head)}
             """);
     }
 

@@ -209,7 +209,7 @@ public class ReplayTests
         Assert.Contains(
             mirror.Fsck().Findings,
             each => each is { Class: FindingClass.Membership, Invariant: "I12" }
-                && each.What.Contains("has 0 votes of members", StringComparison.Ordinal));
+                && each.What.Contains("has 0 votes in the log", StringComparison.Ordinal));
     }
 
     private static Effect Other { get; } = new PeriodFinal(7);
