@@ -315,7 +315,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         $"uma viagem de {Count(each.Legs.Length, "parada")}: "
             + string.Join(", ", each.Legs.Select(
                 leg => $"{leg.Evse} a partir de {Time(leg.Window.From)}"))
-            + (each.Replaces is { } old ? $" em vez da viagem {old}" : "")
+            + (each.Replaces is { } old ? $", substituindo {TripOf(old)}" : "")
             + (each.Wait is { } wait ? $", ou esperar até {Time(wait.Until)}" : "");
 
     private static string ReasonOf(DisputeReason reason) => reason switch
