@@ -24,9 +24,7 @@ internal static class StoryCommands
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
         Command command = new("explain", """
-            Describe a log entry in one sentence.
-
-            Times are in this machine's time zone.
+            Describe a log entry in one sentence, with local times.
 
             Example: tomada audit explain 1234 --mirror mirror
             """)

@@ -276,8 +276,7 @@ internal sealed class PublicRoutes(
                 {
                     IsRequired = true,
                 },
-                new(
-                    "key", typeof(string),
+                new("key", typeof(string),
                     "The record's key: an id unchanged, or any other key as JSON.")
                 {
                     IsRequired = true,
