@@ -168,7 +168,8 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             Company(company).Control,
             company,
             _network,
-            [.. _notifications[company].Entries.Where(each => each.Reference == transfer.Reference)],
+            [.. _notifications[company].Entries
+                .Where(each => each.Reference == transfer.Reference)],
             stop);
 
     /// <summary>Books a transfer on both accounts, and notifies both companies.</summary>
