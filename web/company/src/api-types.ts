@@ -1261,7 +1261,7 @@ export interface components {
             state: string;
             /** @description Block time. */
             issuedAt: components["schemas"]["Time"];
-            /** @description Block time of AcknowledgeCdr; silence counts from it. */
+            /** @description Block time at which the eMSP acknowledged or first disputed the CDR. Before edition 3, the time to dispute started with the acknowledgment. */
             acknowledgedAt?: components["schemas"]["Time"];
             /** @description The period that netted it. An integer from 1 to 1000000. */
             settledIn?: number;
@@ -1797,37 +1797,37 @@ export interface components {
         LedgerRotateKey: {
             key: components["schemas"]["LedgerKeyChange"];
         };
-        /** @description What the members agreed on and may change together. Durations are of the ledger clock. */
+        /** @description The network rules: settings that the members agreed on and can change by vote. Durations are in ledger time. */
         LedgerRules: {
-            /** @description 1 at genesis, then one more at each change. An integer from 1 to 2147483647. */
+            /** @description The version of the rules. It is 1 when the network is created, and each change adds 1. An integer from 1 to 2147483647. */
             version: number;
-            /** @description How far ahead of block time validUntil may lie; default 10 min. Times the clock factor. An integer from 60000 to 86400000. */
+            /** @description How far ahead of block time a transaction's validUntil can be. It is multiplied by the clock factor, so it is effectively real time. An integer from 60000 to 86400000. */
             validityMaxMs: number;
-            /** @description Longest time for owners to answer after inclusion; default 60 s. An integer from 1000 to 3600000. */
+            /** @description The longest time that a trip can give CPOs to accept its legs, counted from the block that includes the trip. An integer from 1000 to 3600000. */
             decisionMaxMs: number;
-            /** @description How far ahead a window may end; default 30 days. An integer from 86400000 to 31622400000. */
+            /** @description How far in the future a reservation window can end. An integer from 86400000 to 31622400000. */
             horizonMs: number;
-            /** @description Windows start and end on multiples of this; default 5 min. An integer from 60000 to 3600000. */
+            /** @description Reservation windows start and end on multiples of this time. An integer from 60000 to 3600000. */
             gridMs: number;
-            /** @description How long before its window a station shows RESERVED; default 15 min. An integer from 0 to 86400000. */
+            /** @description The lead time: how long before a reservation window the EVSE shows RESERVED. A cancellation within the lead time is late. An integer from 0 to 86400000. */
             leadMs: number;
-            /** @description How long after its window a session may still reach the ledger; default 24 h. An integer from 60000 to 2592000000. */
+            /** @description How long after its reservation window a charging session can still reach the ledger. An integer from 60000 to 2592000000. */
             sessionGraceMs: number;
-            /** @description Silence after AcknowledgeCdr that accepts a CDR; default 3 days. An integer from 60000 to 7776000000. */
+            /** @description The time that an eMSP has to dispute a CDR before the CDR is accepted automatically. From edition 3 on, it starts when the CDR is issued. In earlier editions, it starts when the eMSP acknowledges the CDR. It is also the time to respond to a dispute and to vote on one. An integer from 60000 to 7776000000. */
             acceptanceMs: number;
-            /** @description What one company may owe, holds included, in minor units of any currency. An integer from 0 to 1000000000000000. */
+            /** @description The most that one company can owe all other members together, including open reservations, in minor units of each currency. It applies where the creditor has not set its own limit. An integer from 0 to 1000000000000000. */
             creditLimit: number;
-            /** @description Speed of the ledger clock; 1 unless genesis says simulated; 1 to 7,200. An integer from 1 to 7200. */
+            /** @description The speed of the ledger clock relative to real time. Only a simulated network can use a value other than 1. An integer from 1 to 7200. */
             clockFactor: number;
-            /** @description What an owner owes the home company for a confirmed leg that it breaks, in thousandths of the leg's price; 1 to 1,000, default 200; absent: nothing. An integer from 1 to 1000. */
+            /** @description The penalty that a CPO owes the eMSP when it fails to honor a confirmed reservation, as a share of the leg's price (thousandths in JSON). If absent, there is no penalty. An integer from 1 to 1000. */
             breakPenaltyPermille?: number;
-            /** @description What the time of a car that stays after its window may cost beside the leg's price cap, in thousandths of that cap; 1 to 10,000, default 1,000; absent: nothing. An integer from 1 to 10000. */
+            /** @description The most that staying after the reservation window can cost on top of the leg's price cap, as a share of that cap (thousandths in JSON). If absent, that time is free. An integer from 1 to 10000. */
             idleCapPermille?: number;
-            /** @description Number of the Edition that blocks follow from the next one on; absent: 1. In a vote, absent: as it is. An integer from 2 to 1000. */
+            /** @description The edition (version of the ledger rules) that applies from the next block on. If absent, it is 1. A vote that omits it keeps the current edition. An integer from 2 to 1000. */
             edition?: number;
-            /** @description Length of settlement periods, which then end by themselves; 1 min to 366 days; absent: somebody closes them. An integer from 60000 to 31622400000. */
+            /** @description The length of a settlement period, after which it closes automatically. If absent, a member must close each period. An integer from 60000 to 31622400000. */
             periodMs?: number;
-            /** @description How long after its period's end a payment may take until it is confirmed; 1 min to 90 days; absent: as long as it likes. An integer from 60000 to 7776000000. */
+            /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
         };
         /** @description A charging session on the ledger (OCPI Session). */
@@ -1893,7 +1893,7 @@ export interface components {
             /** @description From then on the EVSE counts as not offered until said again. */
             validUntil: components["schemas"]["Time"];
         };
-        /** @description One member's voice for new rules. They take effect in the block in which a quorum of members has asked for the same content with Version = the current one + 1. */
+        /** @description One member's vote for new rules. They take effect in the block in which a quorum of members has voted for the same rules with the next version number. */
         LedgerSetRules: {
             rules: components["schemas"]["LedgerRules"];
         };
