@@ -36,7 +36,8 @@ public sealed class AvailabilityTests : IDisposable
                 },
             },
             (_, _) => ValueTask.CompletedTask);
-        _desk = new AvailabilityHandler(_ledger.Desk, submitter, () => [s_evse], _ => _shown, _wall);
+        _desk = new AvailabilityHandler(
+            _ledger.Desk, submitter, () => [s_evse], _ => _shown, _wall);
     }
 
     private Availability OnLedger => _ledger.State.Evses[s_evse].Availability;

@@ -159,7 +159,8 @@ public sealed class OwnTripsTests : IAsyncLifetime
             Envelope.Encode(new MessageId(Guid.CreateVersion7()), at, 1, 1, body));
         _world.Devices.Append([said]);
         List<Body> submitted = [];
-        ChargingHandler waiting = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
+        ChargingHandler waiting =
+            new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
         waiting.Start([said]);
         Assert.Equal(1, waiting.Count);
 

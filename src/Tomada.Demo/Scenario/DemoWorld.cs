@@ -49,7 +49,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoCompany B { get; } = new(CompanyId.Parse("br-bbb"), "Baobá Recarga", folder);
 
-    public DemoCompany C { get; } = new(CompanyId.Parse("br-ccc"), "Caatinga Mobilidade", folder);
+    public DemoCompany C { get; } = new(CompanyId.Parse("br-ccc"), "Caju Mobilidade", folder);
 
     public IReadOnlyList<DemoCompany> Companies => [A, B, C];
 
