@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Tomada.Cli.Help;
 using Tomada.Lab.Bench;
 using Tomada.Lab.Sim;
 
@@ -9,10 +10,10 @@ namespace Tomada.Lab;
 internal static class LabCommands
 {
     /// <summary>Creates the root command, named "tomada" so that help shows that name.</summary>
-    public static Command Create() => new("tomada", "Simulate and benchmark Tomada.")
+    public static Command Create() => HelpText.AddTo(new Command("tomada")
     {
         SimCommand.Create(),
         BenchCommand.Create(),
         new HelpOption(),
-    };
+    });
 }

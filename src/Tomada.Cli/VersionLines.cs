@@ -18,7 +18,9 @@ internal sealed class VersionLines : SynchronousCommandLineAction
 
     public static RootCommand AddTo(RootCommand root)
     {
-        root.Options.OfType<VersionOption>().Single().Action = new VersionLines();
+        VersionOption version = root.Options.OfType<VersionOption>().Single();
+        version.Action = new VersionLines();
+        version.Description = "Print the version and the newest supported edition of the rules.";
         return root;
     }
 

@@ -31,7 +31,10 @@ internal static partial class Manual
         IEnumerable<string> blocks =
             from Match block in Block().Matches(text)
             from line in LineGoesOn().Replace(block.Value, " ").Split('\n')
-            select Remark().Split(line.Trim())[0];
+            // In a transcript, only the lines after a prompt are commands.
+            where !block.Value.StartsWith("```console", StringComparison.Ordinal)
+                || line.StartsWith("$ ", StringComparison.Ordinal)
+            select Remark().Split(line.TrimStart('$').Trim())[0];
         return blocks.Concat(Codes(page))
             .Select(each => each.StartsWith("./", StringComparison.Ordinal) ? each[2..] : each)
             .Where(each => Command().IsMatch(each));
@@ -69,11 +72,11 @@ internal static partial class Manual
     [GeneratedRegex(@"[^\w\- ]")]
     private static partial Regex OddLetter();
 
-    [GeneratedRegex(@"\\\n\s*")]
+    [GeneratedRegex(@"\s*\\\n\s*")]
     private static partial Regex LineGoesOn();
 
-    // What a block says of a command stands behind it, after a '#' or a gap.
-    [GeneratedRegex(@"\s{2,}|\s#")]
+    // A command ends at a gap, a comment, a pipe or a redirection.
+    [GeneratedRegex(@"\s{2,}|\s[#|>&]")]
     private static partial Regex Remark();
 
     // One that ends with a space is a piece of bytes, as the encoding has them.

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using Tomada.Cli.Commands;
-using Tomada.Lab;
 using Xunit;
 
 namespace Tomada.Tidy.Tests;
@@ -75,7 +74,7 @@ public partial class ManualTests
     [Fact]
     public void Every_command_in_the_manual_is_one_of_the_program()
     {
-        RootCommand program = Program();
+        RootCommand program = Programs.Checkout();
         (string Page, string Command)[] told =
         [
             .. from page in Manual.Pages
@@ -118,21 +117,7 @@ public partial class ManualTests
     [InlineData("tomada network stattus", "stattus")]
     [InlineData("tomada network status --dta aratu", "--dta")]
     public void An_unknown_word_of_a_command_is_found(string command, params string[] expected) =>
-        Assert.Equal(expected, Unknown(Program(), command));
-
-    /// <summary>The program as it is in a checkout: with what bench/Tomada.Lab adds.</summary>
-    private static RootCommand Program()
-    {
-        RootCommand program = CommandTree.Create();
-        foreach (Command command in LabCommands.Create().Subcommands)
-        {
-            Assert.True(program.Subcommands.Remove(
-                program.Subcommands.Single(each => each.Name == command.Name)));
-            program.Subcommands.Add(command);
-        }
-
-        return program;
-    }
+        Assert.Equal(expected, Unknown(Programs.Checkout(), command));
 
     /// <summary>The first word that the program does not know, if there is one.</summary>
     private static IEnumerable<string> Unknown(Command program, string command)

@@ -1,24 +1,22 @@
 using System.CommandLine;
 using Tomada.Cli.Audit;
+using Tomada.Cli.Help;
 using Tomada.Cli.Import;
 using Tomada.Cli.Ocpp;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>Every command of the program. The documents are held against it too.</summary>
+/// <summary>Every command of the program. The command reference is generated from it.</summary>
 internal static class CommandTree
 {
-    public static RootCommand Create() => CommandExamples.AddTo(VersionLines.AddTo(new(
+    public static RootCommand Create() => HelpText.AddTo(VersionLines.AddTo(new(
         """
-        Tomada lets electric cars roam between charging companies that do not trust one another.
+        Tomada is an EV roaming network in which competing charging companies share one ledger.
 
-        Start with:  tomada demo          three companies, one trip, on this machine
-                     tomada demo --once   the same, and exit when every criterion is measured
-                     tomada play          the same companies with a fast clock, and a car to command
+        Exit codes: 0 success, 1 a check failed or a transaction was rejected, 2 wrong usage,
+        3 bad configuration or file, 4 node unreachable, 5 disk full or failing, 130 interrupted.
 
-        Exit codes: 0 passed, 1 a check failed or a transaction was refused, 2 wrong usage,
-        3 configuration or data directory, 4 unreachable, 5 disk full or failing, 130 interrupted.
-        'tomada audit' ends with the class of what it found, 10 to 23: see its --help.
+        Example: tomada demo --once
         """)
     {
         DemoCommand.Create(),
@@ -44,5 +42,6 @@ internal static class CommandTree
         PriceCommand.Create(),
         PlanCommand.Create(),
         ImportCommand.Create(),
+        Completion.Create(),
     }));
 }

@@ -5,8 +5,8 @@ using Tomada.Common;
 namespace Tomada.Cli.Commands;
 
 /// <summary>
-/// A command for who changes Tomada. Its program, bench/Tomada.Lab, is no part of the product; in a
-/// checkout of the source it takes the place of this one and reads the same words.
+/// A command for Tomada's developers. Its program, bench/Tomada.Lab, is not installed. In a source
+/// checkout, that program replaces this process and receives the same arguments.
 /// </summary>
 internal sealed class LabCommand : Command
 {
@@ -18,13 +18,12 @@ internal sealed class LabCommand : Command
     {
     }
 
-    public static LabCommand Sim() => new(
-        "sim",
-        "Runs simulated histories with crashes, partitions and lying members, checks each.");
+    public static LabCommand Sim() =>
+        new("sim", "Simulate networks with crashes, partitions and Byzantine members.");
 
-    public static LabCommand Bench() => new("bench", "Measures real processes on this machine.");
+    public static LabCommand Bench() => new("bench", "Run benchmarks on this machine.");
 
-    /// <returns>The exit code when there is no such program; else this never returns.</returns>
+    /// <returns>The exit code when there is no such program; otherwise it never returns.</returns>
     public int Run(string[] words)
     {
         string? program = FindProgram();
@@ -36,7 +35,7 @@ internal sealed class LabCommand : Command
             return ExitCodes.Configuration;
         }
 
-        // One process, so that Ctrl-C and the exit code need nobody who passes them on.
+        // One process, so that Ctrl-C and the exit code need no forwarding.
         RemoveSocket();
         string[] all = ["dotnet", program, .. words];
         _ = Execute(all[0], [.. all.Select(Marshal.StringToCoTaskMemUTF8), 0]);
@@ -58,7 +57,7 @@ internal sealed class LabCommand : Command
     }
 
     /// <summary>
-    /// The runtime's diagnostic socket, named after the process, which the next one makes anew.
+    /// Removes the runtime's diagnostic socket, which the next program creates again.
     /// </summary>
     private static void RemoveSocket()
     {
@@ -72,7 +71,7 @@ internal sealed class LabCommand : Command
         }
         catch (Exception none) when (none is IOException or UnauthorizedAccessException)
         {
-            // TMPDIR may name no folder, and a socket that stays there is in nobody's way.
+            // TMPDIR may not exist, and a leftover socket does no harm.
         }
     }
 

@@ -8,7 +8,7 @@ internal static class GeneratedPage
     private const string Start = "<!-- generated -->\n";
     private const string End = "<!-- end generated -->\n";
 
-    /// <summary>Compares the generated part with a text; <c>REWRITE=1</c> stores it first.</summary>
+    /// <summary>Compares the generated part with a text, or stores it if REWRITE=1.</summary>
     public static void AssertCurrent(string page, string text)
     {
         string path = Path.Combine(Repository.Root, page);

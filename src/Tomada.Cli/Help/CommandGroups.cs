@@ -1,0 +1,63 @@
+using System.CommandLine;
+
+namespace Tomada.Cli.Help;
+
+/// <summary>A heading in a list of commands.</summary>
+internal sealed record CommandGroup(string Title, IReadOnlyList<Command> Commands);
+
+/// <summary>Groups long lists of commands by the role of the person who uses them.</summary>
+internal static class CommandGroups
+{
+    /// <summary>The heading of the commands that no group names.</summary>
+    public const string Rest = "Commands";
+
+    private static readonly Dictionary<string, (string Title, string Names)[]> s_groups = new()
+    {
+        ["tomada"] =
+        [
+            ("Try Tomada", "demo play"),
+            ("Operate a node", "init node network keys doctor rebuild broker completion"),
+            ("Run a charging business", "company ocpp device import price"),
+            ("Drive and simulate", "car cars plan station fleet"),
+            ("Inspect the ledger", "trip audit"),
+            ("Develop (needs the source)", "sim bench"),
+        ],
+        ["tomada company"] =
+        [
+            ("Staff and devices", "open add-device"),
+            ("Locations, tariffs and EVSEs",
+                "sample put-location put-tariff put-ocpi-tariff put-evse publish list show "
+                + "set-availability free-evse withdraw-evse retire"),
+            ("Settlement", "money cdrs statement reconcile close-period set-credit-limit"),
+            ("Payments",
+                "payments report-payment confirm-payment deny-payment vote-payment "
+                + "vote-write-off"),
+            ("Disputes",
+                "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute seal-evidence "
+                + "open-evidence"),
+            ("Network rules", "set-rules"),
+        ],
+    };
+
+    /// <summary>Lists the visible subcommands of a command, each under one heading.</summary>
+    public static IEnumerable<CommandGroup> Of(Command command)
+    {
+        List<Command> rest = [.. command.Subcommands.Where(each => !each.Hidden)];
+        foreach ((string title, string names) in
+            s_groups.GetValueOrDefault(HelpText.PathOf(command), []))
+        {
+            Command[] found =
+                [.. names.Split(' ').SelectMany(name => rest.Where(each => each.Name == name))];
+            rest.RemoveAll(found.Contains);
+            if (found.Length > 0)
+            {
+                yield return new CommandGroup(title, found);
+            }
+        }
+
+        if (rest.Count > 0)
+        {
+            yield return new CommandGroup(Rest, rest);
+        }
+    }
+}
