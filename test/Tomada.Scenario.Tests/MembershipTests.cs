@@ -137,7 +137,7 @@ public sealed class MembershipTests : IAsyncLifetime
 
     /// <summary>A node names its page each time that it has opened and serves.</summary>
     private static int Openings(Company company) =>
-        company.Node.Output.Split("The network's page", StringSplitOptions.None).Length - 1;
+        company.Node.Output.Split("The explorer is at", StringSplitOptions.None).Length - 1;
 
     private static async Task<string> KeyAsync(
         Company of, string field, Company asked, CancellationToken stop) =>

@@ -209,10 +209,10 @@ public static class Rebuild
         part,
         before == after,
         before == after
-            ? string.Create(CultureInfo.InvariantCulture, $"{rows} rows, as before")
+            ? string.Create(CultureInfo.InvariantCulture, $"{rows} rows")
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{rows} rows, and not those that were there: {before} before, {after} now"));
+                $"{rows} rows; their digest changed from {before} to {after}"));
 
     private static Digest DigestOf(IEnumerable<byte[]> parts)
     {

@@ -6,6 +6,7 @@ using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -114,7 +115,7 @@ public sealed class FloodTests : IAsyncDisposable
     private Digest NetworkOf(int number)
     {
         using NodeStore store =
-            NodeStore.Open(_folders[number].Path, DeviceService.StoreExtension);
+            NodeStore.Open(_folders[number].Path, DeviceStore.Extension);
         return FoundingService.ReadGenesis(store)!.NetworkId;
     }
 

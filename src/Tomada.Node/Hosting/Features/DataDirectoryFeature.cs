@@ -1,0 +1,55 @@
+using Tomada.Api;
+using Tomada.Node.Keys;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Reports a repaired database, and keeps <c>endpoints.json</c> current.</summary>
+internal sealed partial class DataDirectoryFeature : NodeFeature
+{
+    private readonly NodeSettings _settings;
+    private readonly NodeStore _store;
+    private readonly ILogger _logger;
+
+    // The keys are loaded first, so that a directory without them gets no database.
+    public DataDirectoryFeature(
+        NodeSettings settings, NodeKeys keys, NodeStore store, ILogger<NodeStore> logger)
+    {
+        ArgumentNullException.ThrowIfNull(keys);
+        (_settings, _store, _logger) = (settings, store, logger);
+    }
+
+    /// <summary>The addresses that are bound so far.</summary>
+    public NodeEndpoints Endpoints { get; private set; } = new(null, null, null, null);
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        // The database holds the directory's lock, so this file is left from a killed process.
+        NodeEndpoints.Remove(_settings.DataDirectory);
+        if (_store.Salvaged is { } salvaged)
+        {
+            LogSalvaged(_logger, salvaged.Why, salvaged.Folder, salvaged.Rows);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public override Task StopAsync(CancellationToken cancellationToken)
+    {
+        NodeEndpoints.Remove(_settings.DataDirectory);
+        return Task.CompletedTask;
+    }
+
+    public void Publish(NodeEndpoints endpoints)
+    {
+        Endpoints = endpoints;
+        endpoints.Save(_settings.DataDirectory);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "node.db was malformed ({Why}) and has been moved to {Folder}. {Rows} rows were "
+            + "recovered. Missing blocks are fetched from peers, and the voting key is treated as "
+            + "lost.")]
+    private static partial void LogSalvaged(ILogger logger, string why, string folder, long rows);
+}

@@ -1,0 +1,65 @@
+using System.Net;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Log;
+using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Handlers;
+using Tomada.Node.Storage;
+using Tomada.Routing;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Serves the company's cars and stations, and shares availability with peers.</summary>
+internal sealed class DeviceFeature(
+    NodeSettings settings,
+    NodeStore store,
+    LedgerFeature ledger,
+    NodeTasks tasks,
+    ILogger<DeviceHandlers> logger) : NodeFeature
+{
+    /// <summary>The road graph for trip planning.</summary>
+    public RoadGraph Roads { get; private set; } = null!;
+
+    public DeviceHandlers Handlers { get; private set; } = null!;
+
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        MqttConfig mqtt = settings.Config.Mqtt;
+        ReplicationLoop loop = ledger.Loop;
+        Roads = ReadGraph(settings.DataDirectory) ?? RegionData.BuildRoads();
+        Handlers = Own(await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
+            {
+                Ledger = HandlerLedger.Of(ledger.Client),
+                Store = store,
+                DataDirectory = settings.DataDirectory,
+                Listen = mqtt.Listen ?? new(IPAddress.Loopback, 0),
+                External = mqtt.External?.Read(settings.DataDirectory),
+                ListenTls = mqtt.Tls,
+                ListenWebSocket = mqtt.WebSocket,
+                Names = settings.Config.DeviceNames,
+                Logger = logger,
+                Receipts = new TripReceipts(ledger.Client, loop.Log, store).FindAsync,
+                Owners = LiveAvailability.Of(loop.Outlooks),
+                Roads = Roads,
+            },
+            tasks.Stopping));
+        tasks.Add(Handlers.RunAsync);
+        tasks.Add(stop => loop.Outlooks.RunAsync(Handlers.StationsAsync, stop));
+    }
+
+    /// <summary>Reads the road graph of a folder; null if it has none.</summary>
+    private static RoadGraph? ReadGraph(string folder)
+    {
+        string file = Path.Combine(folder, RoadGraphFile.Name);
+        if (!File.Exists(file))
+        {
+            return null;
+        }
+
+        return RoadGraphFile.TryRead(File.ReadAllBytes(file), out RoadGraph? graph, out string? why)
+            ? graph
+            : throw new DataDirectoryException($"{file}: {why}");
+    }
+}

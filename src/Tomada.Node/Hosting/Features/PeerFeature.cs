@@ -1,0 +1,29 @@
+using Tomada.Node.Configuration;
+using Tomada.Node.Control;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Finds the other companies' nodes and connects to them.</summary>
+internal sealed class PeerFeature(
+    NodeConfig config,
+    NodeKeys keys,
+    NodeStore store,
+    NodeStatus status,
+    TimeProvider clock,
+    ILogger<PeerNetwork> logger) : NodeFeature
+{
+    public PeerNetwork Network { get; private set; } = null!;
+
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        Network = Own(
+            await PeerNetwork.StartAsync(config, keys, store, clock, logger, cancellationToken));
+        status.Reachable = () => status.Desk is null
+            ? Network.Connected.Select(each => each.Member.Company)
+            : Network.Reachable;
+        status.Network = new NetworkActions(config, keys, store, Network, clock);
+    }
+}

@@ -1,0 +1,26 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Configuration;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Deletes old blocks if <c>keepBlocksFor</c> is set.</summary>
+internal sealed class PruningFeature(
+    NodeConfig config,
+    NodeStore store,
+    LedgerFeature ledger,
+    NodeTasks tasks,
+    TimeProvider clock,
+    ILogger<OldBlocks> logger) : NodeFeature
+{
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (config.KeepBlocksFor is { } retention)
+        {
+            tasks.Add(new OldBlocks(
+                ledger.Client, store, ledger.Loop.Log, retention, clock, logger).RunAsync);
+        }
+
+        return Task.CompletedTask;
+    }
+}

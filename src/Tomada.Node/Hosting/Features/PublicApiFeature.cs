@@ -1,0 +1,61 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Control;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers;
+using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Stations;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Serves the public API, the explorer and the driver app.</summary>
+internal sealed partial class PublicApiFeature(
+    NodeConfig config,
+    NodeStore store,
+    NodeStatus status,
+    NodeMetrics metrics,
+    DataDirectoryFeature directory,
+    PeerFeature peers,
+    LedgerFeature ledger,
+    DeviceFeature devices,
+    NodeTasks tasks,
+    TimeProvider clock,
+    ILoggerFactory logs) : NodeFeature
+{
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        ReplicationLoop loop = ledger.Loop;
+        DeviceHandlers handlers = devices.Handlers;
+        PublicApiHost api = Own(await PublicApiHost.StartAsync(
+            config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
+            live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock),
+            // The driver app reaches an external broker through the reverse proxy instead.
+            drivers: new DriverSide(
+                devices.Roads, routes => (handlers.Broker as EmbeddedBroker)?.ServeOn(routes)),
+            heardOf: peers.Network.ProgramOf,
+            isDeciding: () => loop.PendingCount > 0,
+            stop: cancellationToken));
+        status.DevicesRun(new CompanyDevices(
+            handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,
+            handlers.Timeline.Find));
+        directory.Publish(directory.Endpoints with
+        {
+            Http = api.Endpoint.ToString(),
+            Mqtt = handlers.Broker.Address,
+        });
+        status.Explorer = PageAddress.Of(api.Endpoint);
+        ILogger logger = logs.CreateLogger<PublicApiHost>();
+        LogExplorer(logger, status.Explorer);
+        tasks.Add(new PagePublisher(
+            ledger.Client,
+            PageAddress.Published(config, api.Endpoint, peers.Network.EndPoint),
+            () => loop.NetworkHeight,
+            clock,
+            logs.CreateLogger<PagePublisher>()).RunAsync);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The explorer is at {Address}")]
+    private static partial void LogExplorer(ILogger logger, Uri address);
+}

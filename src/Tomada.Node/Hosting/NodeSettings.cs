@@ -1,0 +1,10 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Configuration;
+
+namespace Tomada.Node.Hosting;
+
+/// <summary>The inputs of one start of the features.</summary>
+/// <param name="DataDirectory">The node's data directory.</param>
+/// <param name="Config">Its configuration; after a restart, with the ports that were bound.</param>
+/// <param name="Look">When to ask peers for a snapshot.</param>
+internal sealed record NodeSettings(string DataDirectory, NodeConfig Config, SnapshotLook Look);
