@@ -1,6 +1,5 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Devices.Tests;
 

@@ -78,6 +78,7 @@ public partial class ManualTests
         (string Page, string Command)[] told =
         [
             .. from page in Manual.Pages
+               where page != "docs/reference/commands.md" // generated from the program
                from command in Manual.Commands(page)
                select (page, command),
         ];

@@ -54,7 +54,9 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
             Paragraphs(description[0]),
             Usage(command, groups.Length > 0),
             .. groups.Select(group => Table(
-                group.Title, [.. group.Commands.Select(each => (each.Name, Summary(each)))], width)),
+                group.Title,
+                [.. group.Commands.Select(each => (each.Name, Summary(each)))],
+                width)),
             Table("Arguments", [.. command.Arguments.Where(each => !each.Hidden).Select(Row)]),
             Table("Options", [.. OptionsOf(command).Select(Row)]),
             Paragraphs(description.ElementAtOrDefault(1) ?? ""),
@@ -186,9 +188,13 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
     {
         string line = (start + text).TrimEnd();
         int at = line.Length <= Columns ? -1 : line.LastIndexOf(' ', Columns);
-        return at <= start.Length
-            ? line
-            : $"{line[..at].TrimEnd()}\n{Wrap(new string(' ', hanging), line[(at + 1)..], hanging)}";
+        if (at <= start.Length)
+        {
+            return line;
+        }
+
+        string rest = Wrap(new string(' ', hanging), line[(at + 1)..], hanging);
+        return $"{line[..at].TrimEnd()}\n{rest}";
     }
 
     [GeneratedRegex(@"^(?=Examples?:)", RegexOptions.Multiline)]
