@@ -6,7 +6,7 @@ using Tomada.Import.Ocpi;
 namespace Tomada.Import;
 
 /// <summary>How often one rule applied.</summary>
-/// <param name="Rule">The rule, worded the same every time.</param>
+/// <param name="Rule">The message for people. <see cref="RuleKeys"/> has its key.</param>
 /// <param name="Count">How often it applied.</param>
 /// <param name="First">The first record that it applied to.</param>
 public sealed record ReportEntry(string Rule, long Count, string First);
@@ -117,10 +117,10 @@ public sealed class ImportReport(string what)
         }
 
         json.WriteEndObject();
-        Write(json, "corrections", Corrections);
-        Write(json, "refusals", Refusals);
-        Write(json, "notApplied", NotApplied);
-        Write(json, "warnings", Warnings);
+        Write(json, "corrections", RuleKeys.Group(Corrections, each => each.Rule));
+        Write(json, "refusals", RuleKeys.Group(Refusals, each => each.Rule));
+        Write(json, "notApplied", NotApplied.GroupBy(each => each.Rule));
+        Write(json, "warnings", RuleKeys.Group(Warnings, each => each.Rule));
         json.WriteEndObject();
         json.Flush();
         return bytes.WrittenSpan;
@@ -130,15 +130,17 @@ public sealed class ImportReport(string what)
         ? string.Create(CultureInfo.InvariantCulture, $"{kind} {id}")
         : string.Create(CultureInfo.InvariantCulture, $"{kind} {id}: {detail}");
 
-    private static void Write(Utf8JsonWriter json, string name, IEnumerable<ReportEntry> entries)
+    private static void Write(
+        Utf8JsonWriter json, string name, IEnumerable<IGrouping<string, ReportEntry>> rules)
     {
         json.WriteStartArray(name);
-        foreach (ReportEntry entry in entries)
+        foreach (IGrouping<string, ReportEntry> rule in rules)
         {
             json.WriteStartObject();
-            json.WriteString("rule", entry.Rule);
-            json.WriteNumber("count", entry.Count);
-            json.WriteString("first", entry.First);
+            json.WriteString("rule", rule.Key);
+            json.WriteNumber("count", rule.Sum(each => each.Count));
+            json.WriteString("first", rule.First().First);
+            json.WriteString("message", string.Join("; ", rule.Select(each => each.Rule)));
             json.WriteEndObject();
         }
 

@@ -6,6 +6,7 @@ using Tomada.Cli.Import;
 using Tomada.Demo;
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
+using Tomada.Import;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Routing;
 
@@ -66,9 +67,9 @@ internal static class PlanOutput
         json.WriteEndArray();
         json.WriteString("why", why);
         json.WriteStartObject("leftOut");
-        foreach ((string reason, int count) in leftOut)
+        foreach (var reason in RuleKeys.Group(leftOut, each => each.Key))
         {
-            json.WriteNumber(reason, count);
+            json.WriteNumber(reason.Key, reason.Sum(each => each.Value));
         }
 
         json.WriteEndObject();
