@@ -72,6 +72,17 @@ public sealed class ControlClient : IDisposable
     public Task<MoneyOverviewAnswer> MoneyAsync(CancellationToken stop) =>
         GetAsync<MoneyOverviewAnswer>("money", stop);
 
+    /// <summary>Also returns the node's own JSON, whose fields depend on its version.</summary>
+    public async Task<(MoneyOverviewAnswer Money, JsonElement Json)> MoneyWithJsonAsync(
+        CancellationToken stop)
+    {
+        using HttpResponseMessage response = await SendAsync(HttpMethod.Get, "money", null, stop);
+        byte[] json = await response.Content.ReadAsByteArrayAsync(stop);
+        MoneyOverviewAnswer money =
+            await ReadAsync<MoneyOverviewAnswer>(response, ExitCodes.Failed, stop);
+        return (money, JsonElement.Parse(json));
+    }
+
     /// <summary>Gets the network rules and the open votes to change them.</summary>
     public Task<RulesAnswer> RulesAsync(CancellationToken stop) =>
         GetAsync<RulesAnswer>("rules", stop);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
@@ -39,6 +40,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(DeviceAnswer[]))]
 [JsonSerializable(typeof(EnrolAnswer))]
 [JsonSerializable(typeof(EstimateAnswer))]
+[JsonSerializable(typeof(JsonElement))]
 [JsonSerializable(typeof(LinkAnswer))]
 [JsonSerializable(typeof(MoneyOverviewAnswer))]
 [JsonSerializable(typeof(NetworkAnswer))]

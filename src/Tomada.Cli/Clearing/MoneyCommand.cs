@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
@@ -32,14 +33,13 @@ internal static class MoneyCommand
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            MoneyOverviewAnswer money = await control.MoneyAsync(stop);
+            (MoneyOverviewAnswer money, JsonElement sent) = await control.MoneyWithJsonAsync(stop);
             CompanyNode node = await CompanyNode.ReadAsync(control, stop);
             Screen.Write(
                 string.Join('\n', Lines(new MoneyView(money), node.Status.Network, node.Names)));
             if (parsed.GetValue(json) is { } file)
             {
-                await JsonFile.WriteAsync(
-                    file, money, ControlJson.Default.MoneyOverviewAnswer, stop);
+                await JsonFile.WriteAsync(file, sent, ControlJson.Default.JsonElement, stop);
             }
 
             return ExitCodes.Passed;

@@ -38,7 +38,7 @@ internal static class DeviceEndpoints
         void Post<T>(
             string path, string name, string summary,
             Func<DeviceRegistry, DeviceKind, string, T> handle) => routes.Post(
-            new(path, name, StaffRole.Operate, summary),
+            new(path, name, StaffRole.Operate, summary) { Needs = node => node.Devices },
             (DeviceRequest device, HttpContext context) =>
             {
                 DeviceRegistry registry = status.RequireDevices().Registry;

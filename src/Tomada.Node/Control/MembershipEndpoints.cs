@@ -27,14 +27,20 @@ internal static class MembershipEndpoints
             _ => new TextAnswer(status.Network!.Invite(status.RequireLedger()).ToText()));
         routes.Post(
             new("/network/join", "joinNetwork", StaffRole.Token,
-                "Start joining the network of an invitation."),
+                "Start joining the network of an invitation.")
+            {
+                Needs = node => node.Network,
+            },
             (JoinRequest request, HttpContext _) =>
                 JoinInvitation.TryParse(request.Invitation, out var invitation, out string? why)
                     ? Confirm("joining", status.Network!.Join(invitation))
                     : throw ControlProblem.BadRequest(why));
         routes.Post(
             new("/network/abandon", "abandonGenesis", StaffRole.Token,
-                "Abandon a genesis that this company signed but that was never completed."),
+                "Abandon a genesis that this company signed but that was never completed.")
+            {
+                Needs = node => node.Network,
+            },
             (EmptyRequest _, HttpContext _) => Confirm("abandoned", status.Network!.Abandon()));
         routes.MapVotes(status);
         routes.Submit(

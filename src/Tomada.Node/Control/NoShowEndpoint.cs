@@ -15,7 +15,10 @@ internal static class NoShowEndpoint
 {
     public static void MapNoShows(this ControlRoutes routes, NodeStatus status) => routes.Submit(
         new("/no-shows", "freeEvse", StaffRole.Operate,
-            "End the current reservation of an EVSE as a no-show."),
+            "End the current reservation of an EVSE as a no-show.")
+        {
+            Needs = node => node.Devices,
+        },
         async Task<Body> (NoShowRequest request, HttpContext context) =>
         {
             IReadOnlyList<StationShown> stations =

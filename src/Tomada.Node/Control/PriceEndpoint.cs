@@ -31,7 +31,10 @@ internal static class PriceEndpoint
         routes.Post(
             new("/prices/estimate", "estimatePrices", StaffRole.Look,
                 "Price three typical sessions under a `PutTariff` or `PutOcpiTariff` without "
-                + "publishing it.", s_at, s_zone),
+                + "publishing it.", s_at, s_zone)
+            {
+                Needs = node => node.Desk,
+            },
             (Body tariff, HttpContext context) => Estimate(
                 tariff, s_at.Text(context), s_zone.Text(context) ?? "UTC", status.RequireLedger()));
 

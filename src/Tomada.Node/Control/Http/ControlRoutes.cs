@@ -73,6 +73,11 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
         {
             try
             {
+                if (route.Needs is { } needs && needs(status) is null)
+                {
+                    throw ControlProblem.NotReady();
+                }
+
                 await handle(context);
             }
             catch (ControlProblemException problem)
@@ -87,7 +92,7 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
         }
     }
 
-    public static Task<T> ReadAsync<T>(HttpContext context)
+    private static Task<T> ReadAsync<T>(HttpContext context)
         where T : class => RequestBody.ReadAsync(context, TypeInfoOf<T>());
 
     private static Task WriteAsync<T>(HttpContext context, T response) =>

@@ -43,6 +43,18 @@ internal static class RequestBody
         }
     }
 
+    /// <summary>Reads one field. Returns null if it is missing or not a string.</summary>
+    /// <exception cref="ControlProblemException">The body is not JSON.</exception>
+    public static async Task<string?> ReadStringAsync(HttpContext context, string field)
+    {
+        using JsonDocument document = await ParseAsync(context);
+        return document.RootElement is { ValueKind: JsonValueKind.Object } json
+            && json.TryGetProperty(field, out JsonElement value)
+            && value.ValueKind == JsonValueKind.String
+                ? value.GetString()
+                : null;
+    }
+
     private static async Task<JsonDocument> ParseAsync(HttpContext context)
     {
         try

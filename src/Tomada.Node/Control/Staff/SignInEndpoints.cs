@@ -59,8 +59,10 @@ internal static partial class SignInEndpoints
 
     private static async Task SignInAsync(HttpContext context, SignIns signIns, ILogger logger)
     {
-        SignInRequest request = await ControlRoutes.ReadAsync<SignInRequest>(context);
-        (string secret, SignIn signIn) = signIns.Redeem(request.Code)
+        string code = await RequestBody.ReadStringAsync(context, "code")
+            ?? throw ControlProblem.Unauthorized(
+                "The field 'code' is missing. Send the code from a sign-in link as a string.");
+        (string secret, SignIn signIn) = signIns.Redeem(code)
             ?? throw ControlProblem.Unauthorized(
                 "This sign-in link has been used or is more than "
                 + $"{SignIns.LinkLife.TotalMinutes} minutes old. Create a new one with "
