@@ -165,6 +165,12 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         Ended ended = await shell.EndAsync(Stop);
         Assert.True(ended.ExitCode == exitCode, $"{line}: {ended}");
         Assert.Contains(expected, ended.Output + ended.Errors, StringComparison.Ordinal);
+        if (ended.Output.Contains("Recorded in block", StringComparison.Ordinal)
+            || ended.Output.StartsWith("Rejected: ", StringComparison.Ordinal))
+        {
+            Assert.Matches("(?m)^Transaction: [0-9a-f]{64}$", ended.Output);
+        }
+
         return ended.Output;
     }
 }

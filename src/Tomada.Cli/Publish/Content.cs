@@ -95,10 +95,10 @@ internal static class Content
             _ when answer.IsApplied() =>
                 $"{success}\nRecorded in block {answer.Height}, log entry {answer.Index}.",
             { Outcome: not null } => $"Rejected: {answer.Message()}",
-            { End: nameof(TransactionEnd.Undecided) } =>
-                $"No result yet: {answer.Message()}\nTransaction: {answer.Id}",
+            { End: nameof(TransactionEnd.Undecided) } => $"No result yet: {answer.Message()}",
             _ => $"Not applied: {answer.Message()}",
         });
+        Screen.Write($"Transaction: {answer.Id}");
         return answer.IsApplied() ? ExitCodes.Passed : ExitCodes.Failed;
     }
 
