@@ -36,6 +36,20 @@ public sealed class CommandLineTests(OutsideNetwork network)
     }
 
     [Fact(Timeout = Waiting.TestMs)]
+    public async Task The_bash_script_completes_a_command()
+    {
+        await using OutsideProcess shell = OutsideProcess.Start("bash", ["-c", $$"""
+            tomada() { dotnet '{{OutsideProcess.Today}}' "$@"; }
+            source <(tomada completion bash)
+            COMP_WORDS=(tomada company put-t) COMP_CWORD=2
+            _tomada
+            echo "${COMPREPLY[*]}"
+            """]);
+        Ended ended = await shell.EndAsync(TestContext.Current.CancellationToken);
+        Assert.Equal("put-tariff", ended.Output.Trim());
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
     public async Task A_wrong_command_line_is_one_line_that_names_what_is_wrong()
     {
         string data = network.NewFolder();

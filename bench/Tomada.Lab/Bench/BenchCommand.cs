@@ -102,6 +102,7 @@ internal static class BenchCommand
         Option<FileInfo?> json = Json();
         Option<string> only = new("--only")
         {
+            HelpName = "text",
             Description = "Measure only the maps whose name contains this text, such as brazil.",
             DefaultValueFactory = _ => "",
         };

@@ -29,6 +29,7 @@ internal static class BlockBench
     {
         Option<string> only = new("--only")
         {
+            HelpName = "text",
             Description = "Measure only the cases whose name contains this text, such as ocpi.",
             DefaultValueFactory = _ => "",
         };

@@ -42,6 +42,7 @@ internal static class SimCommand
         histories.Validators.Add(ValidateHistories);
         Option<TimeSpan?> time = new("--for")
         {
+            HelpName = "duration",
             Description = "How long to run, from 1s to 24h, such as 90s or 10m. Default: no limit.",
             CustomParser = result => OptionValue.Parse<TimeSpan?>(result, text => ParseTime(text)),
         };

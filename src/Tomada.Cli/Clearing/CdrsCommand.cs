@@ -31,6 +31,7 @@ internal static class CdrsCommand
 
     private static readonly Option<CompanyId?> s_with = new("--with")
     {
+        HelpName = "company",
         Description = "Only CDRs with this company, such as br-bbb.",
         CustomParser = result => OptionValue.Parse<CompanyId?>(result, x => CompanyId.Parse(x)),
     };
@@ -50,8 +51,11 @@ internal static class CdrsCommand
     private static readonly Option<bool> s_all =
         new("--all") { Description = "Include the CDRs between other companies." };
 
-    private static readonly Option<string?> s_csv =
-        new("--csv") { Description = "Write CSV to this file, or - for standard output." };
+    private static readonly Option<string?> s_csv = new("--csv")
+    {
+        HelpName = "file",
+        Description = "Write CSV to this file, or - for standard output.",
+    };
 
     public static Command Create()
     {
@@ -176,6 +180,7 @@ internal static class CdrsCommand
 
     private static Option<Timestamp?> Day(string name, string what) => new(name)
     {
+        HelpName = "date",
         Description = what,
         CustomParser = result => OptionValue.Parse<Timestamp?>(result, text =>
             DateOnly.TryParseExact(

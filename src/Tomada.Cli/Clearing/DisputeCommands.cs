@@ -46,6 +46,7 @@ internal static class DisputeCommands
         reason.AcceptOnlyFromAmong([.. s_reasons.Keys]);
         Option<string?> admit = new("--admit")
         {
+            HelpName = "amount",
             Description = "The amount that you agree to pay, in the charge's currency, such as "
                 + "12.50. It must be less than the total. Default: 0.",
         };

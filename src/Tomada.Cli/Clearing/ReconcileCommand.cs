@@ -55,6 +55,7 @@ internal static class ReconcileCommand
 
     private static readonly Option<DecimalMark?> s_decimal = new("--decimal")
     {
+        HelpName = "separator",
         Description = "The decimal separator. Default: detected from the amounts.",
     };
 

@@ -48,6 +48,14 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             "The speed of the ledger clock in a simulated network"),
     ];
 
+    /// <summary>The placeholder for the option's value in the help.</summary>
+    public string ValueName => this switch
+    {
+        { IsDuration: true } => "duration",
+        { IsShare: true } => "percent",
+        _ => "n",
+    };
+
     private bool IsDuration => Field.EndsWith("Ms", StringComparison.Ordinal);
 
     private bool IsShare => Field.EndsWith("Permille", StringComparison.Ordinal);

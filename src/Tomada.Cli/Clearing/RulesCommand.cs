@@ -41,7 +41,7 @@ internal static class RulesCommand
             command.Add(new Option<string?>(rule.Name)
             {
                 Description = $"{rule.Help}: {rule.Range}.",
-                HelpName = "value",
+                HelpName = rule.ValueName,
             });
         }
 

@@ -86,6 +86,7 @@ internal static class BrokerCommand
 
     private static Option<IPEndPoint> Listen(string name, string usual, string what) => new(name)
     {
+        HelpName = "address",
         Description = $"The IP:port for {what}.",
         DefaultValueFactory = _ => IPEndPoint.Parse(usual),
         CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),

@@ -47,6 +47,7 @@ internal static class CarCommand
         };
         Option<string?> script = new("--script")
         {
+            HelpName = "file",
             Description =
                 "Run the commands in this file, or - for standard input. Exits with code 1 at the "
                 + "first line that fails, or 4 if it cannot connect.",

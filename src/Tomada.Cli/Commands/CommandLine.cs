@@ -7,7 +7,7 @@ using Tomada.Node.Storage;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary>Runs what was asked for; whatever ends it is one line and an exit code.</summary>
+/// <summary>Runs a command, and turns each failure into one line and an exit code.</summary>
 internal static class CommandLine
 {
     public static async Task<int> RunAsync(ParseResult parsed)
@@ -25,8 +25,7 @@ internal static class CommandLine
                 new InvocationConfiguration
                 {
                     EnableDefaultExceptionHandler = false,
-                    // After Ctrl-C, time for what was started to be stopped; beyond it the process
-                    // just ends.
+                    // After Ctrl-C, the command has this long to stop before the process exits.
                     ProcessTerminationTimeout = TimeSpan.FromSeconds(20),
                 });
         }
@@ -57,7 +56,7 @@ internal static class CommandLine
         ? $"{Words(above)} {command.Command.Name}"
         : "";
 
-    // What was not understood says more than what is missing because of it.
+    // An unknown word is a more useful error than the errors that follow from it.
     private static string OneLine(ParseResult parsed)
     {
         string? unknown = parsed.UnmatchedTokens.Count > 0 ? parsed.UnmatchedTokens[0] : null;

@@ -30,6 +30,7 @@ internal static class DemoCommand
         };
         Option<string?> kill = new("--kill")
         {
+            HelpName = "letter",
             Description = "Kill the third company's node during a reservation, then restart it.",
         };
         kill.AcceptOnlyFromAmong("C");

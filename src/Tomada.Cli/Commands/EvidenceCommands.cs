@@ -47,6 +47,7 @@ internal static class EvidenceCommands
         (Argument<FileInfo> file, Option<FileInfo> output, Option<DirectoryInfo> data) = Common();
         Option<CompanyId> to = new("--to")
         {
+            HelpName = "company",
             Description = "The ID of the recipient, such as br-bbb.",
             Required = true,
             CustomParser = result => OptionValue.Parse(result, CompanyId.Parse),

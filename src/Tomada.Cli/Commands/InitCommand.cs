@@ -71,6 +71,7 @@ internal static class InitCommand
 
     private static readonly Option<AdmissionPolicy> s_admission = new("--admission")
     {
+        HelpName = "policy",
         Description = "How this company votes on new members: by 'tomada network approve' "
             + "(operator), or automatically for any new company that proves the invitation code "
             + "(invited).",
@@ -100,6 +101,7 @@ internal static class InitCommand
 
     private static readonly Option<HostPort[]> s_seeds = new("--seed")
     {
+        HelpName = "address",
         Description = "The peer address (host:port) of another node that multicast does not reach. "
             + "Repeat the option for several nodes. Default: none.",
         CustomParser = result =>
@@ -109,6 +111,7 @@ internal static class InitCommand
 
     private static readonly Option<HostPort?> s_advertise = new("--advertise")
     {
+        HelpName = "address",
         Description = "The address (host:port) at which other nodes connect to this one, for "
             + "example behind NAT. Default: the address of --peer.",
         CustomParser = result => OptionValue.Parse(result, HostPort.Parse),
@@ -125,6 +128,7 @@ internal static class InitCommand
 
     private static readonly Option<PageOrigin?> s_page = new("--page")
     {
+        HelpName = "url",
         Description = "The public URL of the web apps behind a reverse proxy, such as "
             + "https://aratu.example. Default: the address of --http.",
         CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
@@ -232,6 +236,7 @@ internal static class InitCommand
     private static Option<IPEndPoint?> Listen(string name, string what, string otherwise) =>
         new(name)
         {
+            HelpName = "address",
             Description = $"The IP:port for {what}. Port 0 picks a new port at each start. "
                 + $"Default: {otherwise} with a free port.",
             CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),

@@ -178,6 +178,7 @@ internal static class NetworkChanges
         Argument<string> company = new("company") { Description = "The member to remove." };
         Option<string> with = new("--with")
         {
+            HelpName = "company",
             Description = "The company ID of the candidate that takes its place.",
             Required = true,
         };

@@ -42,6 +42,7 @@ internal static class PriceCommand
         };
         Option<string> at = new("--at")
         {
+            HelpName = "time",
             Description = "The start of the session, in the time zone of --zone.",
             DefaultValueFactory = _ => "2026-01-05T09:00",
         };

@@ -28,6 +28,7 @@ internal static class RebuildCommand
         Option<DirectoryInfo> data = Options.Data();
         Option<string> what = new("--what")
         {
+            HelpName = "part",
             Description = "The data to rebuild: state (snapshots, past states and history), index "
                 + "(the transaction index), devices (credentials, replies and reservations) or "
                 + "all.",

@@ -39,6 +39,7 @@ internal static class OcppCommand
         };
         Option<string?> trace = new("--trace")
         {
+            HelpName = "station",
             Description = "Also print every OCPP message of the station with this identity.",
         };
         Command command = new("ocpp", Help)

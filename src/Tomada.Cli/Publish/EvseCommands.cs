@@ -38,6 +38,7 @@ internal static class EvseCommands
         status.AcceptOnlyFromAmong([.. s_statuses.Keys]);
         Option<string?> duration = new("--for")
         {
+            HelpName = "duration",
             Description = "How long the status is valid, such as 12h or 7d. At most 30d. "
                 + $"Default: {OfferDefault}.",
         };

@@ -13,10 +13,12 @@ namespace Tomada.Demo.Cars;
 /// </summary>
 public sealed class PlanOptions
 {
-    private readonly Option<string[]> _via = Several("--via", "Places to pass through, in order.");
+    private readonly Option<string[]> _via =
+        Several("--via", "place", "Places to pass through, in order.");
 
     private readonly Option<Timestamp?> _departure = new("--departure")
     {
+        HelpName = "time",
         Description = "Departure time in UTC, such as 2026-11-23T14:00:00.000Z. Default: now.",
         CustomParser = result => OptionValue.Parse<Timestamp?>(result, x => Timestamp.Parse(x)),
     };
@@ -36,13 +38,13 @@ public sealed class PlanOptions
     };
 
     private readonly Option<string[]> _prefer =
-        Several("--prefer", "Operators to prefer, such as br-aaa.");
+        Several("--prefer", "company", "Operators to prefer, such as br-aaa.");
 
     private readonly Option<string[]> _avoid =
-        Several("--avoid", "Operators to avoid, such as br-ccc.");
+        Several("--avoid", "company", "Operators to avoid, such as br-ccc.");
 
-    private readonly Option<string[]> _connectors =
-        Several("--connectors", "Use only these connector types, such as IEC_62196_T2_COMBO.");
+    private readonly Option<string[]> _connectors = Several(
+        "--connectors", "type", "Use only these connector types, such as IEC_62196_T2_COMBO.");
 
     private readonly Option<decimal?> _priceMax =
         Decimal("--price-max", "Highest total price, such as 150.00. Default: no limit.");
@@ -134,6 +136,7 @@ public sealed class PlanOptions
     /// <summary>Creates an option for an amount of money, such as 2.19.</summary>
     public static Option<decimal?> Decimal(string name, string what) => new(name)
     {
+        HelpName = "amount",
         Description = what,
         CustomParser = result => OptionValue.Parse<decimal?>(
             result,
@@ -147,8 +150,9 @@ public sealed class PlanOptions
                     $"'{text}' is not an amount. Use 0 to 1000000, such as 2.19.")),
     };
 
-    private static Option<string[]> Several(string name, string what) => new(name)
+    private static Option<string[]> Several(string name, string value, string what) => new(name)
     {
+        HelpName = value,
         Description = what,
         AllowMultipleArgumentsPerToken = true,
     };
