@@ -53,8 +53,10 @@ public sealed partial class ExplorerTests(OneCompany company)
         await using ExplorerBrowser browser = await ExplorerBrowser.OpenAsync();
         IPage page = browser.Page;
 
+        // Other tests add blocks too, so block 1 may no longer be on the first page.
+        TransactionResult before = await company.AddBlockAsync();
         await page.GotoAsync($"{company.Client.Address}#/blocks");
-        await page.Locator("a[href='#/blocks/1']").First.WaitForAsync();
+        await page.Locator($"a[href='#/blocks/{before.Height}']").First.WaitForAsync();
         await page.GetByText(
             "live", new PageGetByTextOptions { Exact = true }).First.WaitForAsync();
         TransactionResult added = await company.AddBlockAsync();
