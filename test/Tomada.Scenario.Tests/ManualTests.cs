@@ -17,57 +17,39 @@ public sealed class ManualTests(OutsideNetwork network)
         await company.RunningAsync(stop);
         Directory.CreateSymbolicLink(Path.Combine(folder, "aratu"), company.Data);
 
-        string output = await TypeAsync(folder, BlockOf("first charger"), stop);
+        await using ReaderShell shell = new(folder, isInstalled: true);
+        string output = await TypeAsync(shell, "first charger", stop);
         Assert.Contains("R$ 2.09 / kWh, from 22:00 R$ 1.20", output, StringComparison.Ordinal);
         Assert.Contains("offered until", output, StringComparison.Ordinal);
 
-        await using (OutsideProcess station = Shell(folder, "exec " + Tomada + " \"$@\"", [
-            "station", "--config", "stations.json"]))
-        {
-            await Waiting.UntilAsync(
-                "the charger to be online",
-                async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
-                seen => seen.AsArray() is [{ } only] && only["online"]!.GetValue<bool>(),
-                stop);
-        }
+        await shell.TypeAsync("tomada station --config stations.json > station.log &", stop);
+        await Waiting.UntilAsync(
+            "the charging station to be online",
+            async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
+            seen => seen.AsArray() is [{ } only] && only["online"]!.GetValue<bool>(),
+            stop);
+        await shell.TypeAsync("kill $!; wait", stop);
 
-        string changed = await TypeAsync(folder, BlockOf("change and retire"), stop);
+        string changed = await TypeAsync(shell, "change and retire", stop);
         Assert.Contains("R$ 2.29 / kWh", changed, StringComparison.Ordinal);
         JsonNode left = (await company.ControlAsync("/control/v1/published", null, stop)).Json;
         Assert.Empty(left.AsArray());
     }
 
-    private static string Tomada => $"dotnet '{OutsideProcess.Today}'";
-
-    private static async Task<string> TypeAsync(string folder, string lines, CancellationToken stop)
+    /// <summary>Runs all blocks that are marked with this name, and returns their output.</summary>
+    private static async Task<string> TypeAsync(
+        ReaderShell shell, string name, CancellationToken stop)
     {
-        await using OutsideProcess shell =
-            Shell(folder, $"set -e\ntomada() {{ {Tomada} \"$@\"; }}\n{lines}", []);
-        Ended ended = await shell.EndAsync(stop);
-        Assert.True(ended.ExitCode == 0, ended.ToString());
-        return ended.Output;
-    }
-
-    private static OutsideProcess Shell(string folder, string script, string[] arguments) =>
-        OutsideProcess.Start(
-            "bash", ["-c", $"cd '{folder}'\n{script}", "bash", .. arguments]);
-
-    /// <summary>The commands of all blocks below a comment with this name.</summary>
-    private static string BlockOf(string name)
-    {
-        string? folder = AppContext.BaseDirectory;
-        while (folder is not null && !File.Exists(Path.Combine(folder, "Tomada.slnx")))
+        List<string> output = [];
+        foreach (ShownCommand command in ManualPage.Read("how-to/publish.md")
+            .Where(block => block.Mark == $"tested: {name}")
+            .SelectMany(block => block.Commands))
         {
-            folder = Path.GetDirectoryName(folder);
+            Ended ended = await shell.TypeAsync(command.Text, stop);
+            Assert.True(ended.ExitCode == 0, $"{command.Text}: {ended}");
+            output.Add(ended.Output);
         }
 
-        string page = File.ReadAllText(Path.Combine(
-            folder ?? throw new InvalidOperationException("Tomada.slnx is in no folder above."),
-            "docs/how-to/publish.md"));
-        return string.Join('\n',
-            from after in page.Split($"<!-- tested: {name} -->\n```console\n").Skip(1)
-            from line in after[..after.IndexOf("```", StringComparison.Ordinal)].Split('\n')
-            where line.StartsWith("$ ", StringComparison.Ordinal)
-            select line[2..]);
+        return string.Join('\n', output);
     }
 }
