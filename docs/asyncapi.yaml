@@ -1868,7 +1868,7 @@ components:
         ts:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         bs:
           type: "integer"
           minimum: 0
@@ -1882,7 +1882,7 @@ components:
         exp:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
       required: ["v","id","ts","bs","seq","body"]
     state:
       type: "object"
@@ -1918,11 +1918,11 @@ components:
         since:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         validUntil:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         reservation:
           type: "string"
           pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
@@ -1981,11 +1981,11 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         at:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         meterWh:
           type: "integer"
           minimum: 0
@@ -2254,7 +2254,7 @@ components:
                 now:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                  description: "a time as 2026-11-23T14:00:00.000Z"
+                  description: "a time such as 2026-11-23T14:00:00.000Z"
                 factor:
                   type: "integer"
                   minimum: 1
@@ -2341,7 +2341,7 @@ components:
         departure:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         reserveSocPermille:
           type: ["integer","null"]
           minimum: 0
@@ -2463,11 +2463,11 @@ components:
                   departure:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   arrival:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   arrivalSocPermille:
                     type: "integer"
                   price:
@@ -2521,11 +2521,11 @@ components:
                         evse:
                           type: "string"
                           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                         location:
                           type: "string"
                           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                         place:
                           type: "string"
                         standard:
@@ -2540,26 +2540,26 @@ components:
                             from:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                             until:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                           required: ["from","until"]
                         arrival:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         arrivalSocPermille:
                           type: "integer"
                         chargeUntil:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         departure:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         departureSocPermille:
                           type: "integer"
                         energyWh:
@@ -2578,7 +2578,7 @@ components:
                         chargeFrom:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         waitMs:
                           type: ["integer","null"]
                         confidencePermille:
@@ -2591,22 +2591,22 @@ components:
                               evse:
                                 type: "string"
                                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                               location:
                                 type: "string"
                                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                               window:
                                 type: "object"
                                 properties:
                                   from:
                                     type: "string"
                                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                    description: "a time as 2026-11-23T14:00:00.000Z"
+                                    description: "a time such as 2026-11-23T14:00:00.000Z"
                                   until:
                                     type: "string"
                                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                    description: "a time as 2026-11-23T14:00:00.000Z"
+                                    description: "a time such as 2026-11-23T14:00:00.000Z"
                                 required: ["from","until"]
                               energyWh:
                                 type: "integer"
@@ -2641,11 +2641,11 @@ components:
                         arrival:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         departure:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         socPermille:
                           type: "integer"
                       required: ["place","arrival","departure","socPermille"]
@@ -2665,18 +2665,18 @@ components:
               evse:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               window:
                 type: "object"
                 properties:
                   from:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   until:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["from","until"]
               energyWh:
                 type: "integer"
@@ -2716,7 +2716,7 @@ components:
                 departure:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                  description: "a time as 2026-11-23T14:00:00.000Z"
+                  description: "a time such as 2026-11-23T14:00:00.000Z"
                 reserveSocPermille:
                   type: ["integer","null"]
                   minimum: 0
@@ -2817,18 +2817,18 @@ components:
                   evse:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                    description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                   window:
                     type: "object"
                     properties:
                       from:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                       until:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                     required: ["from","until"]
                 required: ["evse","window"]
               minItems: 0
@@ -2858,18 +2858,18 @@ components:
                         evse:
                           type: "string"
                           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                         window:
                           type: "object"
                           properties:
                             from:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                             until:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                           required: ["from","until"]
                         energyWh:
                           type: "integer"
@@ -2937,18 +2937,18 @@ components:
                   evse:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                    description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                   window:
                     type: "object"
                     properties:
                       from:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                       until:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                     required: ["from","until"]
                   energyWh:
                     type: "integer"
@@ -2993,11 +2993,11 @@ components:
                     departure:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrival:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrivalSocPermille:
                       type: "integer"
                     price:
@@ -3051,11 +3051,11 @@ components:
                           evse:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           location:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           place:
                             type: "string"
                           standard:
@@ -3070,26 +3070,26 @@ components:
                               from:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                               until:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                             required: ["from","until"]
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           arrivalSocPermille:
                             type: "integer"
                           chargeUntil:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departureSocPermille:
                             type: "integer"
                           energyWh:
@@ -3108,7 +3108,7 @@ components:
                           chargeFrom:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           waitMs:
                             type: ["integer","null"]
                           confidencePermille:
@@ -3121,22 +3121,22 @@ components:
                                 evse:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 location:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 window:
                                   type: "object"
                                   properties:
                                     from:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                     until:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                   required: ["from","until"]
                                 energyWh:
                                   type: "integer"
@@ -3171,11 +3171,11 @@ components:
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
@@ -3190,18 +3190,18 @@ components:
                       evse:
                         type: "string"
                         pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                        description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                        description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                       window:
                         type: "object"
                         properties:
                           from:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           until:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
@@ -3277,18 +3277,18 @@ components:
               evse:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               window:
                 type: "object"
                 properties:
                   from:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   until:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["from","until"]
               energyWh:
                 type: "integer"
@@ -3328,7 +3328,7 @@ components:
                 departure:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                  description: "a time as 2026-11-23T14:00:00.000Z"
+                  description: "a time such as 2026-11-23T14:00:00.000Z"
                 reserveSocPermille:
                   type: ["integer","null"]
                   minimum: 0
@@ -3429,18 +3429,18 @@ components:
                   evse:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                    description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                   window:
                     type: "object"
                     properties:
                       from:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                       until:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                     required: ["from","until"]
                 required: ["evse","window"]
               minItems: 0
@@ -3470,18 +3470,18 @@ components:
                         evse:
                           type: "string"
                           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                         window:
                           type: "object"
                           properties:
                             from:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                             until:
                               type: "string"
                               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                              description: "a time as 2026-11-23T14:00:00.000Z"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
                           required: ["from","until"]
                         energyWh:
                           type: "integer"
@@ -3553,18 +3553,18 @@ components:
                   evse:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                    description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                   window:
                     type: "object"
                     properties:
                       from:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                       until:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                     required: ["from","until"]
                   energyWh:
                     type: "integer"
@@ -3609,11 +3609,11 @@ components:
                     departure:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrival:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrivalSocPermille:
                       type: "integer"
                     price:
@@ -3667,11 +3667,11 @@ components:
                           evse:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           location:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           place:
                             type: "string"
                           standard:
@@ -3686,26 +3686,26 @@ components:
                               from:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                               until:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                             required: ["from","until"]
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           arrivalSocPermille:
                             type: "integer"
                           chargeUntil:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departureSocPermille:
                             type: "integer"
                           energyWh:
@@ -3724,7 +3724,7 @@ components:
                           chargeFrom:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           waitMs:
                             type: ["integer","null"]
                           confidencePermille:
@@ -3737,22 +3737,22 @@ components:
                                 evse:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 location:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 window:
                                   type: "object"
                                   properties:
                                     from:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                     until:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                   required: ["from","until"]
                                 energyWh:
                                   type: "integer"
@@ -3787,11 +3787,11 @@ components:
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
@@ -3806,18 +3806,18 @@ components:
                       evse:
                         type: "string"
                         pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                        description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                        description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                       window:
                         type: "object"
                         properties:
                           from:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           until:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
@@ -3888,7 +3888,7 @@ components:
         until:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         energyWh:
           type: ["integer","null"]
           minimum: 1
@@ -3929,11 +3929,11 @@ components:
                 from:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                  description: "a time as 2026-11-23T14:00:00.000Z"
+                  description: "a time such as 2026-11-23T14:00:00.000Z"
                 until:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                  description: "a time as 2026-11-23T14:00:00.000Z"
+                  description: "a time such as 2026-11-23T14:00:00.000Z"
               required: ["from","until"]
             energyWh:
               type: "integer"
@@ -4006,7 +4006,7 @@ components:
                         until:
                           type: "string"
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                          description: "a time as 2026-11-23T14:00:00.000Z"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
                         energyWh:
                           type: "integer"
                         atMost:
@@ -4024,7 +4024,7 @@ components:
                   freeUntil:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   cancelNow:
                     type: "object"
                     description: "minor units of the currency"
@@ -4158,7 +4158,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         energyWh:
           type: "integer"
           minimum: 1
@@ -4216,18 +4216,18 @@ components:
                   evse:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                    description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                   window:
                     type: "object"
                     properties:
                       from:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                       until:
                         type: "string"
                         pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                        description: "a time as 2026-11-23T14:00:00.000Z"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
                     required: ["from","until"]
                   energyWh:
                     type: "integer"
@@ -4272,11 +4272,11 @@ components:
                     departure:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrival:
                       type: "string"
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                      description: "a time as 2026-11-23T14:00:00.000Z"
+                      description: "a time such as 2026-11-23T14:00:00.000Z"
                     arrivalSocPermille:
                       type: "integer"
                     price:
@@ -4330,11 +4330,11 @@ components:
                           evse:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           location:
                             type: "string"
                             pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                            description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                            description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                           place:
                             type: "string"
                           standard:
@@ -4349,26 +4349,26 @@ components:
                               from:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                               until:
                                 type: "string"
                                 pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                description: "a time as 2026-11-23T14:00:00.000Z"
+                                description: "a time such as 2026-11-23T14:00:00.000Z"
                             required: ["from","until"]
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           arrivalSocPermille:
                             type: "integer"
                           chargeUntil:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departureSocPermille:
                             type: "integer"
                           energyWh:
@@ -4387,7 +4387,7 @@ components:
                           chargeFrom:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           waitMs:
                             type: ["integer","null"]
                           confidencePermille:
@@ -4400,22 +4400,22 @@ components:
                                 evse:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 location:
                                   type: "string"
                                   pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                                  description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                                  description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                                 window:
                                   type: "object"
                                   properties:
                                     from:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                     until:
                                       type: "string"
                                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                                      description: "a time as 2026-11-23T14:00:00.000Z"
+                                      description: "a time such as 2026-11-23T14:00:00.000Z"
                                   required: ["from","until"]
                                 energyWh:
                                   type: "integer"
@@ -4450,11 +4450,11 @@ components:
                           arrival:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           departure:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
@@ -4469,18 +4469,18 @@ components:
                       evse:
                         type: "string"
                         pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                        description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                        description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                       window:
                         type: "object"
                         properties:
                           from:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                           until:
                             type: "string"
                             pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                            description: "a time as 2026-11-23T14:00:00.000Z"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
@@ -4491,7 +4491,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
       required: ["evse"]
     reply-start:
       type: "object"
@@ -4521,7 +4521,7 @@ components:
             leaveBy:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
             next:
               type: "string"
               pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
@@ -4589,18 +4589,18 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         window:
           type: "object"
           properties:
             from:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
             until:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
           required: ["from","until"]
         energyWh:
           type: "integer"
@@ -4617,18 +4617,18 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         window:
           type: "object"
           properties:
             from:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
             until:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
           required: ["from","until"]
         leadMs:
           type: "integer"
@@ -4653,7 +4653,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         why:
           type: "string"
           minLength: 1
@@ -4688,11 +4688,11 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         leaveBy:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
       required: ["evse"]
     command-stop:
       type: "object"
@@ -4700,7 +4700,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         why:
           type: "string"
           minLength: 1
@@ -4712,7 +4712,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         operative:
           type: "boolean"
       required: ["evse","operative"]
@@ -4759,7 +4759,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         reason:
           type: "string"
           minLength: 1
@@ -4783,11 +4783,11 @@ components:
               evse:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               location:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               distanceM:
                 type: "integer"
               window:
@@ -4796,11 +4796,11 @@ components:
                   from:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   until:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["from","until"]
               energyWh:
                 type: "integer"
@@ -4829,7 +4829,7 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         reason:
           type: "string"
           minLength: 1
@@ -4842,11 +4842,11 @@ components:
               evse:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               location:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-                description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
               distanceM:
                 type: "integer"
               window:
@@ -4855,11 +4855,11 @@ components:
                   from:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                   until:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-                    description: "a time as 2026-11-23T14:00:00.000Z"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["from","until"]
               energyWh:
                 type: "integer"
@@ -4888,18 +4888,18 @@ components:
         evse:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
-          description: "company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
         period:
           type: "object"
           properties:
             from:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
             until:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-              description: "a time as 2026-11-23T14:00:00.000Z"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
           required: ["from","until"]
         energyWh:
           type: "integer"
@@ -4929,7 +4929,7 @@ components:
         now:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
-          description: "a time as 2026-11-23T14:00:00.000Z"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
         factor:
           type: "integer"
           minimum: 1

@@ -12,7 +12,7 @@ public static class Files
             return file.Length <= bytesMax
                 ? File.ReadAllBytes(file.FullName)
                 : throw UserException.Configuration(
-                    $"{file}: {file.Length} bytes; allowed are up to {bytesMax}");
+                    $"{file}: {file.Length} bytes; the limit is {bytesMax}");
         }
         catch (Exception failure) when (IsFailure(failure))
         {

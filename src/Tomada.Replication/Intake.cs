@@ -14,7 +14,7 @@ internal sealed class Intake(
     CheckBudget budget, FaultLog faults, Quarantine quarantine)
 {
     private const string SkippedText =
-        "its number is used by a block that was not executed here; look it up on the ledger";
+        "a block that this node skipped used its sequence number; look it up on the ledger";
 
     private ImmutableSortedDictionary<CompanyId, MemberRecord>? _signers;
 
@@ -47,7 +47,7 @@ internal sealed class Intake(
         else if (pending.IsFullFor(self))
         {
             End(
-                transaction, TransactionEnd.Busy, "too many transactions wait; try again later",
+                transaction, TransactionEnd.Busy, "too many pending transactions; retry later",
                 output);
         }
         else if (Quarantine.Refuse(state, transaction, blockTime, CheckOf(state)) is var why
@@ -81,7 +81,7 @@ internal sealed class Intake(
     {
         if (!budget.Allows(from))
         {
-            output.Refusals.Add(new RefusedInput(from, "transaction.budget", "too many forged"));
+            output.Refusals.Add(new RefusedInput(from, "transaction.budget", "too many forgeries"));
         }
         else if (!SignedTransaction.TryDecode(
             bytes, out SignedTransaction? heard, out string? why))

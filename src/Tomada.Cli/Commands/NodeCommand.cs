@@ -37,7 +37,7 @@ internal static class NodeCommand
         {
             // Otherwise it would end without a word, as if somebody had interrupted it.
             throw new InvalidOperationException(
-                "a part of the node was cancelled, though nobody stopped the node", fault);
+                "a component was cancelled although the node was not stopping", fault);
         }
     }
 }

@@ -56,9 +56,9 @@ public sealed class FileStations
                 PriceAtPlug = stations.Price,
             }
             : throw UserException.Configuration(
-                $"{path}: nothing to plan with is left: "
+                $"{path}: no usable EVSE is left: "
                 + string.Join("; ", list.LeftOut.Select(each => $"{each.Value} {each.Key}"))
-                + (pricePerKwh is null ? "; --price takes plugs without a price in" : ""));
+                + (pricePerKwh is null ? "; use --price to include unpriced connectors" : ""));
     }
 
     private static OcpiTariff Usual(Currency currency, decimal pricePerKwh) => new(
@@ -88,9 +88,9 @@ public sealed class FileStations
             ];
             string? wrong = plugs.IsEmpty ? "EVSE: no price is known"
                 : plugs.Length > RoutingLimits.ConnectorsPerEvseMax
-                    ? $"EVSE: more than {RoutingLimits.ConnectorsPerEvseMax} plugs"
+                    ? $"EVSE: more than {RoutingLimits.ConnectorsPerEvseMax} connectors"
                 : evses.Count == RoutingLimits.EvsesPerSiteMax
-                    ? $"EVSE: beyond {RoutingLimits.EvsesPerSiteMax} of one site"
+                    ? $"EVSE: more than {RoutingLimits.EvsesPerSiteMax} at one location"
                 : null;
             if (wrong is not null)
             {

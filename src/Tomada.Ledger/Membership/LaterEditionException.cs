@@ -1,8 +1,8 @@
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A chain follows rules that this program does not know yet. Nothing is wrong with the chain, and
-/// nothing of it may be guessed: a newer program reads on where this one stopped.
+/// The chain follows an edition that this version does not support. The chain is valid, and a newer
+/// version continues where this one stopped.
 /// </summary>
 public sealed class LaterEditionException : Exception
 {
@@ -21,19 +21,19 @@ public sealed class LaterEditionException : Exception
     {
     }
 
-    /// <param name="edition">The one that the chain follows.</param>
+    /// <param name="edition">The edition that the chain follows.</param>
     public LaterEditionException(Edition edition)
         : base(Explain(edition))
     {
     }
 
-    /// <summary>What it is, and what to do, in one sentence.</summary>
+    /// <summary>Describes the problem and what to do about it.</summary>
     public static string Explain(Edition edition) =>
-        $"The network follows {edition} of the ledger's rules, and this program up to "
-        + $"{Edition.Newest}: update it to a newer Tomada, which goes on from here; "
+        $"The network follows {edition} of the ledger rules, but this version of Tomada supports "
+        + $"only up to {Edition.Newest}, so update it. The newer version continues from here, and "
         + "nothing is lost.";
 
-    /// <summary>Lets pass what this program can follow.</summary>
+    /// <summary>Throws unless this version supports the edition of the next block.</summary>
     /// <exception cref="LaterEditionException">The next block follows a later edition.</exception>
     public static void ThrowIfLater(LedgerState state)
     {

@@ -16,8 +16,8 @@ public sealed partial record PageOrigin
 
     /// <summary>What one looks like.</summary>
     public const string Allowed =
-        "http:// or https://, a name or IPv4 address in lower case, and a port unless it is the "
-        + "usual one, with nothing behind and at most 100 characters, as https://aratu.example";
+        "a lower-case http:// or https:// URL of at most 100 characters, without a path, IPv6 "
+        + "address or default port, such as https://aratu.example";
 
     private const string Https = "https";
 
@@ -35,7 +35,7 @@ public sealed partial record PageOrigin
             && IsHost(parts.Groups["host"].Value)
             && IsPort(parts.Groups["port"].Value, parts.Groups["scheme"].Value == Https ? 443 : 80)
             ? new PageOrigin(text)
-            : throw new FormatException($"'{text}' is not where pages are: {Allowed}.");
+            : throw new FormatException($"'{text}' is not a web origin. Use {Allowed}.");
 
     public override string ToString() => _text;
 

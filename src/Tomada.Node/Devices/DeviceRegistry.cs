@@ -214,7 +214,7 @@ public sealed class DeviceRegistry : IDisposable
 
     private DeviceAddress AddressOf(DeviceKind kind, string id) => IdRules.IsName(id)
         ? new DeviceAddress(_company, kind, id)
-        : throw new FormatException($"id: '{id}'; allowed are {IdRules.NameAllowed}");
+        : throw new FormatException($"id: '{id}'; expected {IdRules.NameAllowed}");
 
     /// <summary>It has its credential for sure: the token that led there is spent.</summary>
     private DeviceLogin Connected(DeviceLogin login)

@@ -82,7 +82,7 @@ public static class Rebuild
         {
             Genesis genesis = FoundingService.ReadGenesis(store)
                 ?? throw new DataDirectoryException(
-                    $"{dataDirectory} belongs to no network yet; there is no state.");
+                    $"{dataDirectory} has not joined a network, so it has no state to rebuild.");
             results.Add(State(store, genesis, config.Company, progress));
         }
 
@@ -118,7 +118,7 @@ public static class Rebuild
             if (snapshots.TryGetValue(height, out Digest before)
                 && before != DigestOf(StatePart.Of(applied.After).Select(StatePart.Codec.Encode)))
             {
-                differences.Add($"the rows after block {height} are not those of its snapshot");
+                differences.Add($"the state after block {height} does not match its snapshot");
             }
 
             storable = applied.After.CanBeStored ? replicator.StartPoint : storable;
@@ -148,13 +148,13 @@ public static class Rebuild
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"this node keeps blocks from {store.Chain.KeptHeight} on, ")
-                + "and the state follows from all of them; nothing was deleted. If its snapshots "
-                + "are damaged, put snapshots.db back from a backup, or let the node join anew."
+                + "but a rebuild needs all blocks; nothing was deleted. If its snapshots are "
+                + "damaged, restore snapshots.db from a backup, or join the network again."
         : store.Chain.ReadMissing() is [var hole, ..]
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"blocks {hole.From} to {hole.To} are not in this store; nothing was deleted. ")
-                + "Start the node, which fetches them from its peers."
+                $"blocks {hole.From} to {hole.To} are missing; nothing was deleted. ")
+                + "Start the node to fetch them from its peers."
         : null;
 
     /// <summary>What of the past is not there again.</summary>
@@ -164,16 +164,16 @@ public static class Rebuild
         store.History.WaitUntilWritten();
         if (store.History.Failure is { } lost)
         {
-            yield return $"the index of the history was not written: {lost}";
+            yield return $"the history index was not written: {lost}";
         }
 
         if (store.States.Failure is { } failure)
         {
-            yield return $"the history of states was not written: {failure}";
+            yield return $"the state history was not written: {failure}";
         }
         else if (oldest is { } first && !store.States.Has(first))
         {
-            yield return $"the state after block {first} could be proven and cannot any more";
+            yield return $"the state after block {first} can no longer be proven";
         }
     }
 
@@ -201,7 +201,7 @@ public static class Rebuild
                     "blocks", height.ToString(CultureInfo.InvariantCulture));
             yield return replicator.Restore(block) ?? throw new StoreCorruptException(
                 replicator.Halt?.Text
-                ?? $"Block {height} in the store does not follow from the block before.");
+                ?? $"Stored block {height} does not follow from the previous block.");
         }
     }
 

@@ -110,7 +110,7 @@ public abstract class Codec<T>
         }
         catch (Exception malformed) when (DecodeException.IsRefusal(malformed))
         {
-            why = $"{malformed.Message} Allowed: {Allowed}";
+            why = $"{malformed.Message} Expected {Allowed}";
         }
 
         value = default;
@@ -151,7 +151,9 @@ internal sealed class ConvertedCodec<T, TOther>(
         }
         catch (FormatException refused)
         {
-            throw new DecodeException($"{refused.Message} Allowed: {allowed}");
+            bool isComplete = refused.Message.Contains(allowed, StringComparison.Ordinal);
+            throw new DecodeException(
+                isComplete ? refused.Message : $"{refused.Message} Expected {allowed}");
         }
     }
 }

@@ -15,7 +15,7 @@ public abstract class CodecConverter<T>(Codec<T> codec) : JsonConverter<T>
             : throw new JsonException(
                 why.Contains(codec.Allowed, StringComparison.Ordinal)
                     ? why
-                    : $"{why} Allowed: {codec.Allowed}");
+                    : $"{why.TrimEnd('.')}. Expected {codec.Allowed}");
     }
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>

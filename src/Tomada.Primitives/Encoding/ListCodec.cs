@@ -78,5 +78,5 @@ internal sealed class ListCodec<T>(Codec<T> item, int min, int max) : Codec<Immu
 
     private int Check(int length) => length >= min && length <= max
         ? length
-        : throw new DecodeException($"{length} items are not {Allowed}");
+        : throw new DecodeException($"has {length} items; expected {Allowed}");
 }

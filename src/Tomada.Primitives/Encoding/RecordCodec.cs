@@ -17,8 +17,7 @@ public sealed class RecordCodec<T> : Codec<T>
 
     private RecordCodec(int version) => _version = version;
 
-    public override string Allowed =>
-        $"an object of {string.Join(", ", _fields.Select(each => each.Name))}";
+    public override string Allowed => $"an object with the fields {FieldNames}";
 
     /// <summary>The version under key 0; 0 for a part, which has none.</summary>
     public int Version => _version;
@@ -26,6 +25,8 @@ public sealed class RecordCodec<T> : Codec<T>
     /// <summary>Every declared field, by ascending key: what the written format lists.</summary>
     public IEnumerable<RecordField> Fields => _fields.Select(
         each => new RecordField(each.Key, each.Name, each.Type, each.IsRequired, each.Allowed));
+
+    private string FieldNames => string.Join(", ", _fields.Select(each => each.Name));
 
     /// <summary>A record that stands on its own: hashed, signed, stored or sent.</summary>
     /// <param name="version">The only version that is read and written; 1 or more.</param>
@@ -106,7 +107,7 @@ public sealed class RecordCodec<T> : Codec<T>
             next = Skip(next, key);
             if (next == _fields.Length || _fields[next].Key != key)
             {
-                throw new DecodeException($"unknown field {key}; known are {Allowed}");
+                throw new DecodeException($"unknown field {key}; the fields are {FieldNames}");
             }
 
             values[next] = _fields[next].Read(reader);
@@ -147,12 +148,13 @@ public sealed class RecordCodec<T> : Codec<T>
             int index = IndexOf(property.Name);
             if (index < 0)
             {
-                throw new DecodeException($"unknown field '{property.Name}'; known are {Allowed}");
+                throw new DecodeException(
+                    $"unknown field '{property.Name}'; expected one of {FieldNames}");
             }
 
             if (seen[index])
             {
-                throw new DecodeException("is given twice").Within(property.Name);
+                throw new DecodeException("appears twice; remove one").Within(property.Name);
             }
 
             seen[index] = true;
@@ -190,7 +192,7 @@ public sealed class RecordCodec<T> : Codec<T>
         int version = reader.ReadInt32();
         if (version != _version)
         {
-            throw new DecodeException($"version {version} is not known; known is {_version}");
+            throw new DecodeException($"version {version} is not supported; expected {_version}");
         }
 
         remaining--;
@@ -211,7 +213,7 @@ public sealed class RecordCodec<T> : Codec<T>
     }
 
     private static DecodeException Missing(FieldOf<T> field) =>
-        new DecodeException($"is missing; it is {field.Allowed}").Within(field.Name);
+        new DecodeException($"is missing; expected {field.Allowed}").Within(field.Name);
 
     private T Construct(object?[] values)
     {

@@ -118,5 +118,5 @@ internal sealed class BytesCodec(int min, int max) : Codec<byte[]>
 
     private byte[] Check(byte[] value) => value.Length >= min && value.Length <= max
         ? value
-        : throw new DecodeException($"{value.Length} bytes are not {Allowed}");
+        : throw new DecodeException($"has {value.Length} bytes; expected {Allowed}");
 }

@@ -82,12 +82,12 @@ public sealed class UnionCodec<T> : Codec<T>
             || !element.TryGetProperty("kind", out JsonElement kind)
             || !element.TryGetProperty("body", out JsonElement body))
         {
-            throw new DecodeException("is not an object of kind and body");
+            throw new DecodeException("is not an object with the fields kind and body");
         }
 
         if (element.GetPropertyCount() != 2)
         {
-            throw new DecodeException("has fields besides kind and body");
+            throw new DecodeException("has fields other than kind and body");
         }
 
         string? name = kind.ValueKind == JsonValueKind.String ? kind.GetString() : null;

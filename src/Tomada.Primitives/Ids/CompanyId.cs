@@ -14,7 +14,7 @@ public readonly record struct CompanyId : IComparable<CompanyId>
 
     /// <summary>What a company id may be.</summary>
     public const string Allowed =
-        "two letters, '-', three letters or digits, lower case, as br-abc";
+        "two lower-case letters, '-' and three letters or digits, such as br-abc";
 
     /// <summary>The text; empty only for the default value, which names nobody.</summary>
     public string Value => ShortText.Unpack(_packed, 6);
@@ -45,7 +45,7 @@ public readonly record struct CompanyId : IComparable<CompanyId>
     /// <exception cref="FormatException">The text is not a company id.</exception>
     public static CompanyId Parse(string text) => TryParse(text, out CompanyId company)
         ? company
-        : throw new FormatException($"'{text}' is not a company: {Allowed}.");
+        : throw new FormatException($"'{text}' is not a company id. Use {Allowed}.");
 
     public int CompareTo(CompanyId other) => _packed.CompareTo(other._packed);
 

@@ -56,5 +56,5 @@ public static class IdRules
 
     internal static Codec<T> OwnedCodec<T>(Func<string, T> parse, Func<T, string> format) =>
         Codecs.Text(8, 7 + NameMax).Convert(
-            parse, format, $"company/name, as br-abc/ and {NameAllowed}");
+            parse, format, $"company/name, such as br-abc/ followed by {NameAllowed}");
 }

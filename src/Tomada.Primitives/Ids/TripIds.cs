@@ -34,7 +34,7 @@ public readonly record struct LegId(TripId Trip, int Number) : IComparable<LegId
 
     public static Codec<LegId> Codec { get; } = new SpelledCodec<LegId>(
         Codecs.Text(66, 67).Convert(
-            Parse, id => id.ToString(), "trip/number, a trip id and 1 to 16"),
+            Parse, id => id.ToString(), "trip/number, with a number from 1 to 16"),
         IdNumber.CharsMax,
         (id, text) =>
         {
@@ -48,7 +48,7 @@ public readonly record struct LegId(TripId Trip, int Number) : IComparable<LegId
         string[] parts = text.Split('/');
         return parts.Length == 2 && Digest.TryParse(parts[0], out Digest trip)
             ? new LegId(new TripId(trip), IdNumber.Parse(parts[1], NumberMax))
-            : throw new FormatException($"'{text}' is not a leg: trip/number.");
+            : throw new FormatException($"'{text}' is not a leg id (trip/number).");
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -87,7 +87,7 @@ public readonly record struct SessionId(LegId Leg, int Attempt) : IComparable<Se
         return slash > 0
             ? new SessionId(
                 LegId.Parse(text[..slash]), IdNumber.Parse(text[(slash + 1)..], AttemptMax))
-            : throw new FormatException($"'{text}' is not a session: trip/number/attempt.");
+            : throw new FormatException($"'{text}' is not a session id (trip/number/attempt).");
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -16,7 +16,7 @@ public readonly record struct Currency : IComparable<Currency>
     public static Currency Eur { get; } = new("EUR");
 
     public static Codec<Currency> Codec { get; } =
-        Codecs.Text(3, 3).Convert(Parse, currency => currency.Code, "an ISO 4217 code as BRL");
+        Codecs.Text(3, 3).Convert(Parse, each => each.Code, "an ISO 4217 code such as BRL");
 
     public string Code => ShortText.Unpack(_packed, 3);
 
@@ -34,7 +34,7 @@ public readonly record struct Currency : IComparable<Currency>
     public static Currency Parse(string text) =>
         text.Length == 3 && !text.AsSpan().ContainsAnyExceptInRange('A', 'Z')
             ? new Currency(text)
-            : throw new FormatException($"'{text}' is not an ISO 4217 code as BRL.");
+            : throw new FormatException($"'{text}' is not an ISO 4217 code such as BRL.");
 
     public int CompareTo(Currency other) => _packed.CompareTo(other._packed);
 

@@ -17,7 +17,7 @@ public readonly record struct TimeWindow(Timestamp From, Timestamp Until)
                 Invariant.Require(window.From < window.Until, $"{window} starts before it ends");
                 return window;
             },
-            "a window whose from is before its until");
+            "a time window with 'from' before 'until'");
 
     public TimeSpan Length => Until.Since(From);
 

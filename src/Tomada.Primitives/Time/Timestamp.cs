@@ -31,7 +31,7 @@ public readonly record struct Timestamp(long UnixMs) : IComparable<Timestamp>
                 out DateTimeOffset time)
             && time.ToUnixTimeMilliseconds() is >= 0 and var ms
             ? new Timestamp(ms)
-            : throw new FormatException($"'{text}' is not a time as 2026-11-23T14:00:00Z.");
+            : throw new FormatException($"'{text}' is not a time such as 2026-11-23T14:00:00Z.");
 
     public Timestamp Plus(TimeSpan span) =>
         new(UnixMs + (span.Ticks / TimeSpan.TicksPerMillisecond));
@@ -58,7 +58,7 @@ public readonly record struct Timestamp(long UnixMs) : IComparable<Timestamp>
     {
         private readonly Codec<long> _ms = Codecs.Long(0, MaxMs);
 
-        public override string Allowed => "a time as 2026-11-23T14:00:00.000Z";
+        public override string Allowed => "a time such as 2026-11-23T14:00:00.000Z";
 
         public override void Write(System.Formats.Cbor.CborWriter writer, Timestamp value) =>
             _ms.Write(writer, value.UnixMs);

@@ -36,7 +36,7 @@ public sealed record CosignedHead(
                 Digest.Parse(head.Head.Origin[^(2 * Digest.Size)..]),
                 head.Governance,
                 [.. head.Cosignatures.Values]),
-            "a head with who cosigned it");
+            "a checkpoint with its cosigners");
 
     /// <summary>Whether as many cosigned it as decide a block.</summary>
     public bool HasQuorum => Cosignatures.Count >= Governance.Quorum;

@@ -280,7 +280,7 @@ public sealed class Cosigner(
             if (MerkleTree.Root(head.Size, read) != head.Root)
             {
                 Blocked =
-                    $"it cosigned another head of {head.Size} entries than its log has";
+                    $"it cosigned a checkpoint of size {head.Size} that does not match its log";
                 return false;
             }
 

@@ -105,7 +105,7 @@ internal sealed class EquivocationWatch
     }
 
     /// <summary>
-    /// Whether a decided block follows another block than ours: a fork, and more than the tolerated
+    /// Whether a decided block has a different parent: a fork, and more than the tolerated
     /// number lied. It is not taken up; its certificates show who did.
     /// </summary>
     public bool IsFork(
@@ -118,7 +118,7 @@ internal sealed class EquivocationWatch
 
         Hear(from, decided, values, output);
         output.Refusals.Add(new RefusedInput(
-            from, "block.fork", $"block {decided.Height} follows another block than ours"));
+            from, "block.fork", $"block {decided.Height} has a different parent"));
         return true;
     }
 
@@ -131,7 +131,7 @@ internal sealed class EquivocationWatch
 
         if (!_budget.Allows(from))
         {
-            output.Refusals.Add(new RefusedInput(from, "evidence.budget", "too many were false"));
+            output.Refusals.Add(new RefusedInput(from, "evidence.budget", "too many bad proofs"));
         }
         else if (WhyNot(evidence) is { } why)
         {

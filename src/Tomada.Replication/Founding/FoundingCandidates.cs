@@ -33,7 +33,7 @@ internal sealed class FoundingCandidates(FoundingPlan plan, SignedMember self)
         .. _differences.Where(each => each.Value is not null)
             .Select(each => (each.Key, each.Value!)),
         .. _busyTicks.Keys.Where(company => _differences.GetValueOrDefault(company) is null)
-            .Select(company => (company, "it says that others found the network")),
+            .Select(company => (company, "it is creating the network with other companies")),
     ];
 
     public bool IsPresent(CompanyId company) => _present.ContainsKey(company);

@@ -34,13 +34,14 @@ public sealed record FoundingPlan(
     /// What somebody else wants otherwise, for people; null when both want the same.
     /// </summary>
     public string? DifferenceTo(int founders, Rules rules, bool simulated) =>
-        founders != Founders ? $"founders: {founders} there, {Founders} here"
-        : simulated != Simulated ? $"simulated: {Word(simulated)} there, {Word(Simulated)} here"
+        founders != Founders ? $"it expects {founders} founders, but this node expects {Founders}"
+        : simulated != Simulated
+            ? $"its simulated setting is {Word(simulated)}, but this node's is {Word(Simulated)}"
         : !Edition.Of(rules).IsKnown
-            ? $"the first rules are of {Edition.Of(rules)}, and this program follows up to "
-                + $"{Edition.Newest}: update it"
+            ? $"its initial rules need {Edition.Of(rules)}, but this node supports only up to "
+                + $"{Edition.Newest}; update this node"
         : rules with { Edition = Rules.Edition } != Rules
-            ? "the first rules differ: the nodes are of different releases"
+            ? "its initial rules differ; run the same version on all founders"
         : null;
 
     /// <summary>
@@ -67,14 +68,14 @@ public sealed record FoundingPlan(
     /// <param name="self">Who is to sign it.</param>
     /// <param name="wall">Its clock.</param>
     public string? WhyDeclined(GenesisDraft draft, MemberRecord self, Timestamp wall) =>
-        draft.Name != Name ? $"the network is '{draft.Name}' there, '{Name}' here"
+        draft.Name != Name ? $"its network name is '{draft.Name}', but this node's is '{Name}'"
         : DifferenceTo(draft.Founders.Length, draft.Rules, draft.Simulated) is { } other ? other
         : draft.Time.UnixMs > wall.UnixMs + FoundingLimits.ClockAheadMaxMs
-            ? $"its time is {(draft.Time.UnixMs - wall.UnixMs) / 1_000} s ahead of this clock"
+            ? $"its time is {(draft.Time.UnixMs - wall.UnixMs) / 1_000} s ahead of this node's"
         : !draft.Founders.All(founder => Admits(founder.Member))
             ? "it names a founder whose identity key is not in network.founderKeys"
         : draft.FounderOf(self.Company) != self
-            ? "it names this company with another name or key"
+            ? "it lists this company with a different name or key"
         : null;
 
     private static string Word(bool value) => value ? "true" : "false";

@@ -30,7 +30,7 @@ public sealed record OutlookContent(
             .Convert(
                 evses => IsAscending(evses)
                     ? evses
-                    : throw new FormatException("The EVSEs do not ascend."),
+                    : throw new FormatException("The EVSEs are not in ascending order."),
                 evses => evses,
                 $"1 to {OutlookLimits.EvsesPerWordMax} ascending"));
 
@@ -97,7 +97,7 @@ public sealed record SignedOutlook(byte[] Content, byte[] Signature)
 
         if (content.Evses.FirstOrDefault(each => each.Evse.Company != owner) is { } foreign)
         {
-            why = $"{owner} speaks of {foreign.Evse}; allowed are its own EVSEs";
+            why = $"{owner} sent a forecast for {foreign.Evse}, which it does not operate";
         }
         else if (!verify(key, Message(network, Content), Signature))
         {

@@ -73,7 +73,7 @@ public sealed class SealChain
     {
         (long, Digest, LeaderTerm, Governance, Governance, ImmutableList<Governance>, Timestamp)
             before = (Height, Tip, Term, Deciders, Next, Governances, _time);
-        why = links is [.., { Proof: not null }] ? null : "the last seal is not proven";
+        why = links is [.., { Proof: not null }] ? null : "the last block header is not certified";
         for (int i = 0; why is null && i < links.Length; i++)
         {
             why = Add(links[i]);
@@ -92,7 +92,7 @@ public sealed class SealChain
         if (!Entry.Codec.TryDecode(link.Seal, out Entry? entry, out string? why)
             || entry is not Seal seal)
         {
-            return $"not a seal: {why}";
+            return $"not a block header: {why}";
         }
 
         Digest digest = Digest.Of(link.Seal);
@@ -100,19 +100,19 @@ public sealed class SealChain
         MemberSet members = MemberSets.Of(Next);
         if (seal.Height != Height + 1 || seal.Previous != Tip || seal.Time <= _time)
         {
-            return $"seal {seal.Height} does not follow seal {Height}";
+            return $"header {seal.Height} does not follow header {Height}";
         }
 
         if (link.Proof is { } proof
             ? !proof.Proves(digest, seal.Height, members, _verifier)
             : changes)
         {
-            return $"seal {seal.Height} is not proven";
+            return $"header {seal.Height} is not certified";
         }
 
         if (changes && link.Next?.Root() != seal.GovernanceRoot)
         {
-            return $"seal {seal.Height} names other members";
+            return $"header {seal.Height} lists different members";
         }
 
         if (_anchor is { } anchor && anchor.Height == seal.Height && anchor.Tip != digest)

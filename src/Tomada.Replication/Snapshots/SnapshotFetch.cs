@@ -88,7 +88,7 @@ public sealed class SnapshotFetch(
     /// <summary>Time passed; who was silent for too long is asked no more.</summary>
     public SnapshotQuestion? Tick(long nowMs) =>
         IsOver || nowMs < WakeAtMs ? null
-        : GiveUp(nowMs >= _untilMs ? "it takes too long" : Silence(), nowMs);
+        : GiveUp(nowMs >= _untilMs ? "the download timed out" : Silence(), nowMs);
 
     /// <summary>A peer's answer, or what nobody asked for.</summary>
     public SnapshotQuestion? Hear(CompanyId from, SyncMessage message, long nowMs)
@@ -164,7 +164,7 @@ public sealed class SnapshotFetch(
         _untilMs += links.Length * ReplicationLimits.SnapshotSealMs;
         return _seals.Height < Head!.Height
             && !SealReader.IsFull(links.Length, links.Sum(each => (long)each.Seal.Length))
-                ? GiveUp($"its seals end at {_seals.Height}", nowMs)
+                ? GiveUp($"its block headers end at {_seals.Height}", nowMs)
                 : NextSeals(nowMs);
     }
 
@@ -175,9 +175,9 @@ public sealed class SnapshotFetch(
             return Ask(new SyncMessage.SealsAsked(_seals.Height + 1, Head.Height), nowMs);
         }
 
-        string? why = _seals.Tip != Head.Tip ? "its block is not the one that the seals name"
-            : _seals.Deciders.Root() != Head.Deciders.Root() ? "its deciders are not the seals'"
-            : _seals.Term != Head.Term ? "its term is not the one that follows from the seals"
+        string? why = _seals.Tip != Head.Tip ? "its block does not match the headers"
+            : _seals.Deciders.Root() != Head.Deciders.Root() ? "its members differ from the headers"
+            : _seals.Term != Head.Term ? "its term does not match the headers"
             : null;
         return why is null ? NextPart(nowMs) : GiveUp(why, nowMs);
     }
@@ -227,8 +227,8 @@ public sealed class SnapshotFetch(
 
     private string Silence() => _asked switch
     {
-        SyncMessage.SealsAsked asked => $"the seals from {asked.From} on did not come",
-        SyncMessage.PartAsked asked => $"part {asked.Number} did not come",
-        _ => "nothing came",
+        SyncMessage.SealsAsked asked => $"the headers from {asked.From} did not arrive",
+        SyncMessage.PartAsked asked => $"part {asked.Number} did not arrive",
+        _ => "the peer did not respond",
     };
 }

@@ -38,7 +38,7 @@ public sealed class SnapshotLoader(
         }
 
         NextPart++;
-        why = _rows.Rows <= head.Rows ? null : $"more than the {head.Rows} rows it should have";
+        why = _rows.Rows <= head.Rows ? null : $"more than the expected {head.Rows} state records";
         return why is null;
     }
 
@@ -57,7 +57,7 @@ public sealed class SnapshotLoader(
         else if (!proof.Proves(
             head.Tip, head.Height, MemberSets.Of(head.Deciders), verifier))
         {
-            why = "the block is not proven by who is said to have decided it";
+            why = "the block is not certified by the snapshot's members";
         }
         else if (_rows.TryFinish(tip.Seal, head.Tip, out LedgerState? state, out why))
         {

@@ -13,12 +13,17 @@ internal static class QueryCheck
     {
         if (roads.Find(query.From) is null)
         {
-            return new("from", $"'{query.From}' is not a place of the road network");
+            return new("from", $"'{query.From}' is not a place on the road map");
         }
 
-        if (roads.Find(query.To) is null || (query.To == query.From && query.Vias.IsEmpty))
+        if (roads.Find(query.To) is null)
         {
-            return new("to", $"'{query.To}' is not another place of the road network");
+            return new("to", $"'{query.To}' is not a place on the road map");
+        }
+
+        if (query.To == query.From && query.Vias.IsEmpty)
+        {
+            return new("to", $"'{query.To}' is also the start; choose another place or add a via");
         }
 
         if (RefuseVias(query, roads) is { } via)
@@ -46,37 +51,42 @@ internal static class QueryCheck
     }
 
     private static PlanResult.InvalidQuery? OutOfRange(string field, int value, int min, int max) =>
-        value >= min && value <= max ? null : new(field, $"{value} is not from {min} to {max}");
+        value >= min && value <= max ? null : new(field, $"{value} is not between {min} and {max}");
 
     private static PlanResult.InvalidQuery? RefuseWait(TimeSpan wait) =>
         wait >= TimeSpan.Zero && wait <= s_waitMax
             ? null
-            : new("waitMax", $"{wait} is not from 0 to 24 hours");
+            : new("waitMax", $"{wait} is not between 0 and 24 hours");
 
     private static PlanResult.InvalidQuery? RefusePrice(
         string field, Money? given, TripQuery query) =>
         given is not { } cap || (cap.Currency == query.Currency && cap.Amount >= 0)
             ? null
-            : new(field, $"{cap} is not an amount from 0 in {query.Currency}");
+            : new(field, $"{cap} must be zero or more, in {query.Currency}");
 
     private static PlanResult.InvalidQuery? RefuseVias(TripQuery query, RoadGraph roads)
     {
         if (query.Vias.Length > RoutingLimits.ViasMax)
         {
-            return new("via", $"{query.Vias.Length} places; allowed are {RoutingLimits.ViasMax}");
+            return new("via", $"{query.Vias.Length} places; the limit is {RoutingLimits.ViasMax}");
         }
 
         PlaceId before = query.From;
         foreach (ViaPlace via in query.Vias)
         {
-            if (roads.Find(via.Place) is null || via.Place == before)
+            if (roads.Find(via.Place) is null)
             {
-                return new("via", $"'{via.Place}' is not another place of the road network");
+                return new("via", $"'{via.Place}' is not a place on the road map");
+            }
+
+            if (via.Place == before)
+            {
+                return new("via", $"'{via.Place}' is the same as the place before it");
             }
 
             if (via.Stay < TimeSpan.Zero || via.Stay > RoutingLimits.StayMax)
             {
-                return new("via", $"a stay of {via.Stay} is not from 0 to 48 hours");
+                return new("via", $"a stay of {via.Stay} is not between 0 and 48 hours");
             }
 
             before = via.Place;
@@ -84,6 +94,6 @@ internal static class QueryCheck
 
         return query.Vias.IsEmpty || query.Vias[^1].Place != query.To
             ? null
-            : new("via", $"'{query.To}' is the end already");
+            : new("via", $"'{query.To}' is already the destination");
     }
 }

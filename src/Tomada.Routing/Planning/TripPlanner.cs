@@ -103,7 +103,7 @@ public sealed class TripPlanner
     {
         if (sites.Length > RoutingLimits.SitesMax)
         {
-            return $"{sites.Length} sites; allowed are up to {RoutingLimits.SitesMax}";
+            return $"{sites.Length} locations; the limit is {RoutingLimits.SitesMax}";
         }
 
         HashSet<EvseId> known = [];
@@ -111,14 +111,14 @@ public sealed class TripPlanner
         {
             if (roads.Find(site.Place) is null)
             {
-                return $"site {site.Id} stands at '{site.Place}', which is not on the road network";
+                return $"location {site.Id} is at '{site.Place}', which is not on the road map";
             }
 
             foreach (PlannerEvse evse in site.Evses)
             {
                 if (evse.Id.Company != site.Id.Company || !known.Add(evse.Id))
                 {
-                    return $"EVSE {evse.Id} of site {site.Id} is another company's or there twice";
+                    return $"EVSE {evse.Id} at {site.Id} is a duplicate or another company's";
                 }
             }
         }

@@ -216,7 +216,7 @@ public sealed class RoadGraph
         if (parts.Places.Length is 0 or > RoutingLimits.GraphNodesMax
             || parts.Rows.Count > RoutingLimits.GraphEdgesMax)
         {
-            return $"{parts.Places.Length} nodes and {parts.Rows.Count} edges; allowed are 1 to "
+            return $"{parts.Places.Length} nodes and {parts.Rows.Count} edges; expected 1 to "
                 + $"{RoutingLimits.GraphNodesMax} nodes and up to "
                 + $"{RoutingLimits.GraphEdgesMax} edges";
         }
@@ -225,7 +225,7 @@ public sealed class RoadGraph
         {
             if (parts.Places[i].Id <= parts.Places[i - 1].Id)
             {
-                return $"place '{parts.Places[i].Id}' does not ascend";
+                return $"place '{parts.Places[i].Id}' is out of order";
             }
         }
 
@@ -240,7 +240,7 @@ public sealed class RoadGraph
         int stray = parts.PassedOnly.FirstOrDefault(node =>
             (uint)node >= (uint)parts.Places.Length, -1);
         return stray != -1
-            ? $"node {stray} is passed and is not there"
+            ? $"node {stray} is marked as passed but does not exist"
             : parts.PassedOnly.Count >= parts.Places.Length
                 ? "there is no node to stop at"
                 : null;
@@ -251,7 +251,7 @@ public sealed class RoadGraph
         if (sorted.Length is 0 or > RoutingLimits.PlacesMax
             || roads.Length > RoutingLimits.RoadsMax)
         {
-            return $"{sorted.Length} places and {roads.Length} roads; allowed are 1 to "
+            return $"{sorted.Length} places and {roads.Length} roads; expected 1 to "
                 + $"{RoutingLimits.PlacesMax} places and up to {RoutingLimits.RoadsMax} roads";
         }
 
@@ -259,7 +259,7 @@ public sealed class RoadGraph
         {
             if (sorted[i].Id == sorted[i - 1].Id)
             {
-                return $"place '{sorted[i].Id}' is there twice";
+                return $"place '{sorted[i].Id}' appears twice";
             }
         }
 

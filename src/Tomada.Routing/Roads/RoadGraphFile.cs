@@ -94,7 +94,7 @@ public static class RoadGraphFile
         ReadOnlySpan<byte> content = file[..^Digest.Size];
         if (!Digest.Of(content).ToArray().AsSpan().SequenceEqual(file[^Digest.Size..]))
         {
-            why = "its checksum does not match: it is cut short or damaged";
+            why = "its checksum does not match, so it is truncated or damaged";
             return false;
         }
 
@@ -130,7 +130,7 @@ public static class RoadGraphFile
         int version = reader.Int("version", 1, int.MaxValue);
         reader.Require(
             version == Version,
-            $"it has version {version}, and this program reads {Version}: make it of its map "
+            $"it has version {version}, but this release reads {Version}; import the map "
                 + "again with 'tomada import osm'");
         int stringCount = reader.Count("strings", RoutingLimits.GraphEdgesMax, StringBytesMin);
         int nodeCount = reader.Count("nodes", RoutingLimits.GraphNodesMax, NodeBytesMin);
@@ -147,7 +147,7 @@ public static class RoadGraphFile
             strings[i] = reader.Text("string");
             reader.Require(
                 i == 0 || string.CompareOrdinal(strings[i - 1], strings[i]) < 0,
-                "strings do not ascend");
+                "strings are out of order");
         }
 
         bool[] isUsed = new bool[stringCount];
@@ -162,7 +162,7 @@ public static class RoadGraphFile
         {
             passedOnly[i] = reader.Int("passed node", 0, nodeCount - 1);
             reader.Require(
-                i == 0 || passedOnly[i - 1] < passedOnly[i], "passed nodes do not ascend");
+                i == 0 || passedOnly[i - 1] < passedOnly[i], "passed nodes are out of order");
         }
 
         RoadRow[] rows = ReadRows(ref reader, nodeCount, edgeCount, isUsed);
@@ -199,7 +199,7 @@ public static class RoadGraphFile
         for (int node = 0; node < nodeCount; node++)
         {
             ends[node] = reader.Int("end of a node's edges", 0, edgeCount);
-            reader.Require(node == 0 || ends[node - 1] <= ends[node], "ends do not ascend");
+            reader.Require(node == 0 || ends[node - 1] <= ends[node], "ends are out of order");
         }
 
         reader.Require(ends.Length > 0 && ends[^1] == edgeCount, "the last end is not the last");
@@ -221,7 +221,7 @@ public static class RoadGraphFile
                 reader.Int("rise", 0, RoutingLimits.RiseMaxM),
                 reader.Int("fall", 0, RoutingLimits.RiseMaxM));
             rows[edge] = new RoadRow(from, to, lengthM, speedKmh, highway, traits, slope);
-            reader.Require(edge == 0 || rows[edge - 1] <= rows[edge], "edges do not ascend");
+            reader.Require(edge == 0 || rows[edge - 1] <= rows[edge], "edges are out of order");
             if (reader.Why is null)
             {
                 isUsed[rows[edge].Highway] = true;
@@ -281,7 +281,7 @@ internal ref struct RoadFileReader(ReadOnlySpan<byte> rest)
         int value = bytes.IsEmpty ? 0 : BinaryPrimitives.ReadInt32LittleEndian(bytes);
         if (Why is null && (value < min || value > max))
         {
-            Why = $"{what} is {value}; allowed are {min} to {max}";
+            Why = $"{what} is {value}; expected {min} to {max}";
         }
 
         return Why is null ? value : 0;
@@ -291,7 +291,7 @@ internal ref struct RoadFileReader(ReadOnlySpan<byte> rest)
     public int Count(string what, int max, int bytesMin)
     {
         int count = Int($"the count of {what}", 0, max);
-        Require((long)count * bytesMin <= _rest.Length, $"there are fewer {what} than it says");
+        Require((long)count * bytesMin <= _rest.Length, $"there are fewer {what} than declared");
         return Why is null ? count : 0;
     }
 

@@ -49,12 +49,12 @@ public readonly record struct RoadRow(
         (uint)From >= (uint)nodes || (uint)To >= (uint)nodes || From == To
             ? "does not join two known places"
             : LengthM is < 1 or > RoutingLimits.RoadLengthMaxM
-                ? $"is {LengthM} m long; allowed are 1 to {RoutingLimits.RoadLengthMaxM}"
+                ? $"is {LengthM} m long; expected 1 to {RoutingLimits.RoadLengthMaxM}"
                 : SpeedKmh is < RoutingLimits.SpeedMinKmh or > RoutingLimits.SpeedMaxKmh
-                    ? $"has a speed of {SpeedKmh} km/h; allowed are "
+                    ? $"has a speed of {SpeedKmh} km/h; expected "
                         + $"{RoutingLimits.SpeedMinKmh} to {RoutingLimits.SpeedMaxKmh}"
                     : (uint)Highway >= (uint)highways || (Traits & ~AllTraits) != 0
-                        ? "has a name or a trait that is not known"
+                        ? "has an unknown name or attribute"
                         : Slope.WhyNot();
 
     public static bool operator <(RoadRow left, RoadRow right) => left.CompareTo(right) < 0;

@@ -25,7 +25,7 @@ public readonly record struct Slope(int RiseM, int FallM) : IComparable<Slope>
     internal string? WhyNot() =>
         RiseM is >= 0 and <= RoutingLimits.RiseMaxM && FallM is >= 0 and <= RoutingLimits.RiseMaxM
             ? null
-            : $"rises {RiseM} m and falls {FallM} m; allowed are 0 to {RoutingLimits.RiseMaxM}";
+            : $"rises {RiseM} m and falls {FallM} m; expected 0 to {RoutingLimits.RiseMaxM}";
 
     public static bool operator <(Slope left, Slope right) => left.CompareTo(right) < 0;
 

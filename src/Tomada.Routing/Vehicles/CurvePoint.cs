@@ -21,7 +21,7 @@ public sealed record CurvePoint(int SocPermille, int PowerW)
                 ? points
                 : throw new FormatException("The points are not a curve."),
             points => points,
-            "points of ascending socPermille from 0 to 1000");
+            "points in ascending order of socPermille, from 0 to 1000");
 
     private static bool IsCurve(ImmutableArray<CurvePoint> points)
     {

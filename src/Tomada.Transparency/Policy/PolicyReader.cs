@@ -9,7 +9,7 @@ namespace Tomada.Transparency;
 /// </summary>
 internal sealed class PolicyReader
 {
-    private const string KeyAllowed = "is no name+id+key of a type that is read";
+    private const string KeyAllowed = "is not a name+id+key of a supported type";
 
     private static readonly UTF8Encoding s_strictUtf8 = new(false, throwOnInvalidBytes: true);
 
@@ -56,7 +56,7 @@ internal sealed class PolicyReader
         {
             if (c is < ' ' and not '\t' or '\u007F')
             {
-                return "the only controls allowed are tab and newline";
+                return "the only control characters allowed are tab and newline";
             }
         }
 
@@ -115,7 +115,7 @@ internal sealed class PolicyReader
 
         if (members.FirstOrDefault(each => !_defined.Contains(each)) is { } unknown)
         {
-            return $"{unknown} is no witness or group defined before";
+            return $"{unknown} is not a witness or group defined earlier";
         }
 
         Groups.Add(new PolicyGroup(items[1], (int)threshold, members));
@@ -126,13 +126,13 @@ internal sealed class PolicyReader
     {
         if (Quorum is not null)
         {
-            return "a policy has one quorum line";
+            return "only one quorum line is allowed";
         }
 
         Quorum = name;
         return name == TlogPolicy.NoQuorum || _defined.Contains(name)
             ? null
-            : $"{name} is no witness or group defined before";
+            : $"{name} is not a witness or group defined earlier";
     }
 
     private static NoteKey? ReadKey(string octets)

@@ -31,7 +31,7 @@ internal static class PolicyRules
             ?? WhyNotGroups(groups, names)
             ?? (quorum == TlogPolicy.NoQuorum || names.Contains(quorum)
                 ? null
-                : $"quorum: {quorum} is no witness or group defined before");
+                : $"quorum: {quorum} is not a witness or group defined earlier");
     }
 
     private static string? WhyNotLogs(ImmutableArray<PolicyLog> logs)
@@ -40,7 +40,7 @@ internal static class PolicyRules
         foreach (PolicyLog log in logs)
         {
             string? why = log.Key.Kind != NoteSignatureKind.Ed25519
-                ? "a log's key is of type 01"
+                ? "a log's key must be of type 01"
                 : WhyNotUrl(log.Url) ?? (keys.Add(log.Key.Key) ? null : "its key is listed twice");
             if (why is not null)
             {
@@ -58,7 +58,7 @@ internal static class PolicyRules
         foreach (PolicyWitness witness in witnesses)
         {
             string? why = witness.Key.Kind != NoteSignatureKind.Cosignature
-                ? "a witness's key is of type 04"
+                ? "a witness's key must be of type 04"
                 : WhyNotUrl(witness.Url)
                     ?? (keys.Add(witness.Key.Key) ? null : "its key is listed twice")
                     ?? WhyNotName(witness.Name, names);
@@ -79,12 +79,12 @@ internal static class PolicyRules
         {
             string? why = group.Threshold >= 1 && group.Threshold <= group.Members.Length
                 ? null
-                : $"its number is not 1 to its {group.Members.Length} members";
+                : $"its threshold must be from 1 to {group.Members.Length}";
             foreach (string member in group.Members)
             {
                 why ??= !names.Contains(member)
-                    ? $"{member} is no witness or group defined before"
-                    : members.Add(member) ? null : $"{member} is a member already";
+                    ? $"{member} is not a witness or group defined earlier"
+                    : members.Add(member) ? null : $"{member} is already a member";
             }
 
             why ??= WhyNotName(group.Name, names);
@@ -99,7 +99,7 @@ internal static class PolicyRules
 
     private static string? WhyNotName(string name, SortedSet<string> names) =>
         !IsToken(name) ? $"a name is {TokenAllowed}"
-        : name == TlogPolicy.NoQuorum ? "the name none is taken"
+        : name == TlogPolicy.NoQuorum ? "the name 'none' is reserved"
         : names.Add(name) ? null : "the name is defined twice";
 
     private static string? WhyNotUrl(string? url) =>

@@ -120,7 +120,7 @@ public sealed class FilePlanTests : IDisposable
     {
         _stations.Each(location => location[field] = JsonNode.Parse(value)).Save();
         Assert.Contains(
-            "nothing to plan with is left",
+            "no usable EVSE is left",
             Assert.Throws<UserException>(() => Plan(Noon)).Message,
             StringComparison.Ordinal);
     }

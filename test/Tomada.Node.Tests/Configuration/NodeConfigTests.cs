@@ -102,7 +102,7 @@ public sealed class NodeConfigTests
     }
 
     [Theory]
-    [InlineData("\"company\":\"br-abc\"", "\"company\":\"BR-ABC\"", "company", "two letters")]
+    [InlineData("\"company\":\"br-abc\"", "\"company\":\"BR-ABC\"", "company", "two lower-case")]
     [InlineData("\"founders\":3", "\"founders\":0", "network.founders", "1 to 100")]
     [InlineData(
         "\"founders\":3", "\"founders\":3,\"colour\":1", "network",

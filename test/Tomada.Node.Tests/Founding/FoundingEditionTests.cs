@@ -73,6 +73,6 @@ public sealed class FoundingEditionTests
         Edition later = new(Edition.Newest.Number + 1);
         string? why = new FoundingPlan("nordeste", 2, Rules.Default, false).DifferenceTo(
             2, Rules.Default with { Edition = later.Number }, false);
-        Assert.Contains("update it", why, StringComparison.Ordinal);
+        Assert.Contains("update this node", why, StringComparison.Ordinal);
     }
 }

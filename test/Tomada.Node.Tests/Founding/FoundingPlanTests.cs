@@ -44,9 +44,18 @@ public sealed class FoundingPlanTests
 
     public static TheoryData<string, FoundingAsked> Others => new()
     {
-        { "founders: 3 there, 2 here", Asked(s_plan with { Founders = 3 }, s_now) },
-        { "simulated: true there, false here", Asked(s_plan with { Simulated = true }, s_now) },
-        { "first rules", Asked(s_plan with { Rules = Rules.Default with { LeadMs = 1 } }, s_now) },
+        {
+            "it expects 3 founders, but this node expects 2",
+            Asked(s_plan with { Founders = 3 }, s_now)
+        },
+        {
+            "its simulated setting is true, but this node's is false",
+            Asked(s_plan with { Simulated = true }, s_now)
+        },
+        {
+            "initial rules differ",
+            Asked(s_plan with { Rules = Rules.Default with { LeadMs = 1 } }, s_now)
+        },
         { "7200 s ahead", Asked(s_plan, s_later) },
     };
 

@@ -120,7 +120,7 @@ public sealed class OutlookExchangeTests : IAsyncDisposable
         _home.Desk.Hear([new OutlookInput(s_home, said)]);
         await _home.HearAsync(said, s_owner);
         Assert.Equal(EvseCondition.Working, _home.Desk.View.Of(s_evse).Condition);
-        Assert.Contains("allowed are its own EVSEs", Assert.Single(_home.Lines));
+        Assert.Contains("which it does not operate", Assert.Single(_home.Lines));
     }
 
     private static EvseShown Shown(EvseStatus status) =>

@@ -9,19 +9,19 @@ public class RefusalTests
     private const string Tail =
         "0358200000000000000000000000000000000000000000000000000000000000000000";
     private const string Circle = "078201A10103";
-    private const string Known = "an object of yes, plugs, hash, note, at, shape";
+    private const string Known = "the fields are yes, plugs, hash, note, at, shape";
 
     [Theory]
     [InlineData("A5000101F50280" + Tail + Circle, null)]
     [InlineData("A5000101F50280" + Tail + Circle + "00", "1 bytes after the end")]
-    [InlineData("A5000201F50280" + Tail + Circle, "version 2 is not known; known is 1")]
+    [InlineData("A5000201F50280" + Tail + Circle, "version 2 is not supported; expected 1")]
     [InlineData("A401F50280" + Tail + Circle, "has no version")]
     [InlineData("A0", "has no version")]
-    [InlineData("A400010280" + Tail + Circle, "yes: is missing; it is true or false")]
-    [InlineData("A4000101F50280" + Tail, "shape: is missing; it is one of Circle, Bar")]
-    [InlineData("A6000101F50280" + Tail + "0500" + Circle, "unknown field 5; known are " + Known)]
-    [InlineData("A6000101F50280" + Tail + Circle + "0800", "unknown field 8; known are " + Known)]
-    [InlineData("A500010280" + "01F5" + Tail + Circle, "yes: is missing; it is true or false")]
+    [InlineData("A400010280" + Tail + Circle, "yes: is missing; expected true or false")]
+    [InlineData("A4000101F50280" + Tail, "shape: is missing; expected one of Circle, Bar")]
+    [InlineData("A6000101F50280" + Tail + "0500" + Circle, "unknown field 5; " + Known)]
+    [InlineData("A6000101F50280" + Tail + Circle + "0800", "unknown field 8; " + Known)]
+    [InlineData("A500010280" + "01F5" + Tail + Circle, "yes: is missing; expected true or false")]
     [InlineData("A6000101F501F50280" + Tail + Circle, "not canonical CBOR")]
     [InlineData("A518000101F50280" + Tail + Circle, "not canonical CBOR")]
     [InlineData("A500180101F50280" + Tail + Circle, "not canonical CBOR")]
@@ -32,12 +32,14 @@ public class RefusalTests
     [InlineData("A500010101" + "0280" + Tail + Circle, "yes: is not true or false")]
     [InlineData("A5000101F5029FFF" + Tail + Circle, "plugs: is not a list of 0 to 3 items")]
     [InlineData(
-        "A5000101F5028401020304" + Tail + Circle, "plugs: 4 items are not a list of 0 to 3 items")]
+        "A5000101F5028401020304" + Tail + Circle,
+        "plugs: has 4 items; expected a list of 0 to 3 items")]
     [InlineData("A5000101F5029AFFFFFFFF" + Tail + Circle, "plugs: is not a list of 0 to 3 items")]
     [InlineData(
-        "A5000101F50281A0" + Tail + Circle, "plugs[0].name: is missing; it is text of 1 to 10")]
+        "A5000101F50281A0" + Tail + Circle, "plugs[0].name: is missing; expected text of 1 to 10")]
     [InlineData(
-        "A5000101F5028101" + Tail + Circle, "plugs[0]: is not an object of name, powerW, state")]
+        "A5000101F5028101" + Tail + Circle,
+        "plugs[0]: is not an object with the fields name, powerW, state")]
     [InlineData("A5000101F502800341AA" + Circle, "hash: is not 32 bytes")]
     [InlineData("A5000101F502800301" + Circle, "hash: is not 32 bytes")]
     [InlineData(
@@ -55,7 +57,7 @@ public class RefusalTests
         "shape.radius: is not an integer")]
     [InlineData(
         "A5000101F50280" + Tail + "078203A1014500000000" + "00",
-        "shape.bytes: 5 bytes are not 0 to 4")]
+        "shape.bytes: has 5 bytes; expected 0 to 4")]
     [InlineData(
         "A6000101F50280" + Tail + "0620" + Circle,
         "at: -1 is not an integer from 0 to 253402300799999")]
@@ -94,12 +96,12 @@ public class RefusalTests
     [InlineData("""{"name":"\u0085","powerW":1,"state":"FREE"}""", "name: is not text of 1 to 10")]
     [InlineData("""{"name":"\ud83d","powerW":1,"state":"FREE"}""", "name: is not text of 1 to 10")]
     [InlineData("""{"name":null,"powerW":1,"state":"FREE"}""", "name: is not text of 1 to 10")]
-    [InlineData("""{"powerW":1,"state":"FREE"}""", "name: is missing; it is text of 1 to 10")]
+    [InlineData("""{"powerW":1,"state":"FREE"}""", "name: is missing; expected text of 1 to 10")]
     [InlineData(
         """{"name":"a","powerW":1,"state":"FREE","x":0}""",
-        "unknown field 'x'; known are an object of")]
-    [InlineData("""{"name":"a","powerW":1,"powerW":2,"state":"FREE"}""", "powerW: is given twice")]
-    [InlineData("[]", "is not an object of name, powerW, state")]
+        "unknown field 'x'; expected one of name, powerW, state")]
+    [InlineData("""{"name":"a","powerW":1,"powerW":2,"state":"FREE"}""", "powerW: appears twice")]
+    [InlineData("[]", "is not an object with the fields name, powerW, state")]
     public void Json_is_refused_with_the_field_and_what_is_allowed(string text, string? reason)
     {
         using JsonDocument json = JsonDocument.Parse(text);
@@ -112,14 +114,15 @@ public class RefusalTests
     [InlineData("""{"kind":"Circle","body":{"radius":1}}""", null)]
     [InlineData("""{"kind":"Square","body":{}}""", "kind 'Square' is not one of Circle, Bar")]
     [InlineData("""{"kind":1,"body":{}}""", "kind '' is not one of Circle, Bar")]
-    [InlineData("""{"kind":"Circle"}""", "is not an object of kind and body")]
+    [InlineData("""{"kind":"Circle"}""", "is not an object with the fields kind and body")]
     [InlineData(
-        """{"kind":"Circle","body":{"radius":1},"x":1}""", "has fields besides kind and body")]
+        """{"kind":"Circle","body":{"radius":1},"x":1}""", "has fields other than kind and body")]
     [InlineData(
         """{"kind":"Bar","body":{"bytes":"AA"}}""", "bytes: is not 0 to 4 bytes in lower-case")]
     [InlineData("""{"kind":"Bar","body":{"bytes":"a"}}""", "bytes: is not 0 to 4 bytes")]
     [InlineData(
-        """{"kind":"Bar","body":{"bytes":"0000000000"}}""", "bytes: 5 bytes are not 0 to 4 bytes")]
+        """{"kind":"Bar","body":{"bytes":"0000000000"}}""",
+        "bytes: has 5 bytes; expected 0 to 4 bytes")]
     public void A_union_in_json_is_refused_with_its_reason(string text, string? reason)
     {
         using JsonDocument json = JsonDocument.Parse(text);

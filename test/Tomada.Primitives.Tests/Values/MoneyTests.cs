@@ -59,7 +59,7 @@ public class MoneyTests
     [InlineData("""{"amount":1.0,"currency":"BRL"}""", "amount: is not an integer")]
     [InlineData("""{"amount":1,"currency":"brl"}""", "currency: 'brl' is not an ISO 4217 code")]
     [InlineData("""{"amount":1,"currency":"R$"}""", "currency: is not text of 3 to 3")]
-    [InlineData("""{"amount":1}""", "currency: is missing; it is an ISO 4217 code")]
+    [InlineData("""{"amount":1}""", "currency: is missing; expected an ISO 4217 code")]
     public void Json_amounts_are_whole_minor_units(string text, string? reason)
     {
         using JsonDocument json = JsonDocument.Parse(text);

@@ -86,7 +86,8 @@ public class TimeTests
     [Theory]
     [InlineData("2026-11-23T14:00:00Z", "2026-11-23T14:00:00Z", "The window ends before it starts")]
     [InlineData("2026-11-23T14:00:01Z", "2026-11-23T14:00:00Z", "The window ends before it starts")]
-    [InlineData("14:00", "2026-11-23T14:00:00Z", "from: is not a time as 2026-11-23T14:00:00.000Z")]
+    [InlineData(
+        "14:00", "2026-11-23T14:00:00Z", "from: is not a time such as 2026-11-23T14:00:00.000Z")]
     public void A_window_that_is_none_is_refused(string from, string until, string reason)
     {
         using JsonDocument json =

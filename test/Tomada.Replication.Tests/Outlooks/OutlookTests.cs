@@ -86,7 +86,7 @@ public class OutlookTests
         Assert.False(word.TryRead(
             Companies.Three.NetworkId, Companies.B, KeyOf(Companies.B), StandInSignatures.Verify,
             out _, out string? why));
-        Assert.Contains("allowed are its own EVSEs", why, StringComparison.Ordinal);
+        Assert.Contains("which it does not operate", why, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -56,7 +56,7 @@ public class SnapshotFetchTests
         Assert.True(_fetch.IsOver);
         Assert.Null(_fetch.Taken);
         Assert.InRange(nowMs, 0, ReplicationLimits.SnapshotPeerMs + PatienceMs);
-        Assert.Equal("it takes too long", Assert.Single(_fetch.TakeRefused()).Why);
+        Assert.Equal("the download timed out", Assert.Single(_fetch.TakeRefused()).Why);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public class SnapshotFetchTests
 
         Assert.Null(asked);
         Assert.True(_fetch.IsOver);
-        Assert.Equal("its seals end at 20", Assert.Single(_fetch.TakeRefused()).Why);
+        Assert.Equal("its block headers end at 20", Assert.Single(_fetch.TakeRefused()).Why);
     }
 
     private SnapshotHead Head()

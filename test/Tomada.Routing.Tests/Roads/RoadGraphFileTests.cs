@@ -80,15 +80,16 @@ public class RoadGraphFileTests
     {
         byte[] file = RoadGraphFile.Write(DemoRegion.Graph).ToArray();
         Assert.Contains(
-            "it has version 1, and this program reads 2: make it of its map again",
+            "it has version 1, but this release reads 2; import the map again",
             Why(8, [1]),
             StringComparison.Ordinal);
         Assert.Contains("the count of nodes is", Why(16, [0, 0, 0, 127]), StringComparison.Ordinal);
         Assert.Contains("fewer nodes", Why(16, [0, 0, 1, 0]), StringComparison.Ordinal);
-        Assert.Contains("strings do not ascend", Why(29, "\u007f"u8), StringComparison.Ordinal);
+        Assert.Contains(
+            "strings are out of order", Why(29, "\u007f"u8), StringComparison.Ordinal);
         Assert.Contains("ends too early", Cut(), StringComparison.Ordinal);
         Assert.Contains(
-            "fall is -1; allowed are 0 to",
+            "fall is -1; expected 0 to",
             Why(file.Length - Digest.Size - 4, [255, 255, 255, 255]),
             StringComparison.Ordinal);
 

@@ -111,7 +111,7 @@ public class RoadGraphTests
         Assert.False(RoadGraph.TryBuild([], [], out _, out string? none));
         Assert.Contains("0 places", none, StringComparison.Ordinal);
         Assert.False(RoadGraph.TryBuild([.. places, places[0]], [], out _, out string? twice));
-        Assert.Contains("'p00' is there twice", twice, StringComparison.Ordinal);
+        Assert.Contains("'p00' appears twice", twice, StringComparison.Ordinal);
         Road astray = new(Worlds.Id(0), PlaceId.Parse("nowhere"), "BR-1", 1, 50);
         Assert.False(RoadGraph.TryBuild(places, [astray], out _, out string? unknown));
         Assert.Contains("nowhere", unknown, StringComparison.Ordinal);

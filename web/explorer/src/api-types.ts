@@ -1367,11 +1367,11 @@ export interface components {
         };
         /** @description One account. */
         LedgerAccountId: {
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description One of CLEARING, SUSPENSE, SETTLEMENT, PAID, WRITTEN_OFF. */
             kind: string;
-            /** @description An ISO 4217 code as BRL. */
+            /** @description An ISO 4217 code such as BRL. */
             currency: string;
         };
         /** @description The eMSP has seen the CDR. Before edition 3, this starts its deadline. */
@@ -1386,7 +1386,7 @@ export interface components {
         };
         /** @description The owner's answer for one held leg. */
         LedgerAnswerLeg: {
-            /** @description A held leg whose EVSE is the sender's. Trip/number, a trip id and 1 to 16. */
+            /** @description A held leg whose EVSE is the sender's. Trip/number, with a number from 1 to 16. */
             leg: string;
             /** @description Why not; absent when the owner accepts. One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
             refused?: string;
@@ -1405,11 +1405,11 @@ export interface components {
         };
         /** @description A leg that was not kept, and what is owed for that: by its owner, who broke it, or by its home when nobody came. */
         LedgerBrokenLeg: {
-            /** @description The leg; it is broken once. Trip/number, a trip id and 1 to 16. */
+            /** @description The leg; it is broken once. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description Whose EVSE it is. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Whose EVSE it is. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             owner: string;
-            /** @description Whose trip it is. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Whose trip it is. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             home: string;
             /** @description Why. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
             reason: string;
@@ -1443,9 +1443,9 @@ export interface components {
         LedgerCdr: {
             /** @description The session; each has one CDR. Trip/number/attempt. */
             session: string;
-            /** @description Who owes. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who owes. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             home: string;
-            /** @description Where; its company is owed. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Where; its company is owed. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
             /** @description Hash of the pinned tariff. */
             tariff: components["schemas"]["Digest"];
@@ -1567,7 +1567,7 @@ export interface components {
             powerType: string;
             /** @description OCPI max_electric_power, in W. An integer from 1 to 10000000. */
             maxPowerW: number;
-            /** @description What it costs at this plug; absent: as at its EVSE. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description What it costs at this plug; absent: as at its EVSE. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff?: string;
         };
         /** @description The creditor takes a disputed charge back whole, and is owed the admitted part instead. */
@@ -1577,9 +1577,9 @@ export interface components {
         };
         /** @description What a company owes another has come near the limit that this one has set: both are told. */
         LedgerCreditNearLimit: {
-            /** @description Who set the limit. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who set the limit. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             creditor: string;
-            /** @description Who owes. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who owes. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             debtor: string;
             /** @description Holds included, in minor units. An integer from 0 to 9223372036854775807. */
             owed: number;
@@ -1608,7 +1608,7 @@ export interface components {
         };
         /** @description A member goes by its own will. */
         LedgerDepart: {
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
         };
         /** @description A company does not owe a CDR, or the penalty or fee for a leg that was not kept, or not whole. It may say so again with a larger admitted part, until the creditor has answered. */
@@ -1669,7 +1669,7 @@ export interface components {
         };
         /** @description The driver wants more of a stop that is his: time, energy, or both. Nothing is given up for it, and what is refused leaves the leg as it was. */
         LedgerExtendLeg: {
-            /** @description A leg of the sender's trip that is confirmed or charging. Trip/number, a trip id and 1 to 16. */
+            /** @description A leg of the sender's trip that is confirmed or charging. Trip/number, with a number from 1 to 16. */
             leg: string;
             /** @description Its new end, on the grid; no earlier than before. */
             until: components["schemas"]["Time"];
@@ -1699,7 +1699,7 @@ export interface components {
         };
         /** @description Which guilt: whoever proves it again proves nothing new. */
         LedgerGuiltId: {
-            /** @description Whose votes contradict each other. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Whose votes contradict each other. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             guilty: string;
             /** @description How. One of TWO_PROPOSALS, TWO_ENDORSEMENTS, TWO_ACCEPTS, HIDDEN_LOCK, TWO_HEADS. */
             kind: string;
@@ -1749,9 +1749,9 @@ export interface components {
         LedgerLeave: Record<string, unknown>;
         /** @description What a station signs when it cannot keep a leg. */
         LedgerLegBreak: {
-            /** @description A confirmed leg whose session has not started. Trip/number, a trip id and 1 to 16. */
+            /** @description A confirmed leg whose session has not started. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description The leg's EVSE, whose station key signs. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The leg's EVSE, whose station key signs. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
             /** @description Why. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
             reason: string;
@@ -1764,31 +1764,31 @@ export interface components {
         };
         /** @description A confirmed leg came to its end. */
         LedgerLegEnded: {
-            /** @description Trip/number, a trip id and 1 to 16. */
+            /** @description Trip/number, with a number from 1 to 16. */
             leg: string;
             /** @description One of HELD, ACCEPTED, CONFIRMED, CHARGING, RELEASED, FULFILLED, UNUSED, BROKEN, CANCELED, REPLACED, WAITING. */
             end: string;
         };
         /** @description A leg got more time or energy. */
         LedgerLegExtended: {
-            /** @description Confirmed or charging, as before. Trip/number, a trip id and 1 to 16. */
+            /** @description Confirmed or charging, as before. Trip/number, with a number from 1 to 16. */
             leg: string;
             /** @description As it is now. */
             window: components["schemas"]["Window"];
         };
         /** @description Nobody comes to a leg that could not be taken back any more. */
         LedgerLegGivenUp: {
-            /** @description Trip/number, a trip id and 1 to 16. */
+            /** @description Trip/number, with a number from 1 to 16. */
             leg: string;
         };
         /** @description A leg of AcceptLegs waited for no answer any more: it had one, its trip had ended, or its deadline had passed. The others do not suffer for it. */
         LedgerLegPassedOver: {
-            /** @description Trip/number, a trip id and 1 to 16. */
+            /** @description Trip/number, with a number from 1 to 16. */
             leg: string;
         };
         /** @description One charging stop that is asked for. */
         LedgerLegRequest: {
-            /** @description Where. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Where. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
             /** @description When; on the grid of the rules. */
             window: components["schemas"]["Window"];
@@ -1836,7 +1836,7 @@ export interface components {
         };
         /** @description A company's keys as it announces them and as the ledger keeps them. */
         LedgerMemberRecord: {
-            /** @description Its id. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Its id. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description Its name for people. Text of 1 to 200 UTF-8 bytes without control characters. */
             name: string;
@@ -1882,7 +1882,7 @@ export interface components {
         };
         /** @description The second version of Tariff: an OCPI tariff in full. A leg pins its hash in the same way. */
         LedgerOcpiTariff: {
-            /** @description The currency of all prices. An ISO 4217 code as BRL. */
+            /** @description The currency of all prices. An ISO 4217 code such as BRL. */
             currency: string;
             /** @description Whether prices hold their taxes. One of YES, NO, NOT_APPLICABLE. */
             taxIncluded: string;
@@ -1917,9 +1917,9 @@ export interface components {
         LedgerPayment: {
             /** @description An integer from 1 to 1000. */
             number: number;
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             from: string;
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             to: string;
             amount: components["schemas"]["Money"];
             /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
@@ -1990,7 +1990,7 @@ export interface components {
         };
         /** @description What a company owes (negative) or is owed (positive) after netting. */
         LedgerPosition: {
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             net: components["schemas"]["Money"];
         };
@@ -2075,7 +2075,7 @@ export interface components {
         };
         /** @description One Promise as a justification keeps it: without certificate and value. */
         LedgerPromiseSeal: {
-            /** @description Who promised. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who promised. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description Ballot of its lock; -1 when unlocked. An integer from -1 to 1073741824. */
             lockedBallot: number;
@@ -2108,25 +2108,25 @@ export interface components {
         };
         /** @description A member says where people open its pages. Readers of any company's page go on there when that company's node is away, and compare what the companies show. */
         LedgerPublishPage: {
-            /** @description Null: nowhere any more. Http:// or https://, a name or IPv4 address in lower case, and a port unless it is the usual one, with nothing behind and at most 100 characters, as https://aratu.example. */
+            /** @description Null: nowhere any more. A lower-case http:// or https:// URL of at most 100 characters, without a path, IPv6 address or default port, such as https://aratu.example. */
             page?: string;
         };
         /** @description Publishes or changes an EVSE of the sender. */
         LedgerPutEvse: {
-            /** @description Its id; the company is the sender. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Its id; the company is the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description An existing site of the same company. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description An existing site of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
             /** @description Ed25519: signs sessions and meter values of this EVSE. */
             stationKey: components["schemas"]["Digest"];
             /** @description One to eight; numbers ascend. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
-            /** @description An existing tariff of the same company. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff: string;
         };
         /** @description Publishes or changes a site of the sender (OCPI Location). */
         LedgerPutLocation: {
-            /** @description Its id; the company is the sender. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Its id; the company is the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
             /** @description For people. Text of 1 to 200 UTF-8 bytes without control characters. */
             name: string;
@@ -2145,13 +2145,13 @@ export interface components {
         };
         /** @description Publishes or changes a price list of the sender, by its id as PutTariff does. Refused where the tariff names other time zones than the network's, or a current: the stations' readings state none. */
         LedgerPutOcpiTariff: {
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
             tariff: components["schemas"]["LedgerOcpiTariff"];
         };
         /** @description Publishes or changes a price list of the sender. */
         LedgerPutTariff: {
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
             tariff: components["schemas"]["LedgerTariff"];
         };
@@ -2168,14 +2168,14 @@ export interface components {
         };
         /** @description A member is put out. */
         LedgerRemove: {
-            /** @description The member. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description For people; 1 to 200 bytes. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
         /** @description One out, one in; n stays. */
         LedgerReplace: {
-            /** @description The member that goes. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description The member that goes. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description Who comes in its place. */
             successor: components["schemas"]["LedgerSignedMember"];
@@ -2210,7 +2210,7 @@ export interface components {
         };
         /** @description A member changes one of its keys. */
         LedgerRotate: {
-            /** @description Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             key: components["schemas"]["LedgerKeyChange"];
         };
@@ -2274,7 +2274,7 @@ export interface components {
             governanceRoot: components["schemas"]["Digest"];
             /** @description Block time on the ledger clock; strictly increasing. */
             time: components["schemas"]["Time"];
-            /** @description Who made the value. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who made the value. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             proposer: string;
             /** @description Certificate of the block before, as the proposer held it; absent at height 1. 1 to 16384 bytes. */
             certificate?: string;
@@ -2296,7 +2296,7 @@ export interface components {
         LedgerSessionStart: {
             /** @description Leg and attempt. Trip/number/attempt. */
             session: string;
-            /** @description The EVSE whose station key signs. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE whose station key signs. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
             /** @description 32 bytes that the car gave at the plug; hashes to the leg's secretHash. 32 bytes. */
             secret: string;
@@ -2309,21 +2309,21 @@ export interface components {
         LedgerSessionStarted: {
             /** @description Trip/number/attempt. */
             session: string;
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
         };
         /** @description A company bounds what another one may owe it, holds included. It counts instead of the rules' limit wherever the debtor's drivers ask for time at the creditor's EVSEs. */
         LedgerSetCreditLimit: {
-            /** @description Another member. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Another member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             debtor: string;
-            /** @description Limits are per currency. An ISO 4217 code as BRL. */
+            /** @description Limits are per currency. An ISO 4217 code such as BRL. */
             currency: string;
             /** @description In minor units; 0 grants no credit. Absent: the rules' limit counts again. An integer from 0 to 10000000000. */
             limit?: number;
         };
         /** @description Says whether an EVSE is offered, and until when that holds. */
         LedgerSetEvseAvailability: {
-            /** @description An EVSE of the sender. Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description An EVSE of the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
             /** @description AVAILABLE is an offer that binds the owner. One of AVAILABLE, INOPERATIVE, OUT_OF_ORDER. */
             availability: string;
@@ -2363,7 +2363,7 @@ export interface components {
             digest: components["schemas"]["Digest"];
             /** @description As in VoteContent. An integer from -1 to 1073741824. */
             lockedBallot: number;
-            /** @description The member whose voting key signed. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description The member whose voting key signed. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             signer: string;
             /** @description 64 bytes. 64 bytes. */
             signature: string;
@@ -2390,14 +2390,14 @@ export interface components {
         };
         /** @description A member votes no more until it is admitted again. */
         LedgerSuspend: {
-            /** @description The member. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description For people; 1 to 200 bytes. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
         /** @description OCPI Tariff. What a leg pins is the hash of this content, so a later change binds nobody. */
         LedgerTariff: {
-            /** @description An ISO 4217 code as BRL. */
+            /** @description An ISO 4217 code such as BRL. */
             currency: string;
             /** @description A list of 1 to 32 items. */
             elements: components["schemas"]["LedgerTariffElement"][];
@@ -2442,7 +2442,7 @@ export interface components {
         };
         /** @description An owner refused a leg: every leg of the trip is released. */
         LedgerTripRefused: {
-            /** @description Trip/number, a trip id and 1 to 16. */
+            /** @description Trip/number, with a number from 1 to 16. */
             leg: string;
             /** @description One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
             reason: string;
@@ -2463,7 +2463,7 @@ export interface components {
         LedgerTwoHeads: {
             /** @description The network id, which both heads name. */
             network: components["schemas"]["Digest"];
-            /** @description Who signed both. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description Who signed both. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             guilty: string;
             /** @description The smaller head; of two as large, the one with the lower root. */
             first: components["schemas"]["LedgerSignedHead"];
@@ -2506,7 +2506,7 @@ export interface components {
         };
         /** @description Who signed, and the signature; what was signed stands around it. */
         LedgerVoteSeal: {
-            /** @description The signer. Two letters, '-', three letters or digits, lower case, as br-abc. */
+            /** @description The signer. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             /** @description 64 bytes. 64 bytes. */
             signature: string;
@@ -2540,17 +2540,17 @@ export interface components {
         };
         /** @description Takes an EVSE of the sender off the ledger: it is offered no more, its bookings stand, and with the last trip that names it it leaves; so does a site with its last EVSE. PutEvse brings it back. */
         LedgerWithdrawEvse: {
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
         };
         /** @description Takes a site of the sender off the ledger that has no EVSE; one that has leaves with its last. */
         LedgerWithdrawLocation: {
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
         };
         /** @description Takes a price list of the sender off the ledger, once none of its EVSEs has it. What was agreed on by it is priced by it all the same. */
         LedgerWithdrawTariff: {
-            /** @description Company/name, as br-abc/ and 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
         };
         /** @description Timer work failed for a quorum, so the block skips it. Whoever repeats the block skips it too. The reason is not recorded, because it depends on the program. */
@@ -2665,7 +2665,7 @@ export interface components {
         Money: {
             /** @description An integer from -1000000000000000 to 1000000000000000. */
             amount: number;
-            /** @description An ISO 4217 code as BRL. */
+            /** @description An ISO 4217 code such as BRL. */
             currency: string;
         };
         /** @description The amounts that companies owed each other before and after netting. */

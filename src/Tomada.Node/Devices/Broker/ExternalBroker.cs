@@ -208,7 +208,7 @@ public sealed class ExternalBroker : DeviceBroker
         {
             return new(
                 MqttPubAckReasonCode.TopicNameInvalid, "topic",
-                $"topic: allowed is below {_root}kind/id/up/");
+                $"topic: expected a topic under {_root}kind/id/up/");
         }
 
         return _registry.LoginOf(device!) is { } login
