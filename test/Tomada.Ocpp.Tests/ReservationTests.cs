@@ -89,7 +89,8 @@ public class ReservationTests
         {
             (_, JsonNode unreadable) = await world.PostAsync(body);
             Assert.Contains(
-                "Enter a code of 20", unreadable["why"]!.GetValue<string>(), StringComparison.Ordinal);
+                "Enter a code of 20", unreadable["why"]!.GetValue<string>(),
+                StringComparison.Ordinal);
         }
     }
 }

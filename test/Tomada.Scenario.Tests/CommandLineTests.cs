@@ -85,6 +85,7 @@ public sealed class CommandLineTests(OutsideNetwork network)
             (Configuration, missing, ["station", "--config", missing]),
             (Configuration, missing, ["car", "--config", missing]),
             (Unreachable, "endpoints.json", ["network", "status", "--data", data]),
+            (Unreachable, "not a data directory", ["network", "status", "--data", missing]),
             (Unreachable, "endpoints.json", [
                 "company", "add-device", "--data", data, "car", "one"]),
         ];

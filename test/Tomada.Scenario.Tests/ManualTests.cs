@@ -22,6 +22,11 @@ public sealed class ManualTests(OutsideNetwork network)
         Assert.Contains("R$ 2.09 / kWh, from 22:00 R$ 1.20", output, StringComparison.Ordinal);
         Assert.Contains("offered until", output, StringComparison.Ordinal);
 
+        Ended again = await shell.TypeAsync(
+            "tomada company show tariff dc --data aratu | tomada company put-tariff - --data aratu",
+            stop);
+        Assert.Contains("Published tariff", again.Output, StringComparison.Ordinal);
+
         await shell.TypeAsync("tomada station --config stations.json > station.log &", stop);
         await Waiting.UntilAsync(
             "the charging station to be online",

@@ -24,14 +24,13 @@ internal static partial class Manual
         let words = heading.Groups[1].Value.Trim().ToLowerInvariant()
         select OddLetter().Replace(words, string.Empty).Replace(' ', '-');
 
-    /// <summary>Commands of the program, in blocks and in the text.</summary>
+    /// <summary>Commands in the text, in blocks, and after a prompt in transcripts.</summary>
     public static IEnumerable<string> Commands(string page)
     {
         string text = Text(page);
         IEnumerable<string> blocks =
             from Match block in Block().Matches(text)
             from line in LineGoesOn().Replace(block.Value, " ").Split('\n')
-            // In a transcript, only the lines after a prompt are commands.
             where !block.Value.StartsWith("```console", StringComparison.Ordinal)
                 || line.StartsWith("$ ", StringComparison.Ordinal)
             select Remark().Split(line.TrimStart('$').Trim())[0];

@@ -28,9 +28,11 @@ public sealed class ControlClient : IDisposable
     {
         if (NodeEndpoints.TryLoad(directory) is not { Control: { } control })
         {
-            throw UserException.Unreachable(
-                $"{directory} has no {NodeEndpoints.FileName}: its node is not running. "
-                + $"Start it with: tomada node --data {ShellWord.Of(directory)}");
+            throw UserException.Unreachable(Directory.Exists(Path.Combine(directory, "keys"))
+                ? $"{directory} has no {NodeEndpoints.FileName}: its node is not running, or is "
+                    + $"still starting. Start it with: tomada node --data {ShellWord.Of(directory)}"
+                : $"{directory} is not a data directory: it has no keys and no "
+                    + $"{NodeEndpoints.FileName}. Check --data and your current folder.");
         }
 
         HttpClient http = new() { BaseAddress = new Uri($"http://{control}") };

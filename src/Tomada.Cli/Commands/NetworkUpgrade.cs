@@ -32,8 +32,11 @@ internal static class NetworkUpgrade
     {
         Option<DirectoryInfo> data = Options.Data();
         Option<bool> dryRun =
-            new("--dry-run") { Description = "Show which members are ready, "
-            + "without voting." };
+            new("--dry-run")
+            {
+                Description = "Show which members are ready, "
+            + "without voting."
+            };
         Option<bool> force = new("--force")
         {
             Description = "Vote even if a member is not ready. Its node stops taking part until it "

@@ -16,9 +16,12 @@ internal static class TariffCommands
     public static Command Simple() => Create("put-tariff", """
         Publish or update a tariff.
 
-        The file is an OCPI 2.2.1 Tariff object, or Tomada's simple tariff format. If a price is at
-        least ten times higher or lower than is usual in the network, the command asks first. It
-        publishes the tariff if you do not answer within 30 seconds, or if there is no terminal.
+        The file is an OCPI 2.2.1 Tariff object, a simple tariff, or the output of 'company show'.
+        The command corrects some mistakes, such as a price in quotes, and prints a note for each.
+
+        If a price is at least ten times higher or lower than is usual in the network, the command
+        asks first. It publishes the tariff if you do not answer within 30 seconds, or if there is
+        no terminal.
 
         Example:
           tomada company sample tariff --data aratu > tariff.json
@@ -70,6 +73,11 @@ internal static class TariffCommands
     private static Body ReadSimple(byte[] content, string name, Func<CompanyId> company)
     {
         using JsonDocument json = SavedJson.Parse(content);
+        if (SavedJson.TryRead(content, PutOcpiTariff.Codec, out PutOcpiTariff? shown, out _))
+        {
+            return shown;
+        }
+
         if (json.RootElement.ValueKind != JsonValueKind.Object
             || !json.RootElement.TryGetProperty("elements", out _))
         {

@@ -127,7 +127,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
 
     private static string? DescribeDrive(CarEvent value) => value switch
     {
-        CarEvent.Departed each =>
+        CarEvent.Departed each when each.From != each.To =>
             $"{Display.Time(each.At)}  Left {Markup.Escape(each.From)} for "
                 + Markup.Escape(each.To),
         CarEvent.Arrived each =>

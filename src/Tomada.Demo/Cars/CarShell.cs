@@ -267,10 +267,15 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarOutput output,
             Instead = replan.Plan;
             _journeyInstead = journey with { Replans = replan.Replans, Missed = replan.Missed };
             output.Show(CarTables.Stops(replan.Plan));
+            // If no stop was at fault, as with a credit limit, the new plan would fail too.
+            bool avoidsStop = !replan.Missed.SequenceEqual(journey.Missed ?? []);
             return result with
             {
-                Advice = "Nothing is reserved. Type 'take' to reserve the plan above instead: "
-                    + $"{CarText.Difference(plan, replan.Plan)}.",
+                Advice = avoidsStop
+                    ? "Nothing is reserved. Type 'take' to reserve the plan above instead: "
+                        + $"{CarText.Difference(plan, replan.Plan)}."
+                    : "Nothing is reserved. Once the cause is resolved, type 'take' to try the "
+                        + "plan above.",
             };
         }
 

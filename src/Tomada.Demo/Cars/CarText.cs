@@ -77,7 +77,7 @@ public static class CarText
             StopBody stop = plan.Stops[i];
             if (stop.WaitMs >= MinuteMs)
             {
-                yield return $"Stop {i + 1}: wait {stop.WaitMs / MinuteMs} min for a free EVSE.";
+                yield return $"Stop {i + 1}: wait {stop.WaitMs / MinuteMs} min before charging.";
             }
 
             if (stop.ConfidencePermille < SurePermille)

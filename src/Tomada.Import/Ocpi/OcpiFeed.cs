@@ -97,7 +97,7 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         catch (Exception malformed) when (malformed
             is JsonException or ArgumentException or InvalidOperationException)
         {
-            throw UserException.Failed($"{source} is not JSON: {malformed.Message}");
+            throw UserException.Failed($"{source} is not JSON: {SavedJson.Describe(malformed)}");
         }
     }
 

@@ -218,7 +218,8 @@ internal static class TariffNormalizer
         if (shape.Unknown(part).FirstOrDefault() is { } unknown)
         {
             throw new FormatException(
-                $"{where}.{unknown}: unknown field that could affect the price; remove it");
+                $"{where}.{unknown}: unknown field that could affect the price; correct its name "
+                + "or remove it");
         }
     }
 

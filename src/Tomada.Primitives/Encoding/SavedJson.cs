@@ -28,7 +28,7 @@ public static partial class SavedJson
     /// <exception cref="JsonException">It is none, or a field is given twice.</exception>
     public static JsonDocument Parse(ReadOnlyMemory<byte> saved)
     {
-        JsonDocument document = JsonDocument.Parse(ToUtf8(saved), s_options);
+        JsonDocument document = ParseWithNulls(saved);
         if (!HasNull(document.RootElement))
         {
             return document;
@@ -103,6 +103,26 @@ public static partial class SavedJson
             ? text
             : throw new JsonException(
                 "the text is neither UTF-8 nor UTF-16; save it again with the encoding UTF-8");
+    }
+
+    /// <summary>Describes a syntax error, with the line and column that an editor shows.</summary>
+    public static string Describe(Exception error) =>
+        error is JsonException { LineNumber: { } line, BytePositionInLine: { } column }
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"line {line + 1}, column {column + 1}: {error.Message.Split(" LineNumber: ")[0]}")
+            : error.Message;
+
+    private static JsonDocument ParseWithNulls(ReadOnlyMemory<byte> saved)
+    {
+        try
+        {
+            return JsonDocument.Parse(ToUtf8(saved), s_options);
+        }
+        catch (JsonException invalid)
+        {
+            throw new JsonException(Describe(invalid), invalid);
+        }
     }
 
     /// <summary>Makes a whole number of the value that a refusal names; false if it is none.

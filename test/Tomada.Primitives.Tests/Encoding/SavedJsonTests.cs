@@ -37,6 +37,15 @@ public class SavedJsonTests
     }
 
     [Fact]
+    public void A_syntax_error_names_the_line_and_column_that_an_editor_shows()
+    {
+        JsonException error = Assert.ThrowsAny<JsonException>(
+            () => SavedJson.Parse("{\n  \"price\": 2,50\n}"u8.ToArray()));
+        Assert.StartsWith("line 2, column 14: '5'", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("LineNumber", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Text_in_an_old_encoding_says_what_to_do()
     {
         JsonException refused = Assert.Throws<JsonException>(
