@@ -5,8 +5,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Replication;
 
 /// <summary>
-/// What proves that a block was decided, as it is stored beside it and shown to auditors: the
-/// decision certificate and, above ballot 0, the justification of its ballot.
+/// The proof that a block was decided, which is stored with the block and served to auditors. It
+/// contains the decision certificate and, for a ballot above 0, that ballot's justification.
 /// </summary>
 public sealed record BlockProof(Certificate Certificate, Justification? Justification)
 {

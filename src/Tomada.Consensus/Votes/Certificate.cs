@@ -5,14 +5,15 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Consensus;
 
 /// <summary>
-/// q votes of one type for one height, ballot and digest: of Endorse an endorsement certificate
-/// (EC), of Accept a decision certificate (DC). The value is not inside.
+/// A quorum of votes of one type for the same height, ballot and digest. Endorse votes form an
+/// endorsement certificate (EC), and Accept votes form a decision certificate (DC). It does not
+/// contain the value itself.
 /// </summary>
-/// <param name="Type">Endorse or Accept.</param>
-/// <param name="Height">1 or more.</param>
-/// <param name="Ballot">0 or more.</param>
-/// <param name="Digest">Of the value.</param>
-/// <param name="Seals">Exactly q, ascending by company.</param>
+/// <param name="Type">The type of the votes, which is always Endorse or Accept.</param>
+/// <param name="Height">The height of the votes, which is at least 1.</param>
+/// <param name="Ballot">The ballot of the votes.</param>
+/// <param name="Digest">The digest of the value.</param>
+/// <param name="Seals">The signatures of exactly a quorum, ordered by company.</param>
 public sealed record Certificate(
     VoteType Type, long Height, int Ballot, Digest Digest, ImmutableArray<VoteSeal> Seals)
 {

@@ -4,11 +4,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Consensus;
 
-/// <summary>One Promise as a justification keeps it: without certificate and value.</summary>
-/// <param name="Company">Who promised.</param>
-/// <param name="LockedBallot">Ballot of its lock; -1 when unlocked.</param>
-/// <param name="Digest">Of the locked value; zeros when unlocked.</param>
-/// <param name="Signature">64 bytes.</param>
+/// <summary>A Promise vote in a justification, without its certificate and value.</summary>
+/// <param name="Company">The member that signed the Promise.</param>
+/// <param name="LockedBallot">The ballot of its lock, or -1 if it has no lock.</param>
+/// <param name="Digest">The digest of the locked value, or zeros if it has no lock.</param>
+/// <param name="Signature">The Ed25519 signature.</param>
 public sealed record PromiseSeal(
     CompanyId Company, int LockedBallot, Digest Digest, byte[] Signature)
 {
@@ -21,16 +21,16 @@ public sealed record PromiseSeal(
 }
 
 /// <summary>
-/// J: q Promises for one (height, ballot), and the endorsement certificate of the highest lock
-/// among
-/// them. It says which value may be proposed there: any fresh one, or exactly the locked one. A
-/// block
-/// decided above ballot 0 is only complete with it, because it convicts the liars of a fork.
+/// A quorum of Promise votes for one height and ballot, with the endorsement certificate of the
+/// highest lock among them. The leader must propose that locked value, or any new value if there is
+/// no lock. A block decided above ballot 0 needs its justification, which identifies the Byzantine
+/// members after a fork.
 /// </summary>
-/// <param name="Height">1 or more.</param>
-/// <param name="Ballot">1 or more.</param>
-/// <param name="Promises">Exactly q, ascending by company.</param>
-/// <param name="Lock">EC of the highest lock; null when all are unlocked.</param>
+/// <param name="Height">The height of the votes, which is at least 1.</param>
+/// <param name="Ballot">The ballot of the votes, which is at least 1.</param>
+/// <param name="Promises">The Promise votes of exactly a quorum, ordered by company.</param>
+/// <param name="Lock">The endorsement certificate of the highest lock. Absent if no Promise has a
+/// lock.</param>
 public sealed record Justification(
     long Height, int Ballot, ImmutableArray<PromiseSeal> Promises, Certificate? Lock)
 {

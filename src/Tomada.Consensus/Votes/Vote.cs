@@ -3,9 +3,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Consensus;
 
-/// <summary>Who signed, and the signature; what was signed stands around it.</summary>
+/// <summary>
+/// The signer and signature of a vote. The enclosing record has the signed content.
+/// </summary>
 /// <param name="Company">The signer.</param>
-/// <param name="Signature">64 bytes.</param>
+/// <param name="Signature">The Ed25519 signature.</param>
 public sealed record VoteSeal(CompanyId Company, byte[] Signature)
 {
     public static Codec<VoteSeal> Codec { get; } = RecordCodec<VoteSeal>.Part()

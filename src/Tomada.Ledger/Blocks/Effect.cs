@@ -5,8 +5,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// What an entry changed beyond what its transaction says by itself. Owners, desks and auditors
-/// follow the log through these. Numbers are never reused.
+/// A change that a log entry caused, beyond what its transaction states. Nodes and auditors follow
+/// the log through these effects. The numbers of the kinds are never reused.
 /// </summary>
 public abstract record Effect
 {
@@ -60,7 +60,7 @@ public abstract record Effect
     public static IEnumerable<Type> Kinds => s_codec.Types;
 }
 
-/// <summary>A quorum asked for these rules; they hold from this block on.</summary>
+/// <summary>A quorum voted for these network rules. They apply from this block on.</summary>
 public sealed record RulesChanged(Rules Rules, ClockAnchor Clock) : Effect
 {
     public static new Codec<RulesChanged> Codec { get; } = RecordCodec<RulesChanged>.Part()
@@ -69,8 +69,8 @@ public sealed record RulesChanged(Rules Rules, ClockAnchor Clock) : Effect
 }
 
 /// <summary>
-/// A deadline did work that has no other effect. A block without entries is never decided, so the
-/// work would otherwise stay due.
+/// A deadline was processed and had no other effect. It is recorded because a block without entries
+/// is never decided, so the deadline would otherwise stay due.
 /// </summary>
 public sealed record DeadlineRan(DeadlineSubject Subject) : Effect
 {
@@ -78,7 +78,7 @@ public sealed record DeadlineRan(DeadlineSubject Subject) : Effect
         .Field(1, "subject", x => x.Subject, DeadlineSubject.Codec);
 }
 
-/// <summary>Every leg of the trip is held until the deadline.</summary>
+/// <summary>Every leg of the trip is held until the decision deadline.</summary>
 public sealed record TripHeld(TripId Trip, Timestamp DecideBy) : Effect
 {
     public static new Codec<TripHeld> Codec { get; } = RecordCodec<TripHeld>.Part()
@@ -86,7 +86,9 @@ public sealed record TripHeld(TripId Trip, Timestamp DecideBy) : Effect
         .Field(2, "decideBy", x => x.DecideBy, Timestamp.Codec);
 }
 
-/// <summary>Somebody else has the trip's time: it is on the waiting list, until then.</summary>
+/// <summary>
+/// A window of the trip is taken, so the trip is on the waiting list until the given time.
+/// </summary>
 public sealed record TripWaits(TripId Trip, Timestamp Until) : Effect
 {
     public static new Codec<TripWaits> Codec { get; } = RecordCodec<TripWaits>.Part()
@@ -94,9 +96,11 @@ public sealed record TripWaits(TripId Trip, Timestamp Until) : Effect
         .Field(2, "until", x => x.Until, Timestamp.Codec);
 }
 
-/// <summary>What a trip waited for is free; the trip is held beside this.</summary>
-/// <param name="Trip">It has left the waiting list.</param>
-/// <param name="Choice">Which of its choices: 0 for the legs that it asked for first.</param>
+/// <summary>
+/// The windows that a waiting trip requested are free. A TripHeld effect accompanies this one.
+/// </summary>
+/// <param name="Trip">The trip, which has left the waiting list.</param>
+/// <param name="Choice">The choice that was served. 0 is the trip's original legs.</param>
 public sealed record TripServed(TripId Trip, int Choice) : Effect
 {
     public static new Codec<TripServed> Codec { get; } = RecordCodec<TripServed>.Part()
@@ -104,14 +108,14 @@ public sealed record TripServed(TripId Trip, int Choice) : Effect
         .Field(2, "choice", x => x.Choice, Codecs.Int(0, LedgerLimits.ChoicesMax));
 }
 
-/// <summary>The last owner accepted: the trip is confirmed on all legs.</summary>
+/// <summary>The last CPO accepted its leg, so all legs of the trip are confirmed.</summary>
 public sealed record TripConfirmed(TripId Trip) : Effect
 {
     public static new Codec<TripConfirmed> Codec { get; } = RecordCodec<TripConfirmed>.Part()
         .Field(1, "trip", x => x.Trip, TripId.Codec);
 }
 
-/// <summary>An owner refused a leg: every leg of the trip is released.</summary>
+/// <summary>A CPO rejected a leg, so all legs of the trip are released.</summary>
 public sealed record TripRefused(LegId Leg, RefusalReason Reason) : Effect
 {
     public static new Codec<TripRefused> Codec { get; } = RecordCodec<TripRefused>.Part()
@@ -119,14 +123,16 @@ public sealed record TripRefused(LegId Leg, RefusalReason Reason) : Effect
         .Field(2, "reason", x => x.Reason, Codecs.Enum<RefusalReason>());
 }
 
-/// <summary>The deadline passed before every owner had accepted: every leg is released.</summary>
+/// <summary>
+/// The trip's deadline passed before it was confirmed, so all its legs are released.
+/// </summary>
 public sealed record TripExpired(TripId Trip) : Effect
 {
     public static new Codec<TripExpired> Codec { get; } = RecordCodec<TripExpired>.Part()
         .Field(1, "trip", x => x.Trip, TripId.Codec);
 }
 
-/// <summary>A confirmed leg came to its end.</summary>
+/// <summary>A confirmed leg ended.</summary>
 public sealed record LegEnded(LegId Leg, LegState End) : Effect
 {
     public static new Codec<LegEnded> Codec { get; } = RecordCodec<LegEnded>.Part()
@@ -142,16 +148,19 @@ public sealed record TripEnded(TripId Trip, TripState End) : Effect
         .Field(2, "end", x => x.End, Codecs.Enum<TripState>());
 }
 
-/// <summary>An owner broke a confirmed leg; what it owes is posted beside this.</summary>
+/// <summary>
+/// A confirmed leg was not honored or not used. A separate Posted effect records any amount that is
+/// owed.
+/// </summary>
 public sealed record LegBroken(BrokenLeg Broken) : Effect
 {
     public static new Codec<LegBroken> Codec { get; } = RecordCodec<LegBroken>.Part()
         .Field(1, "broken", x => x.Broken, BrokenLeg.Codec);
 }
 
-/// <summary>A leg got more time or energy.</summary>
-/// <param name="Leg">Confirmed or charging, as before.</param>
-/// <param name="Window">As it is now.</param>
+/// <summary>A leg was extended with more time or energy.</summary>
+/// <param name="Leg">The leg, which remains confirmed or charging.</param>
+/// <param name="Window">The reservation window after the extension.</param>
 public sealed record LegExtended(LegId Leg, TimeWindow Window) : Effect
 {
     public static new Codec<LegExtended> Codec { get; } = RecordCodec<LegExtended>.Part()
@@ -159,14 +168,14 @@ public sealed record LegExtended(LegId Leg, TimeWindow Window) : Effect
         .Field(2, "window", x => x.Window, TimeWindow.Codec);
 }
 
-/// <summary>Nobody comes to a leg that could not be taken back any more.</summary>
+/// <summary>The eMSP canceled a leg late, after its lead time had started.</summary>
 public sealed record LegGivenUp(LegId Leg) : Effect
 {
     public static new Codec<LegGivenUp> Codec { get; } = RecordCodec<LegGivenUp>.Part()
         .Field(1, "leg", x => x.Leg, LegId.Codec);
 }
 
-/// <summary>A session began; the leg is charging.</summary>
+/// <summary>A session started, and its leg is now charging.</summary>
 public sealed record SessionStarted(SessionId Session, EvseId Evse) : Effect
 {
     public static new Codec<SessionStarted> Codec { get; } = RecordCodec<SessionStarted>.Part()
@@ -174,24 +183,24 @@ public sealed record SessionStarted(SessionId Session, EvseId Evse) : Effect
         .Field(2, "evse", x => x.Evse, EvseId.Codec);
 }
 
-/// <summary>A session ended and the rules priced it.</summary>
+/// <summary>A session ended, and the ledger issued its charge detail record (CDR).</summary>
 public sealed record CdrIssued(Cdr Cdr) : Effect
 {
     public static new Codec<CdrIssued> Codec { get; } = RecordCodec<CdrIssued>.Part()
         .Field(1, "cdr", x => x.Cdr, Cdr.Codec);
 }
 
-/// <summary>An OCPI tariff priced the session of the CDR that was issued with it.</summary>
+/// <summary>The price breakdown of a CDR that was just issued under an OCPI tariff.</summary>
 public sealed record CdrPriced(CdrPrice Price) : Effect
 {
     public static new Codec<CdrPriced> Codec { get; } = RecordCodec<CdrPriced>.Part()
         .Field(1, "price", x => x.Price, CdrPrice.Codec);
 }
 
-/// <summary>A CDR was accepted, by word or by silence.</summary>
-/// <param name="Session">Whose.</param>
-/// <param name="DueIn">The period that nets it; absent in edition 1, and when the open one has no
-/// room.</param>
+/// <summary>A CDR was accepted, either by the eMSP or automatically at its deadline.</summary>
+/// <param name="Session">The session of the CDR.</param>
+/// <param name="DueIn">The settlement period that nets the CDR. Absent in edition 1, and if the
+/// open period is full.</param>
 public sealed record CdrAccepted(SessionId Session, int? DueIn = null) : Effect
 {
     public static new Codec<CdrAccepted> Codec { get; } = RecordCodec<CdrAccepted>.Part()
@@ -199,7 +208,7 @@ public sealed record CdrAccepted(SessionId Session, int? DueIn = null) : Effect
         .OptionalValue(2, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax));
 }
 
-/// <summary>Money moved between accounts.</summary>
+/// <summary>Amounts were posted between ledger accounts.</summary>
 public sealed record Posted(ImmutableArray<Posting> Postings) : Effect
 {
     public static new Codec<Posted> Codec { get; } = RecordCodec<Posted>.Part()
@@ -207,7 +216,7 @@ public sealed record Posted(ImmutableArray<Posting> Postings) : Effect
             1, "postings", x => x.Postings, Codecs.List(Posting.Codec, 1, LedgerLimits.EffectsMax));
 }
 
-/// <summary>A period was cut off and netted.</summary>
+/// <summary>A settlement period was cut off and netted.</summary>
 public sealed record PeriodClosed(Period Period) : Effect
 {
     public static new Codec<PeriodClosed> Codec { get; } = RecordCodec<PeriodClosed>.Part()
@@ -222,7 +231,7 @@ public sealed record PaymentConfirmed(int Period, int Number) : Effect
         .Field(2, "number", x => x.Number, Codecs.Int(1, LedgerLimits.MembersMax * 10));
 }
 
-/// <summary>The last payment of a period was confirmed.</summary>
+/// <summary>A settlement period is final, because none of its payments is open.</summary>
 public sealed record PeriodFinal(int Period) : Effect
 {
     public static new Codec<PeriodFinal> Codec { get; } = RecordCodec<PeriodFinal>.Part()

@@ -45,22 +45,22 @@ public sealed record RuleEntry(ImmutableArray<Effect> Effects) : Entry
 }
 
 /// <summary>
-/// The last entry of a block. Its hash is the block's digest; it is written once by its proposer
-/// and never changed when another leader proposes it again, so it holds neither its own ballot nor
-/// its own certificate.
+/// The block header, which is the last entry of a block. Its hash is the block's digest. It stays
+/// unchanged if another leader proposes the block again, so it contains neither the block's ballot
+/// nor the block's own certificate.
 /// </summary>
-/// <param name="Height">1 for the first block.</param>
-/// <param name="Previous">Digest of the block before; the network id at height 1.</param>
-/// <param name="FirstIndex">Index in the log of the block's first entry.</param>
-/// <param name="Count">Entries before the seal.</param>
-/// <param name="TransactionRoot">RFC 6962 root over those entries.</param>
-/// <param name="StateRoot">Root of the state tree after the block.</param>
-/// <param name="GovernanceRoot">Hash of members, keys, f and q after the block: what votes of the
-/// next height sign.</param>
-/// <param name="Time">Block time on the ledger clock; strictly increasing.</param>
-/// <param name="Proposer">Who made the value.</param>
-/// <param name="Certificate">Certificate of the block before, as the proposer held it; absent at
-/// height 1.</param>
+/// <param name="Height">The height of the block, starting at 1.</param>
+/// <param name="Previous">The digest of the previous block, or the network id for block 1.</param>
+/// <param name="FirstIndex">The log index of the block's first entry.</param>
+/// <param name="Count">The number of entries before the header.</param>
+/// <param name="TransactionRoot">The RFC 6962 Merkle root of the entries before the header.</param>
+/// <param name="StateRoot">The root of the state tree after the block.</param>
+/// <param name="GovernanceRoot">The hash of the members, their keys, f and q after the block. Votes
+/// at the next height sign it.</param>
+/// <param name="Time">The block time on the ledger clock. It increases with every block.</param>
+/// <param name="Proposer">The company that created the block.</param>
+/// <param name="Certificate">The proposer's certificate for the previous block. Absent for block
+/// 1.</param>
 public sealed record Seal(
     long Height,
     Digest Previous,

@@ -34,10 +34,12 @@ public enum TimerKind
     EditionUpgrade = 9,
 }
 
-/// <summary>One piece of timer work, which can be parked on its own.</summary>
-/// <param name="Kind">What the work does.</param>
-/// <param name="Id">What it works on.</param>
-/// <param name="Deadline">The kind of deadline; absent for all other work.</param>
+/// <summary>
+/// A unit of scheduled work, such as a deadline. Each unit can be parked (skipped) separately.
+/// </summary>
+/// <param name="Kind">The kind of work.</param>
+/// <param name="Id">The id of the item that the work applies to.</param>
+/// <param name="Deadline">The kind of deadline. Absent for all other work.</param>
 public readonly record struct TimerWork(TimerKind Kind, string Id, DeadlineKind? Deadline = null)
     : IComparable<TimerWork>
 {
@@ -84,8 +86,8 @@ public sealed record Parking(long Height, int RulesVersion)
 }
 
 /// <summary>
-/// Timer work failed for a quorum, so the block skips it. Whoever repeats the block skips it too.
-/// The reason is not recorded, because it depends on the program.
+/// Scheduled work failed on a quorum of nodes, so the block skips it. A replay of the block skips
+/// it too. The reason is not recorded, because it depends on the software version.
 /// </summary>
 public sealed record WorkParked(TimerWork Work) : Effect
 {
@@ -93,7 +95,7 @@ public sealed record WorkParked(TimerWork Work) : Effect
         .Field(1, "work", x => x.Work, TimerWork.Codec);
 }
 
-/// <summary>The rules changed, so parked work is due again.</summary>
+/// <summary>The network rules changed, so parked work is due again.</summary>
 public sealed record WorkReleased(TimerWork Work) : Effect
 {
     public static new Codec<WorkReleased> Codec { get; } = RecordCodec<WorkReleased>.Part()

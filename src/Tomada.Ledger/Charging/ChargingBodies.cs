@@ -19,13 +19,14 @@ public enum EndReason
     Fault = 4,
 }
 
-/// <summary>What a station signs when a session starts.</summary>
-/// <param name="Session">Leg and attempt.</param>
-/// <param name="Evse">The EVSE whose station key signs.</param>
-/// <param name="Secret">32 bytes that the car gave at the plug; hashes to the leg's
-/// secretHash.</param>
-/// <param name="At">Start on the station's ledger clock; inside the leg's window.</param>
-/// <param name="MeterWh">The meter's reading, in Wh.</param>
+/// <summary>The start of a session, as signed by the charging station.</summary>
+/// <param name="Session">The session id.</param>
+/// <param name="Evse">The EVSE, whose station key signs this record.</param>
+/// <param name="Secret">The secret that the car presented to the charging station. Its hash must
+/// equal the leg's secretHash.</param>
+/// <param name="At">The start time, by the station's ledger clock. It must be within the
+/// reservation window.</param>
+/// <param name="MeterWh">The meter reading, in Wh.</param>
 public sealed record SessionStart(
     SessionId Session, EvseId Evse, byte[] Secret, Timestamp At, long MeterWh)
 {
@@ -41,11 +42,13 @@ public sealed record SessionStart(
         Signing.Message("tomada/v1/session-start", network.ToArray(), Codec.Encode(this));
 }
 
-/// <summary>What a station signs during a session.</summary>
-/// <param name="Session">A running session.</param>
-/// <param name="Sequence">OCPP's seqNo: 0 is the start, then 1, 2, 3 … without gap.</param>
-/// <param name="At">On the station's ledger clock; ascends.</param>
-/// <param name="MeterWh">The meter's reading, in Wh; never falls.</param>
+/// <summary>A meter reading during a session, as signed by the charging station.</summary>
+/// <param name="Session">The id of an active session.</param>
+/// <param name="Sequence">The sequence number (OCPP seqNo). The start is 0, and each reading adds
+/// 1.</param>
+/// <param name="At">The time of the reading, by the station's ledger clock. Times must
+/// ascend.</param>
+/// <param name="MeterWh">The meter reading, in Wh. It must not decrease.</param>
 public sealed record MeterReading(SessionId Session, int Sequence, Timestamp At, long MeterWh)
 {
     public static Codec<MeterReading> Codec { get; } = RecordCodec<MeterReading>.Versioned(1)
@@ -58,12 +61,12 @@ public sealed record MeterReading(SessionId Session, int Sequence, Timestamp At,
         Signing.Message("tomada/v1/meter", network.ToArray(), Codec.Encode(this));
 }
 
-/// <summary>What a station signs when a session ends.</summary>
-/// <param name="Session">A running session.</param>
-/// <param name="Sequence">One more than the last reading's.</param>
-/// <param name="At">End on the station's ledger clock.</param>
-/// <param name="MeterWh">The meter's last reading, in Wh.</param>
-/// <param name="Reason">Why it ended.</param>
+/// <summary>The end of a session, as signed by the charging station.</summary>
+/// <param name="Session">The id of an active session.</param>
+/// <param name="Sequence">The sequence number of the last reading, plus 1.</param>
+/// <param name="At">The end time, by the station's ledger clock.</param>
+/// <param name="MeterWh">The final meter reading, in Wh.</param>
+/// <param name="Reason">The reason why the session ended.</param>
 public sealed record SessionEnd(
     SessionId Session, int Sequence, Timestamp At, long MeterWh, EndReason Reason)
 {
@@ -79,7 +82,7 @@ public sealed record SessionEnd(
 }
 
 /// <summary>
-/// The owner brings a session's start; the secret proves that the car was at the plug.
+/// The CPO reports the start of a session. The secret proves that the car was at the EVSE.
 /// </summary>
 public sealed record StartSession(SessionStart Start, byte[] StationSignature) : Body
 {
@@ -88,7 +91,7 @@ public sealed record StartSession(SessionStart Start, byte[] StationSignature) :
         .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec);
 }
 
-/// <summary>The owner brings a meter reading of a running session.</summary>
+/// <summary>The CPO reports a meter reading of an active session.</summary>
 public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) : Body
 {
     public static new Codec<ReportMeter> Codec { get; } = RecordCodec<ReportMeter>.Versioned(1)
@@ -97,7 +100,7 @@ public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) 
 }
 
 /// <summary>
-/// The owner brings a session's end; the rules compute the CDR in the same block.
+/// The CPO reports the end of a session. The ledger computes the CDR in the same block.
 /// </summary>
 public sealed record EndSession(SessionEnd End, byte[] StationSignature) : Body
 {

@@ -12,14 +12,14 @@ public enum SessionState
 }
 
 /// <summary>A charging session on the ledger (OCPI Session).</summary>
-/// <param name="Id">Leg and attempt.</param>
-/// <param name="Home">Who pays.</param>
-/// <param name="Evse">Where; its company is the owner.</param>
-/// <param name="Start">What the station signed at the start.</param>
-/// <param name="LastSequence">Sequence of the newest reading; 0 at the start.</param>
-/// <param name="LastAt">Time of the newest reading.</param>
-/// <param name="LastMeterWh">Newest reading.</param>
-/// <param name="State">Active or completed.</param>
+/// <param name="Id">The session id.</param>
+/// <param name="Home">The eMSP, which pays.</param>
+/// <param name="Evse">The EVSE. Its company is the CPO.</param>
+/// <param name="Start">The start of the session, as signed by the charging station.</param>
+/// <param name="LastSequence">The sequence number of the latest reading. 0 at the start.</param>
+/// <param name="LastAt">The time of the latest reading.</param>
+/// <param name="LastMeterWh">The latest meter reading, in Wh.</param>
+/// <param name="State">The state of the session.</param>
 public sealed record Session(
     SessionId Id,
     CompanyId Home,
@@ -63,13 +63,11 @@ public enum CdrState
 }
 
 /// <summary>One priced line of a CDR.</summary>
-/// <param name="Type">Which component.</param>
-/// <param name="Volume">Billed Wh, seconds or sessions, after the step.</param>
-/// <param name="PriceMicros">Unit price.</param>
-/// <param name="CostMicros">
-/// Its cost to the nearest millionth of the currency, half-even, for readers. A CDR's total is not
-/// a sum of these but of the exact products (<see cref="TariffEngine.Total"/>).
-/// </param>
+/// <param name="Type">The dimension that is priced.</param>
+/// <param name="Volume">The billed Wh, seconds or sessions, rounded up to the billing step.</param>
+/// <param name="PriceMicros">The unit price, in millionths of the currency.</param>
+/// <param name="CostMicros">The cost in millionths of the currency, rounded half to even. It is for
+/// display only: the CDR's total is computed from the exact costs.</param>
 public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros, long CostMicros)
 {
     public static Codec<CdrLine> Codec { get; } = RecordCodec<CdrLine>.Part()
@@ -80,30 +78,32 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 }
 
 /// <summary>
-/// What a session costs (OCPI CDR), computed by every replica; nobody sends an amount.
+/// An OCPI charge detail record (CDR), which prices a session. Every node computes it, and no
+/// company submits an amount.
 /// </summary>
-/// <param name="Session">The session; each has one CDR.</param>
-/// <param name="Home">Who owes.</param>
-/// <param name="Evse">Where; its company is owed.</param>
-/// <param name="Tariff">Hash of the pinned tariff.</param>
-/// <param name="Period">From start to end of the session.</param>
-/// <param name="EnergyWh">Energy delivered.</param>
+/// <param name="Session">The session id. Each session has one CDR.</param>
+/// <param name="Home">The eMSP, which pays.</param>
+/// <param name="Evse">The EVSE. Its company is the CPO, which is paid.</param>
+/// <param name="Tariff">The hash of the pinned tariff.</param>
+/// <param name="Period">The time from the start to the end of the session.</param>
+/// <param name="EnergyWh">The delivered energy, in Wh.</param>
 /// <param name="Lines">The priced lines.</param>
-/// <param name="Total">Sum of the lines, rounded once half-even. What the window cost is no more
-/// than the leg's price cap, and what the time after it cost no more than the rules'
-/// share.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="IssuedAt">Block time.</param>
+/// <param name="Total">The price, rounded once, half to even. The cost of the reservation window is
+/// limited to the leg's price cap. The cost of the time after the window is limited to the share of
+/// that cap that the network rules set.</param>
+/// <param name="State">The state of the CDR.</param>
+/// <param name="IssuedAt">The block time at which the CDR was issued.</param>
 /// <param name="AcknowledgedAt">Block time at which the eMSP acknowledged or first disputed the
 /// CDR. Before edition 3, the time to dispute started with the acknowledgment.</param>
-/// <param name="SettledIn">The period that netted it.</param>
-/// <param name="IdlePermille">Of a car that stayed after its window: the share of the price cap
-/// that this time could cost, by the rules of that day.</param>
-/// <param name="AcceptedAt">Block time from which on it can be netted; absent before, and in
-/// edition 1.</param>
-/// <param name="DueIn">The period that was open when it was accepted, and nets it. Its row is not
-/// written again: it is settled once that period is no longer open, although it says accepted.
-/// Absent in edition 1, and when that period had no room.</param>
+/// <param name="SettledIn">The settlement period that netted the CDR.</param>
+/// <param name="IdlePermille">The most that the time after the window could cost, in thousandths of
+/// the price cap, under the rules at that time. Present only if the car stayed after its
+/// window.</param>
+/// <param name="AcceptedAt">The block time at which the CDR was accepted for netting. Absent until
+/// then, and in edition 1.</param>
+/// <param name="DueIn">The period that nets the CDR, which was open when it was accepted. Once that
+/// period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent
+/// in edition 1, and if that period was full.</param>
 public sealed record Cdr(
     SessionId Session,
     CompanyId Home,

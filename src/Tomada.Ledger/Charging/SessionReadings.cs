@@ -79,14 +79,14 @@ public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReadin
 }
 
 /// <summary>
-/// How an OCPI tariff priced a session; beside its CDR, which holds what is owed: the sum after
-/// taxes, within the leg's bounds.
+/// The price breakdown of a session under an OCPI tariff. The CDR has the amount that is owed,
+/// which is the sum after taxes, limited by the leg's caps.
 /// </summary>
-/// <param name="Session">The session.</param>
+/// <param name="Session">The session id.</param>
 /// <param name="Lines">The priced lines.</param>
-/// <param name="BeforeTaxes">Their sum, rounded once.</param>
-/// <param name="AfterTaxes">The same with taxes.</param>
-/// <param name="Limit">Which of the tariff's limits counted.</param>
+/// <param name="BeforeTaxes">The sum before taxes, rounded once.</param>
+/// <param name="AfterTaxes">The sum including taxes, rounded once.</param>
+/// <param name="Limit">The price limit of the tariff that was applied.</param>
 public sealed record CdrPrice(
     SessionId Session,
     ImmutableArray<PriceLine> Lines,

@@ -3,7 +3,10 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>The eMSP has seen the CDR. Before edition 3, this starts its deadline.</summary>
+/// <summary>
+/// The eMSP confirms that it has received a CDR. Before edition 3, this starts the acceptance
+/// deadline.
+/// </summary>
 public sealed record AcknowledgeCdr(SessionId Session) : Body
 {
     public static new Codec<AcknowledgeCdr> Codec { get; } =
@@ -11,7 +14,7 @@ public sealed record AcknowledgeCdr(SessionId Session) : Body
         .Field(1, "session", x => x.Session, SessionId.Codec);
 }
 
-/// <summary>The home company accepts the CDR; its amount can be netted.</summary>
+/// <summary>The eMSP accepts a CDR, so that its amount can be netted.</summary>
 public sealed record AcceptCdr(SessionId Session) : Body
 {
     public static new Codec<AcceptCdr> Codec { get; } = RecordCodec<AcceptCdr>.Versioned(1)
@@ -19,20 +22,23 @@ public sealed record AcceptCdr(SessionId Session) : Body
 }
 
 /// <summary>
-/// Any member closes the open period: accepted CDRs are netted, the rest waits for the next.
+/// A member closes the open settlement period. Accepted CDRs are netted, and the others wait for a
+/// later period.
 /// </summary>
-/// <param name="Period">The open period; they count from 1.</param>
+/// <param name="Period">The number of the open period.</param>
 public sealed record ClosePeriod(int Period) : Body
 {
     public static new Codec<ClosePeriod> Codec { get; } = RecordCodec<ClosePeriod>.Versioned(1)
         .Field(1, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax));
 }
 
-/// <summary>The debtor says that it has paid, outside the ledger (Pix, SEPA).</summary>
-/// <param name="Period">A closed period.</param>
-/// <param name="Number">The payment within the period, from 1.</param>
-/// <param name="ReferenceHash">SHA-256 of the bank's reference; the reference itself stays
-/// private.</param>
+/// <summary>
+/// The debtor reports that it has paid outside the ledger, for example by Pix or SEPA.
+/// </summary>
+/// <param name="Period">The number of a closed period.</param>
+/// <param name="Number">The payment's number in that period.</param>
+/// <param name="ReferenceHash">The SHA-256 hash of the payment reference. The reference itself is
+/// not published.</param>
 public sealed record ReportPayment(int Period, int Number, Digest ReferenceHash) : Body
 {
     public static new Codec<ReportPayment> Codec { get; } = RecordCodec<ReportPayment>.Versioned(1)
@@ -41,7 +47,9 @@ public sealed record ReportPayment(int Period, int Number, Digest ReferenceHash)
         .Field(3, "referenceHash", x => x.ReferenceHash, Digest.Codec);
 }
 
-/// <summary>The creditor says that the money has come, with the same reference.</summary>
+/// <summary>
+/// The creditor confirms that a payment has arrived. The reference must match the debtor's report.
+/// </summary>
 public sealed record ConfirmPayment(int Period, int Number, Digest ReferenceHash) : Body
 {
     public static new Codec<ConfirmPayment> Codec { get; } =

@@ -5,13 +5,13 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A company bounds what another one may owe it, holds included. It counts instead of the rules'
-/// limit wherever the debtor's drivers ask for time at the creditor's EVSEs.
+/// A company limits how much another company can owe it, including open reservations. The limit
+/// replaces the network's credit limit for the debtor's reservations at the sender's EVSEs.
 /// </summary>
-/// <param name="Debtor">Another member.</param>
-/// <param name="Currency">Limits are per currency.</param>
-/// <param name="Limit">In minor units; 0 grants no credit. Absent: the rules' limit counts
-/// again.</param>
+/// <param name="Debtor">The member that the limit applies to.</param>
+/// <param name="Currency">The currency of the limit. Each currency has its own.</param>
+/// <param name="Limit">The limit, in minor units. 0 grants no credit. If absent, the network's
+/// credit limit applies again.</param>
 public sealed record SetCreditLimit(CompanyId Debtor, Currency Currency, long? Limit) : Body
 {
     public static new Codec<SetCreditLimit> Codec { get; } =
@@ -93,12 +93,13 @@ public readonly record struct DebtId(DebtorId Between, Currency Currency) : ICom
 }
 
 /// <summary>
-/// What a company owes another has come near the limit that this one has set: both are told.
+/// A company's debt is close to the credit limit that its creditor set. This effect notifies both
+/// companies.
 /// </summary>
-/// <param name="Creditor">Who set the limit.</param>
-/// <param name="Debtor">Who owes.</param>
-/// <param name="Owed">Holds included, in minor units.</param>
-/// <param name="Limit">From which on new holds are refused.</param>
+/// <param name="Creditor">The company that set the limit.</param>
+/// <param name="Debtor">The company that the limit applies to.</param>
+/// <param name="Owed">The debt in minor units, including open reservations.</param>
+/// <param name="Limit">The limit. Reservations that would exceed it are rejected.</param>
 public sealed record CreditNearLimit(
     CompanyId Creditor, CompanyId Debtor, long Owed, Money Limit) : Effect
 {

@@ -87,9 +87,9 @@ public enum DisputeState
     Credited = 5,
 }
 
-/// <summary>What a member that is no party to a dispute says.</summary>
-/// <param name="Company">Who.</param>
-/// <param name="Upholds">Whether the CDR stands.</param>
+/// <summary>A vote on a dispute by a member that is not a party to it.</summary>
+/// <param name="Company">The member that voted.</param>
+/// <param name="Upholds">True to uphold the charge, false to credit it.</param>
 public sealed record DisputeVote(CompanyId Company, bool Upholds) : IVote
 {
     public static Codec<DisputeVote> Codec { get; } = RecordCodec<DisputeVote>.Part()
@@ -97,22 +97,24 @@ public sealed record DisputeVote(CompanyId Company, bool Upholds) : IVote
         .Field(2, "upholds", x => x.Upholds, Codecs.Bool);
 }
 
-/// <summary>A charge that its debtor does not owe, or not whole.</summary>
-/// <param name="Session">What is disputed, once.</param>
-/// <param name="Debtor">Who disputes: the home company of a CDR or a no-show, the owner that
-/// broke a leg.</param>
-/// <param name="Creditor">Who answers.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="Evidence">SHA-256 of what the two companies show each other.</param>
-/// <param name="Total">The charge: a credit takes back exactly this.</param>
-/// <param name="Admitted">What the debtor owes in its own words; less than the total.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="At">Block time of its beginning.</param>
-/// <param name="Corrects">The period that had netted it before; a credit is netted by a later
-/// one. Absent when none had.</param>
-/// <param name="Answer">SHA-256 of what the creditor shows.</param>
-/// <param name="Votes">Ordered by company.</param>
-/// <param name="EndedAt">Block time of its end.</param>
+/// <summary>A debtor's claim that it owes only part of a charge, or none of it.</summary>
+/// <param name="Session">The disputed charge. Each charge can be disputed once.</param>
+/// <param name="Debtor">The company that disputes the charge: the eMSP for a CDR or a no-show fee,
+/// or the CPO for a penalty.</param>
+/// <param name="Creditor">The company that must respond.</param>
+/// <param name="Reason">The reason for the dispute.</param>
+/// <param name="Evidence">The SHA-256 hash of the evidence, which the companies exchange outside
+/// the ledger.</param>
+/// <param name="Total">The amount of the charge. A credit cancels exactly this amount.</param>
+/// <param name="Admitted">The amount that the debtor admits it owes. It is less than the
+/// total.</param>
+/// <param name="State">The state of the dispute.</param>
+/// <param name="At">The block time at which the dispute was opened.</param>
+/// <param name="Corrects">The period that had already netted the charge, if any. A later period
+/// nets the credit.</param>
+/// <param name="Answer">The SHA-256 hash of the creditor's evidence.</param>
+/// <param name="Votes">The votes, ordered by company.</param>
+/// <param name="EndedAt">The block time at which the dispute ended.</param>
 /// <param name="SettledIn">The period that netted the credit.</param>
 public sealed record Dispute(
     ChargeId Session,

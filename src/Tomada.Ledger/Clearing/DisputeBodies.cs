@@ -4,15 +4,17 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A company does not owe a CDR, or the penalty or fee for a leg that was not kept, or not whole.
-/// It may say so again with a larger admitted part, until the creditor has answered.
+/// The debtor disputes all or part of a CDR, a penalty or a no-show fee. Until the creditor
+/// responds, the debtor can submit this again with a higher admitted amount.
 /// </summary>
-/// <param name="Session">Of the CDR, accepted or not, or the leg; a settled one for 7 days after
-/// the end of its period.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="Evidence">SHA-256 of what the two companies show each other.</param>
-/// <param name="Admitted">What it owes in its own words: zero or more, and less than the
-/// total.</param>
+/// <param name="Session">The session of the CDR, or the leg of the penalty or fee. An accepted CDR
+/// can still be disputed, and so can a settled charge for 7 days after the end of its
+/// period.</param>
+/// <param name="Reason">The reason for the dispute.</param>
+/// <param name="Evidence">The SHA-256 hash of the evidence, which the companies exchange outside
+/// the ledger.</param>
+/// <param name="Admitted">The amount that the debtor admits it owes. It must be zero or more, and
+/// less than the total.</param>
 public sealed record DisputeCdr(
     ChargeId Session, DisputeReason Reason, Digest Evidence, Money Admitted) : Body
 {
@@ -23,7 +25,7 @@ public sealed record DisputeCdr(
         .Field(4, "admitted", x => x.Admitted, Money.Codec);
 }
 
-/// <summary>Who disputes takes it back: it owes the charge whole.</summary>
+/// <summary>The debtor withdraws its dispute and owes the whole charge.</summary>
 public sealed record WithdrawDispute(ChargeId Session) : Body
 {
     public static new Codec<WithdrawDispute> Codec { get; } =
@@ -31,18 +33,19 @@ public sealed record WithdrawDispute(ChargeId Session) : Body
         .Field(1, "session", x => x.Session, ChargeId.Codec);
 }
 
-/// <summary>
-/// The creditor takes a disputed charge back whole, and is owed the admitted part instead.
-/// </summary>
+/// <summary>The creditor cancels a disputed charge. The admitted amount is owed instead.</summary>
 public sealed record CreditCdr(ChargeId Session) : Body
 {
     public static new Codec<CreditCdr> Codec { get; } = RecordCodec<CreditCdr>.Versioned(1)
         .Field(1, "session", x => x.Session, ChargeId.Codec);
 }
 
-/// <summary>The creditor stands by a disputed charge: members that are no party decide.</summary>
-/// <param name="Session">What is disputed.</param>
-/// <param name="Answer">SHA-256 of what the creditor shows for it.</param>
+/// <summary>
+/// The creditor upholds a disputed charge. The members that are not a party to the dispute then
+/// vote on it.
+/// </summary>
+/// <param name="Session">The disputed charge.</param>
+/// <param name="Answer">The SHA-256 hash of the creditor's evidence.</param>
 public sealed record UpholdCdr(ChargeId Session, Digest Answer) : Body
 {
     public static new Codec<UpholdCdr> Codec { get; } = RecordCodec<UpholdCdr>.Versioned(1)
@@ -50,10 +53,11 @@ public sealed record UpholdCdr(ChargeId Session, Digest Answer) : Body
         .Field(2, "answer", x => x.Answer, Digest.Codec);
 }
 
-/// <summary>A member that is no party to a dispute decides with others; the last word of each
-/// counts.</summary>
-/// <param name="Session">What is disputed.</param>
-/// <param name="Upholds">Whether the charge stands; otherwise it is credited.</param>
+/// <summary>
+/// A member that is not a party to a dispute votes on it. Each member's latest vote counts.
+/// </summary>
+/// <param name="Session">The disputed charge.</param>
+/// <param name="Upholds">True to uphold the charge, false to credit it.</param>
 public sealed record VoteDispute(ChargeId Session, bool Upholds) : Body
 {
     public static new Codec<VoteDispute> Codec { get; } = RecordCodec<VoteDispute>.Versioned(1)
@@ -61,10 +65,13 @@ public sealed record VoteDispute(ChargeId Session, bool Upholds) : Body
         .Field(2, "upholds", x => x.Upholds, Codecs.Bool);
 }
 
-/// <summary>A dispute waits for a word; what silence means stands at its state.</summary>
-/// <param name="Session">What is disputed.</param>
-/// <param name="State">Whom it waits for.</param>
-/// <param name="Until">From this block time on the rules decide.</param>
+/// <summary>
+/// A dispute is waiting for the creditor's response or for votes. Its state determines what happens
+/// at the deadline.
+/// </summary>
+/// <param name="Session">The disputed charge.</param>
+/// <param name="State">The state of the dispute.</param>
+/// <param name="Until">The deadline, in block time.</param>
 public sealed record DisputeWaits(ChargeId Session, DisputeState State, Timestamp Until) : Effect
 {
     public static new Codec<DisputeWaits> Codec { get; } = RecordCodec<DisputeWaits>.Part()
@@ -73,10 +80,10 @@ public sealed record DisputeWaits(ChargeId Session, DisputeState State, Timestam
         .Field(3, "until", x => x.Until, Timestamp.Codec);
 }
 
-/// <summary>A dispute came to its end.</summary>
-/// <param name="Session">What is disputed.</param>
-/// <param name="End">How.</param>
-/// <param name="Owed">What is owed for it now.</param>
+/// <summary>A dispute ended.</summary>
+/// <param name="Session">The disputed charge.</param>
+/// <param name="End">The final state of the dispute.</param>
+/// <param name="Owed">The amount that is now owed for the charge.</param>
 public sealed record DisputeEnded(ChargeId Session, DisputeState End, Money Owed) : Effect
 {
     public static new Codec<DisputeEnded> Codec { get; } = RecordCodec<DisputeEnded>.Part()

@@ -5,10 +5,11 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Losses of a period went back to whom their debtors had owed before netting.
+/// The losses from a period's unpaid payments were shared among the companies that the debtors owed
+/// before netting.
 /// </summary>
-/// <param name="Period">The period.</param>
-/// <param name="Payments">Its payments that changed or came, as they are now.</param>
+/// <param name="Period">The number of the period.</param>
+/// <param name="Payments">The payments that were changed or added, with their new values.</param>
 public sealed record LossesReturned(int Period, ImmutableArray<Payment> Payments) : Effect
 {
     public static new Codec<LossesReturned> Codec { get; } = RecordCodec<LossesReturned>.Part()

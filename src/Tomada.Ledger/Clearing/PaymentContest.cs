@@ -6,11 +6,12 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// The creditor says that a reported payment has not come: members that are no party decide.
+/// The creditor denies that a reported payment has arrived. The members that are not a party to the
+/// payment then vote on it.
 /// </summary>
-/// <param name="Period">A closed period.</param>
-/// <param name="Number">The payment.</param>
-/// <param name="Evidence">SHA-256 of what the creditor shows for it.</param>
+/// <param name="Period">The number of a closed period.</param>
+/// <param name="Number">The payment's number in that period.</param>
+/// <param name="Evidence">The SHA-256 hash of the creditor's evidence.</param>
 public sealed record DenyPayment(int Period, int Number, Digest Evidence) : Body
 {
     public static new Codec<DenyPayment> Codec { get; } = RecordCodec<DenyPayment>.Versioned(1)
@@ -20,12 +21,12 @@ public sealed record DenyPayment(int Period, int Number, Digest Evidence) : Body
 }
 
 /// <summary>
-/// A member that is no party to a contested payment decides with others; the last word of each
+/// A member that is not a party to a contested payment votes on it. Each member's latest vote
 /// counts.
 /// </summary>
-/// <param name="Period">A closed period.</param>
-/// <param name="Number">The payment.</param>
-/// <param name="IsPaid">Whether the money has gone to its creditor.</param>
+/// <param name="Period">The number of a closed period.</param>
+/// <param name="Number">The payment's number in that period.</param>
+/// <param name="IsPaid">Whether the payment was made to the creditor.</param>
 public sealed record VotePayment(int Period, int Number, bool IsPaid) : Body
 {
     public static new Codec<VotePayment> Codec { get; } = RecordCodec<VotePayment>.Versioned(1)
@@ -34,7 +35,10 @@ public sealed record VotePayment(int Period, int Number, bool IsPaid) : Body
         .Field(3, "isPaid", x => x.IsPaid, Codecs.Bool);
 }
 
-/// <summary>A payment was denied; without votes until then it counts as not paid.</summary>
+/// <summary>
+/// The creditor denied a payment. It counts as unpaid unless enough members vote by the deadline
+/// that it was paid.
+/// </summary>
 public sealed record PaymentDenied(int Period, int Number, Timestamp Until) : Effect
 {
     public static new Codec<PaymentDenied> Codec { get; } = RecordCodec<PaymentDenied>.Part()
@@ -77,7 +81,7 @@ public readonly record struct PaymentId(int Period, int Number) : IComparable<Pa
     public static bool operator >=(PaymentId left, PaymentId right) => left.CompareTo(right) >= 0;
 }
 
-/// <summary>What a member says of a payment between two others.</summary>
+/// <summary>A member's vote on a contested payment between two other companies.</summary>
 public sealed record PaymentVote(CompanyId Company, bool IsPaid) : IVote
 {
     public static Codec<PaymentVote> Codec { get; } = RecordCodec<PaymentVote>.Part()
@@ -85,12 +89,13 @@ public sealed record PaymentVote(CompanyId Company, bool IsPaid) : IVote
         .Field(2, "isPaid", x => x.IsPaid, Codecs.Bool);
 }
 
-/// <summary>What was said of a payment that its creditor did not confirm.</summary>
-/// <param name="Denial">What the creditor shows; absent while it is silent.</param>
-/// <param name="Votes">Ordered by company.</param>
-/// <param name="EndedAt">Block time of the decision that it was not paid.</param>
-/// <param name="ReportedAgainAt">Block time of the debtor's last report after that decision. From
-/// then on members can vote again. Absent before edition 3.</param>
+/// <summary>The denial and the votes for a payment that its creditor has not confirmed.</summary>
+/// <param name="Denial">The SHA-256 hash of the creditor's evidence. Absent if the creditor has not
+/// denied the payment.</param>
+/// <param name="Votes">The votes, ordered by company.</param>
+/// <param name="EndedAt">The block time at which the payment was found unpaid.</param>
+/// <param name="ReportedAgainAt">The block time of the debtor's latest report after the payment was
+/// found unpaid. From then on, members can vote again. Absent before edition 3.</param>
 public sealed record PaymentContest(
     Digest? Denial,
     ImmutableArray<PaymentVote> Votes,

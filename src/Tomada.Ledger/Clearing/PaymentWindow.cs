@@ -4,11 +4,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>A payment was not done when its time was over, or was found not to be done.</summary>
-/// <param name="Period">The period that it settles.</param>
-/// <param name="Number">The payment.</param>
-/// <param name="State">Overdue, and then its debtor gets no new holds; contested when its debtor
-/// had reported it.</param>
+/// <summary>A payment was not completed by its deadline, or was found unpaid.</summary>
+/// <param name="Period">The period that the payment settles.</param>
+/// <param name="Number">The payment's number in that period.</param>
+/// <param name="State">The new state. OVERDUE blocks the debtor's new reservations at other
+/// companies. CONTESTED means that the debtor has reported the payment.</param>
 public sealed record PaymentLate(int Period, int Number, PaymentState State) : Effect
 {
     public static new Codec<PaymentLate> Codec { get; } = RecordCodec<PaymentLate>.Part()

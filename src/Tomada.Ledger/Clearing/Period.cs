@@ -61,7 +61,9 @@ public enum PaymentKind
     Kept = 3,
 }
 
-/// <summary>What a company owes (negative) or is owed (positive) after netting.</summary>
+/// <summary>
+/// The net amount that a company owes (negative) or is owed (positive) after netting.
+/// </summary>
 public sealed record Position(CompanyId Company, Money Net)
 {
     public static Codec<Position> Codec { get; } = RecordCodec<Position>.Part()
@@ -70,8 +72,8 @@ public sealed record Position(CompanyId Company, Money Net)
 }
 
 /// <summary>
-/// One of at most n−1 payments per currency that settle a period, or one that took the place of
-/// another which was not paid.
+/// A payment that settles a period. Netting n companies creates at most n − 1 payments per
+/// currency. Further payments can replace one that was not made.
 /// </summary>
 public sealed record Payment(
     int Number,
@@ -97,14 +99,14 @@ public sealed record Payment(
 }
 
 /// <summary>A settlement period on the ledger.</summary>
-/// <param name="Number">From 1.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="From">Block time at which it opened.</param>
-/// <param name="Until">Block time of its cut-off; absent while open.</param>
-/// <param name="Positions">Ordered by currency, then company; they sum to zero per
-/// currency.</param>
-/// <param name="Payments">Numbered from 1: those that netting made, then those that came when
-/// losses returned.</param>
+/// <param name="Number">The period number.</param>
+/// <param name="State">The state of the period.</param>
+/// <param name="From">The block time at which it opened.</param>
+/// <param name="Until">The block time at which it was cut off. Absent while it is open.</param>
+/// <param name="Positions">The net positions, ordered by currency and then by company. They sum to
+/// zero in each currency.</param>
+/// <param name="Payments">The payments, numbered from 1. Those from netting come first, followed by
+/// those that were added when losses were shared.</param>
 public sealed record Period(
     int Number,
     PeriodState State,
@@ -151,7 +153,7 @@ public enum AccountKind
     WrittenOff = 5,
 }
 
-/// <summary>One account.</summary>
+/// <summary>A ledger account, identified by its company, kind and currency.</summary>
 public readonly record struct AccountId(CompanyId Company, AccountKind Kind, Currency Currency)
     : IComparable<AccountId>
 {
@@ -184,7 +186,9 @@ public sealed record Account(long Debits, long Credits)
         .Field(2, "credits", x => x.Credits, Codecs.Long(0, long.MaxValue));
 }
 
-/// <summary>One double-entry line: the same amount to both sides.</summary>
+/// <summary>
+/// A double-entry posting, which debits one account and credits another by the same amount.
+/// </summary>
 public sealed record Posting(AccountId Debit, AccountId Credit, Money Amount)
 {
     public static Codec<Posting> Codec { get; } = RecordCodec<Posting>.Part()

@@ -6,7 +6,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A period was cut off with more than one block nets; the next blocks go on with it.
+/// A period was cut off with more charges than one block can net. Netting continues in the
+/// following blocks.
 /// </summary>
 public sealed record PeriodCutOff(int Period) : Effect
 {

@@ -7,9 +7,10 @@ namespace Tomada.Ledger;
 /// <summary>
 /// A member other than the debtor votes to write off an open payment, or withdraws that vote.
 /// </summary>
-/// <param name="Period">A closed period.</param>
-/// <param name="Number">The payment.</param>
-/// <param name="Approves">True to write it off; false withdraws the member's vote.</param>
+/// <param name="Period">The number of a closed period.</param>
+/// <param name="Number">The payment's number in that period.</param>
+/// <param name="Approves">True to write off the payment, false to withdraw the member's
+/// vote.</param>
 public sealed record VoteWriteOff(int Period, int Number, bool Approves) : Body
 {
     public static new Codec<VoteWriteOff> Codec { get; } = RecordCodec<VoteWriteOff>.Versioned(1)

@@ -4,11 +4,14 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>What founders sign to begin a network. Its hash is the network id.</summary>
+/// <summary>
+/// The record that the founders sign to create a network. Its hash is the network id.
+/// </summary>
 /// <param name="Name">The network's name.</param>
-/// <param name="Founders">Ordered by company, each once.</param>
-/// <param name="Rules">The first rules; Version 1.</param>
-/// <param name="Time">Wall time of the draft: both anchors of the ledger clock.</param>
+/// <param name="Founders">The founders, ordered by company, without duplicates.</param>
+/// <param name="Rules">The initial network rules, with version 1.</param>
+/// <param name="Time">The wall clock time of the draft. The ledger clock starts at this
+/// time.</param>
 /// <param name="Simulated">Whether SetRules may change the clock factor.</param>
 public sealed record GenesisDraft(
     string Name, ImmutableArray<SignedMember> Founders, Rules Rules, Timestamp Time, bool Simulated)
@@ -57,7 +60,8 @@ public sealed record GenesisDraft(
 }
 
 /// <summary>
-/// A network's beginning: the draft and every founder's signature in the founders' order.
+/// The record that creates a network: the draft, and each founder's signature in the order of the
+/// founders.
 /// </summary>
 public sealed record Genesis(GenesisDraft Draft, ImmutableArray<byte[]> Signatures)
 {

@@ -4,7 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A company's new key in place of one of its three; each rotates alone. Numbers are never reused.
+/// A replacement for one of a company's three keys. Each key is rotated separately. The numbers of
+/// the kinds are never reused.
 /// </summary>
 public abstract record KeyChange
 {
@@ -45,7 +46,9 @@ public abstract record KeyChange
             .Field(2, "proof", x => x.Proof, Signing.SignatureCodec);
     }
 
-    /// <summary>A new Ed25519 key that signs votes; never one that anybody voted with.</summary>
+    /// <summary>
+    /// A new Ed25519 key that signs votes. It must not have been any member's voting key before.
+    /// </summary>
     public sealed record VotingKey(PublicKey Key, byte[] Proof) : KeyChange
     {
         public static new Codec<VotingKey> Codec { get; } = RecordCodec<VotingKey>.Part()
@@ -53,8 +56,10 @@ public abstract record KeyChange
             .Field(2, "proof", x => x.Proof, Signing.SignatureCodec);
     }
 
-    /// <summary>A new P-256 key for TLS; the next handshake proves that it is held.</summary>
-    /// <param name="KeyHash">SHA-256 of its SubjectPublicKeyInfo.</param>
+    /// <summary>
+    /// A new P-256 key for TLS. The next handshake proves that the company has the private key.
+    /// </summary>
+    /// <param name="KeyHash">The SHA-256 hash of the key's SubjectPublicKeyInfo.</param>
     public sealed record TlsKey(Digest KeyHash) : KeyChange
     {
         public static new Codec<TlsKey> Codec { get; } = RecordCodec<TlsKey>.Part()

@@ -3,12 +3,16 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>A company's keys as it announces them and as the ledger keeps them.</summary>
-/// <param name="Company">Its id.</param>
-/// <param name="Name">Its name for people.</param>
-/// <param name="IdentityKey">Ed25519: signs transactions and cosignatures.</param>
-/// <param name="VotingKey">Ed25519: signs consensus votes.</param>
-/// <param name="TlsKeyHash">SHA-256 of the SubjectPublicKeyInfo of its P-256 TLS key.</param>
+/// <summary>
+/// A company's name and public keys, as it announces them and as the ledger stores them.
+/// </summary>
+/// <param name="Company">The company id.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="IdentityKey">The Ed25519 key that signs transactions and cosigns
+/// checkpoints.</param>
+/// <param name="VotingKey">The Ed25519 key that signs consensus votes.</param>
+/// <param name="TlsKeyHash">The SHA-256 hash of the SubjectPublicKeyInfo of its P-256 TLS
+/// key.</param>
 public sealed record MemberRecord(
     CompanyId Company, string Name, PublicKey IdentityKey, PublicKey VotingKey, Digest TlsKeyHash)
 {

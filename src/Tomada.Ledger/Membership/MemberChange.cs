@@ -4,8 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// What may happen to the set of members. Equal words are one change, whoever says them: its id is
-/// the hash of them. Numbers are never reused.
+/// A change of the membership. Its id is the hash of its content, so identical proposals from
+/// different members are the same change. The numbers of the kinds are never reused.
 /// </summary>
 public abstract record MemberChange
 {
@@ -55,17 +55,17 @@ public abstract record MemberChange
     /// <summary>Whether the company decides it for itself, without anybody's vote.</summary>
     public bool IsOwnWill => this is Depart or Rotate;
 
-    /// <summary>A company joins.</summary>
-    /// <param name="Member">Its keys, bound together by its identity.</param>
+    /// <summary>A company joins the network.</summary>
+    /// <param name="Member">The company's member record, signed with its identity key.</param>
     public sealed record Admit(SignedMember Member) : MemberChange
     {
         public static new Codec<Admit> Codec { get; } = RecordCodec<Admit>.Part()
             .Field(1, "member", x => x.Member, SignedMember.Codec);
     }
 
-    /// <summary>A member votes no more until it is admitted again.</summary>
-    /// <param name="Company">The member.</param>
-    /// <param name="Reason">For people; 1 to 200 bytes.</param>
+    /// <summary>A member is suspended and cannot vote until it is admitted again.</summary>
+    /// <param name="Company">The member to suspend.</param>
+    /// <param name="Reason">The reason, as free text.</param>
     public sealed record Suspend(CompanyId Company, string Reason) : MemberChange
     {
         public static new Codec<Suspend> Codec { get; } = RecordCodec<Suspend>.Part()
@@ -73,9 +73,9 @@ public abstract record MemberChange
             .Field(2, "reason", x => x.Reason, Codecs.Text(1, LedgerLimits.TextMax));
     }
 
-    /// <summary>A member is put out.</summary>
-    /// <param name="Company">The member.</param>
-    /// <param name="Reason">For people; 1 to 200 bytes.</param>
+    /// <summary>A member is removed from the network.</summary>
+    /// <param name="Company">The member to remove.</param>
+    /// <param name="Reason">The reason, as free text.</param>
     public sealed record Remove(CompanyId Company, string Reason) : MemberChange
     {
         public static new Codec<Remove> Codec { get; } = RecordCodec<Remove>.Part()
@@ -83,10 +83,12 @@ public abstract record MemberChange
             .Field(2, "reason", x => x.Reason, Codecs.Text(1, LedgerLimits.TextMax));
     }
 
-    /// <summary>One out, one in; n stays.</summary>
-    /// <param name="Company">The member that goes.</param>
-    /// <param name="Successor">Who comes in its place.</param>
-    /// <param name="Reason">For people; 1 to 200 bytes.</param>
+    /// <summary>
+    /// A member is replaced by another company, so the number of members is unchanged.
+    /// </summary>
+    /// <param name="Company">The member that leaves.</param>
+    /// <param name="Successor">The company that joins in its place.</param>
+    /// <param name="Reason">The reason, as free text.</param>
     public sealed record Replace(CompanyId Company, SignedMember Successor, string Reason)
         : MemberChange
     {
@@ -96,7 +98,7 @@ public abstract record MemberChange
             .Field(3, "reason", x => x.Reason, Codecs.Text(1, LedgerLimits.TextMax));
     }
 
-    /// <summary>A member goes by its own will.</summary>
+    /// <summary>A member leaves the network voluntarily.</summary>
     public sealed record Depart(CompanyId Company) : MemberChange
     {
         public static new Codec<Depart> Codec { get; } = RecordCodec<Depart>.Part()

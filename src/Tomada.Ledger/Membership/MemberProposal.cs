@@ -64,12 +64,15 @@ public sealed record MemberProposal(
     };
 }
 
-/// <summary>A change that took effect, with all that allowed it.</summary>
-/// <param name="Proposal">Its id.</param>
-/// <param name="Change">What changed.</param>
-/// <param name="Votes">The members whose votes counted; empty when the change needs none.</param>
-/// <param name="Ready">Who was ready; empty when the change needs none.</param>
-/// <param name="At">Block time; in force from the next height on.</param>
+/// <summary>
+/// A membership change that took effect, with the votes and Ready reports that allowed it.
+/// </summary>
+/// <param name="Proposal">The proposal id.</param>
+/// <param name="Change">The change.</param>
+/// <param name="Votes">The members whose votes counted. Empty if the change needs no votes.</param>
+/// <param name="Ready">The companies that were ready. Empty if the change needs no Ready
+/// reports.</param>
+/// <param name="At">The block time of the change. It applies from the next block on.</param>
 public sealed record ConcludedChange(
     Digest Proposal,
     MemberChange Change,

@@ -4,8 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A member asks for a change and votes for it at once. When the same change is open already this
-/// is a vote like any other.
+/// A member proposes a membership change and votes for it. If the same change is already open, this
+/// counts as a vote for it.
 /// </summary>
 /// <param name="Change">Admit, Suspend, Remove or Replace.</param>
 public sealed record ProposeMember(MemberChange Change) : Body
@@ -14,9 +14,10 @@ public sealed record ProposeMember(MemberChange Change) : Body
         .Field(1, "change", x => x.Change, MemberChange.Codec);
 }
 
-/// <summary>A member's vote for an open change, or the end of one it gave.</summary>
-/// <param name="Proposal">The change's id.</param>
-/// <param name="Approves">False takes an earlier vote back; there is no vote against.</param>
+/// <summary>A member votes for an open membership change, or withdraws its vote.</summary>
+/// <param name="Proposal">The proposal id.</param>
+/// <param name="Approves">True to vote for the change, false to withdraw an earlier vote. A member
+/// cannot vote against a change.</param>
 public sealed record VoteMember(Digest Proposal, bool Approves) : Body
 {
     public static new Codec<VoteMember> Codec { get; } = RecordCodec<VoteMember>.Versioned(1)
@@ -25,8 +26,8 @@ public sealed record VoteMember(Digest Proposal, bool Approves) : Body
 }
 
 /// <summary>
-/// A member's new key, in force from the height after the block that holds this. It needs nobody's
-/// vote: who lost its disk votes again with a key that can contradict nothing.
+/// A member replaces one of its keys, from the next block on. No vote is needed. A member that lost
+/// its disk can safely vote again with a new key, which has no earlier votes to contradict.
 /// </summary>
 public sealed record RotateKey(KeyChange Key) : Body
 {
@@ -35,7 +36,7 @@ public sealed record RotateKey(KeyChange Key) : Body
 }
 
 /// <summary>
-/// A member wants to vote no more; its open legs, sessions and payments go on to their end.
+/// A member asks to leave the network. It can still finish its open legs, sessions and payments.
 /// </summary>
 public sealed record Leave : Body
 {
@@ -43,13 +44,15 @@ public sealed record Leave : Body
 }
 
 /// <summary>
-/// "I am up and know the newest block": said by each company of the members that an approved change
-/// would lead to, also by the one that is none yet. Counts for 60 s.
+/// A company reports that its node is online and up to date for an approved membership change.
+/// Every company in the new membership sends it, including one that is about to join. The report is
+/// valid for 60 seconds.
 /// </summary>
-/// <param name="Proposal">The change's id.</param>
-/// <param name="Height">The newest block that the signer knows; 0 at genesis.</param>
-/// <param name="Tip">Its digest; the network id at height 0.</param>
-/// <param name="TipTime">Its time; at most 30 s before that of the newest block.</param>
+/// <param name="Proposal">The proposal id.</param>
+/// <param name="Height">The height of the sender's latest block. 0 at the genesis.</param>
+/// <param name="Tip">The digest of that block, or the network id at height 0.</param>
+/// <param name="TipTime">The time of that block. It must be at most 30 seconds before the time of
+/// the network's latest block.</param>
 public sealed record Ready(Digest Proposal, long Height, Digest Tip, Timestamp TipTime) : Body
 {
     public static new Codec<Ready> Codec { get; } = RecordCodec<Ready>.Versioned(1)

@@ -16,28 +16,30 @@ public enum ProposalEnd
     Void = 3,
 }
 
-/// <summary>A change of the members was asked for and is open.</summary>
+/// <summary>A membership change was proposed and is now open.</summary>
 public sealed record MemberProposed(Digest Proposal) : Effect
 {
     public static new Codec<MemberProposed> Codec { get; } = RecordCodec<MemberProposed>.Part()
         .Field(1, "proposal", x => x.Proposal, Digest.Codec);
 }
 
-/// <summary>A quorum stands behind a change; it waits for Ready.</summary>
+/// <summary>A quorum approved a membership change. It now waits for Ready reports.</summary>
 public sealed record MemberApproved(Digest Proposal) : Effect
 {
     public static new Codec<MemberApproved> Codec { get; } = RecordCodec<MemberApproved>.Part()
         .Field(1, "proposal", x => x.Proposal, Digest.Codec);
 }
 
-/// <summary>The members changed; the next height is decided by the new ones.</summary>
+/// <summary>The membership changed. The new members decide the next block.</summary>
 public sealed record MembersChanged(ConcludedChange Concluded) : Effect
 {
     public static new Codec<MembersChanged> Codec { get; } = RecordCodec<MembersChanged>.Part()
         .Field(1, "concluded", x => x.Concluded, ConcludedChange.Codec);
 }
 
-/// <summary>A change's turn came, and it was not ready any more; it waits on.</summary>
+/// <summary>
+/// A membership change was due to take effect, but no longer met the conditions. It remains open.
+/// </summary>
 public sealed record MemberChangeWaits(Digest Proposal) : Effect
 {
     public static new Codec<MemberChangeWaits> Codec { get; } =

@@ -4,10 +4,10 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A member says where people open its pages. Readers of any company's page go on there when that
-/// company's node is away, and compare what the companies show.
+/// A member publishes the public URL of its web apps. Another company's web app uses it as a
+/// fallback when its own node is down, and to compare the companies' data.
 /// </summary>
-/// <param name="Page">Null: nowhere any more.</param>
+/// <param name="Page">The URL. Omit it to remove the published URL.</param>
 public sealed record PublishPage(PageOrigin? Page) : Body
 {
     public static new Codec<PublishPage> Codec { get; } = RecordCodec<PublishPage>.Versioned(1)

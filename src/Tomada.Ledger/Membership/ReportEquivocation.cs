@@ -6,8 +6,8 @@ using Tomada.Transparency;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Two contradictory votes of a member, for all to see. What follows is the members' to decide;
-/// the rules only check it and keep it.
+/// Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence.
+/// The members decide on any consequences.
 /// </summary>
 public sealed record ReportEquivocation(Evidence Evidence) : Body
 {
@@ -16,12 +16,13 @@ public sealed record ReportEquivocation(Evidence Evidence) : Body
         .Field(1, "evidence", x => x.Evidence, Evidence.Codec);
 }
 
-/// <summary>Which guilt: whoever proves it again proves nothing new.</summary>
-/// <param name="Guilty">Whose votes contradict each other.</param>
-/// <param name="Kind">How.</param>
-/// <param name="Height">At which height; of two heads, the entries of the smaller one.</param>
-/// <param name="Ballot">In which ballot; of a hidden lock, that of the Accept; of two heads,
-/// 0.</param>
+/// <summary>Identifies an equivocation. Further evidence with the same id is a duplicate.</summary>
+/// <param name="Guilty">The member that signed both messages.</param>
+/// <param name="Kind">The kind of conflict.</param>
+/// <param name="Height">The height of the votes. For two checkpoints, the size of the smaller
+/// log.</param>
+/// <param name="Ballot">The ballot of the votes. For HIDDEN_LOCK, the ballot of the Accept vote. 0
+/// for two checkpoints.</param>
 public readonly record struct GuiltId(CompanyId Guilty, EvidenceKind Kind, long Height, int Ballot)
     : IComparable<GuiltId>
 {
@@ -97,7 +98,7 @@ public sealed record Guilt(
         .Field(4, "at", x => x.At, Timestamp.Codec);
 }
 
-/// <summary>A member is proven to have contradicted itself.</summary>
+/// <summary>A member is proven to have signed two conflicting messages.</summary>
 public sealed record EquivocationProven(GuiltId Guilt) : Effect
 {
     public static new Codec<EquivocationProven> Codec { get; } =

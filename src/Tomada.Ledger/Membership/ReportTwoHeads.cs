@@ -5,11 +5,11 @@ using Tomada.Transparency;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Two cosignatures of a company over heads that cannot be of one log, for all to see. As with
-/// votes, the rules only check it and keep it.
+/// Publishes two checkpoints that one company cosigned and that cannot belong to the same log. The
+/// ledger only verifies and stores the evidence.
 /// </summary>
-/// <param name="Evidence">The two heads.</param>
-/// <param name="IdentityKey">The key that signed both.</param>
+/// <param name="Evidence">The two checkpoints.</param>
+/// <param name="IdentityKey">The key that signed both checkpoints.</param>
 public sealed record ReportTwoHeads(TwoHeads Evidence, PublicKey IdentityKey) : Body
 {
     public static new Codec<ReportTwoHeads> Codec { get; } =

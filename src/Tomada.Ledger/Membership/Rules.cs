@@ -113,9 +113,9 @@ public sealed record SetRules(Rules Rules) : Body
 }
 
 /// <summary>
-/// The ledger clock as a function of the wall clock: ledger = Ledger + (wall − Wall) · Factor.
-/// At genesis both anchors are the genesis time and the factor is that of its rules; a change of
-/// the factor anchors at the time of its block.
+/// Defines the ledger clock: ledger time = Ledger + (wall clock time − Wall) × Factor. Initially,
+/// both anchors are the genesis time and the factor comes from the initial rules. A change of the
+/// factor sets new anchors at the time of its block.
 /// </summary>
 public sealed record ClockAnchor(Timestamp Ledger, Timestamp Wall, int Factor)
 {

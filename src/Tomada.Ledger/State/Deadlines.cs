@@ -61,7 +61,9 @@ public enum DeadlineKind
     UndatedCdrs = 25,
 }
 
-/// <summary>Whose deadline: the kind, and the text of the trip, leg or session.</summary>
+/// <summary>
+/// Identifies a deadline by its kind and the id of its subject, such as a trip, leg or session.
+/// </summary>
 public readonly record struct DeadlineSubject(DeadlineKind Kind, string Id)
     : IComparable<DeadlineSubject>
 {

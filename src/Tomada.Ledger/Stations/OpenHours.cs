@@ -5,10 +5,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>A stretch of a weekday in which one can charge, by the site's own clock.</summary>
+/// <summary>A range of opening hours on one weekday, in the location's local time.</summary>
 /// <param name="Day">The weekday.</param>
-/// <param name="FromMinute">Minutes after midnight.</param>
-/// <param name="UntilMinute">The same; 1,440 is the midnight after.</param>
+/// <param name="FromMinute">The opening time, in minutes after midnight.</param>
+/// <param name="UntilMinute">The closing time, in minutes after midnight. 1440 is the end of the
+/// day.</param>
 public sealed record OpenSpan(Weekday Day, int FromMinute, int UntilMinute)
 {
     public const int DayMinutes = 1_440;
@@ -20,12 +21,12 @@ public sealed record OpenSpan(Weekday Day, int FromMinute, int UntilMinute)
 }
 
 /// <summary>
-/// When one can charge at a site (OCPI Hours, where charging ends with the opening hours). A site
-/// without them is open day and night.
+/// The opening hours of a location (OCPI Hours). Charging is possible only within them. A location
+/// without opening hours is always open.
 /// </summary>
-/// <param name="Week">Every week; any order, overlaps count once.</param>
-/// <param name="Opened">Exceptions that open it.</param>
-/// <param name="Closed">Exceptions that close it; they win.</param>
+/// <param name="Week">The regular weekly hours, in any order. They may overlap.</param>
+/// <param name="Opened">Exceptional openings.</param>
+/// <param name="Closed">Exceptional closings, which override all openings.</param>
 public sealed record OpenHours(
     ImmutableArray<OpenSpan> Week,
     ImmutableArray<TimeWindow> Opened,

@@ -30,12 +30,12 @@ public enum Availability
     OutOfOrder = 3,
 }
 
-/// <summary>OCPI Connector: one plug of an EVSE.</summary>
-/// <param name="Number">1 to 8 within its EVSE.</param>
-/// <param name="Standard">The plug.</param>
-/// <param name="PowerType">AC or DC.</param>
-/// <param name="MaxPowerW">OCPI max_electric_power, in W.</param>
-/// <param name="Tariff">What it costs at this plug; absent: as at its EVSE.</param>
+/// <summary>An OCPI Connector: one socket or cable of an EVSE.</summary>
+/// <param name="Number">The connector's number within its EVSE.</param>
+/// <param name="Standard">The connector type.</param>
+/// <param name="PowerType">The type of current.</param>
+/// <param name="MaxPowerW">The maximum power (OCPI max_electric_power), in W.</param>
+/// <param name="Tariff">The connector's own tariff. If absent, the EVSE's tariff applies.</param>
 public sealed record Connector(
     int Number,
     ConnectorStandard Standard,
@@ -51,15 +51,15 @@ public sealed record Connector(
         .OptionalValue(5, "tariff", x => x.Tariff, TariffId.Codec);
 }
 
-/// <summary>Publishes or changes a site of the sender (OCPI Location).</summary>
-/// <param name="Location">Its id; the company is the sender.</param>
-/// <param name="Name">For people.</param>
-/// <param name="Address">Street and number, or the kilometre of a highway.</param>
-/// <param name="City">OCPI city.</param>
-/// <param name="LatitudeE6">Millionths of a degree, −90,000,000 to 90,000,000.</param>
-/// <param name="LongitudeE6">Millionths of a degree, −180,000,000 to 180,000,000.</param>
-/// <param name="TimeZone">IANA name, for example America/Bahia.</param>
-/// <param name="Hours">When one can charge; absent: day and night.</param>
+/// <summary>Publishes or updates one of the sender's locations (OCPI Location).</summary>
+/// <param name="Location">The location id. Its company must be the sender.</param>
+/// <param name="Name">The name shown to drivers.</param>
+/// <param name="Address">The street and number, or the kilometer marker of a highway.</param>
+/// <param name="City">The city.</param>
+/// <param name="LatitudeE6">The latitude, in millionths of a degree.</param>
+/// <param name="LongitudeE6">The longitude, in millionths of a degree.</param>
+/// <param name="TimeZone">The IANA time zone, such as America/Bahia.</param>
+/// <param name="Hours">The opening hours. If absent, the location is always open.</param>
 public sealed record PutLocation(
     LocationId Location,
     string Name,
@@ -81,11 +81,12 @@ public sealed record PutLocation(
         .Optional(8, "hours", x => x.Hours, OpenHours.Codec);
 }
 
-/// <summary>Publishes or changes an EVSE of the sender.</summary>
-/// <param name="Evse">Its id; the company is the sender.</param>
-/// <param name="Location">An existing site of the same company.</param>
-/// <param name="StationKey">Ed25519: signs sessions and meter values of this EVSE.</param>
-/// <param name="Connectors">One to eight; numbers ascend.</param>
+/// <summary>Publishes or updates one of the sender's EVSEs.</summary>
+/// <param name="Evse">The EVSE id. Its company must be the sender.</param>
+/// <param name="Location">An existing location of the same company.</param>
+/// <param name="StationKey">The Ed25519 key that signs the sessions and meter readings of this
+/// EVSE.</param>
+/// <param name="Connectors">The connectors, in ascending order of their numbers.</param>
 /// <param name="Tariff">An existing tariff of the same company.</param>
 public sealed record PutEvse(
     EvseId Evse,
@@ -107,9 +108,9 @@ public sealed record PutEvse(
 }
 
 /// <summary>
-/// Takes an EVSE of the sender off the ledger: it is offered no more, its bookings stand, and with
-/// the last trip that names it it leaves; so does a site with its last EVSE. PutEvse brings it
-/// back.
+/// Withdraws one of the sender's EVSEs. It can no longer be reserved, but existing reservations
+/// remain valid. It is removed from the state with the last trip that refers to it, and a location
+/// is removed with its last EVSE. PutEvse publishes it again.
 /// </summary>
 public sealed record WithdrawEvse(EvseId Evse) : Body
 {
@@ -118,7 +119,8 @@ public sealed record WithdrawEvse(EvseId Evse) : Body
 }
 
 /// <summary>
-/// Takes a site of the sender off the ledger that has no EVSE; one that has leaves with its last.
+/// Removes one of the sender's locations that has no EVSEs. A location that has EVSEs is removed
+/// with the last of them.
 /// </summary>
 public sealed record WithdrawLocation(LocationId Location) : Body
 {
@@ -127,10 +129,10 @@ public sealed record WithdrawLocation(LocationId Location) : Body
             .Field(1, "location", x => x.Location, LocationId.Codec);
 }
 
-/// <summary>Says whether an EVSE is offered, and until when that holds.</summary>
-/// <param name="Evse">An EVSE of the sender.</param>
-/// <param name="Availability">AVAILABLE is an offer that binds the owner.</param>
-/// <param name="ValidUntil">From then on the EVSE counts as not offered until said again.</param>
+/// <summary>Sets whether an EVSE is offered for reservations, and until when.</summary>
+/// <param name="Evse">One of the sender's EVSEs.</param>
+/// <param name="Availability">The availability. AVAILABLE is a binding offer by the CPO.</param>
+/// <param name="ValidUntil">The time at which the offer expires unless it is renewed.</param>
 public sealed record SetEvseAvailability(
     EvseId Evse, Availability Availability, Timestamp ValidUntil) : Body
 {

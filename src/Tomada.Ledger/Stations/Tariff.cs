@@ -17,10 +17,11 @@ public enum TariffDimension
     Flat = 3,
 }
 
-/// <summary>OCPI PriceComponent.</summary>
-/// <param name="Type">What is priced.</param>
-/// <param name="PriceMicros">Millionths of the currency per kWh, per hour or per session.</param>
-/// <param name="StepSize">Billing step in Wh or seconds; 1 or more.</param>
+/// <summary>An OCPI PriceComponent.</summary>
+/// <param name="Type">The dimension that is priced.</param>
+/// <param name="PriceMicros">The price per kWh, hour or session, in millionths of the
+/// currency.</param>
+/// <param name="StepSize">The billing step, in Wh or seconds.</param>
 public sealed record PriceComponent(TariffDimension Type, long PriceMicros, int StepSize)
 {
     public static Codec<PriceComponent> Codec { get; } = RecordCodec<PriceComponent>.Part()
@@ -29,7 +30,7 @@ public sealed record PriceComponent(TariffDimension Type, long PriceMicros, int 
         .Field(3, "stepSize", x => x.StepSize, Codecs.Int(1, 86_400));
 }
 
-/// <summary>OCPI TariffElement: components that apply together.</summary>
+/// <summary>An OCPI TariffElement: price components that apply together.</summary>
 public sealed record TariffElement(ImmutableArray<PriceComponent> Components)
 {
     public static Codec<TariffElement> Codec { get; } = RecordCodec<TariffElement>.Part()
@@ -41,7 +42,8 @@ public sealed record TariffElement(ImmutableArray<PriceComponent> Components)
 }
 
 /// <summary>
-/// OCPI Tariff. What a leg pins is the hash of this content, so a later change binds nobody.
+/// A simple OCPI Tariff, without restrictions or taxes. A leg pins the hash of this content, so
+/// later changes do not affect existing reservations.
 /// </summary>
 public sealed record Tariff(Currency Currency, ImmutableArray<TariffElement> Elements)
 {
@@ -59,8 +61,8 @@ public sealed record Tariff(Currency Currency, ImmutableArray<TariffElement> Ele
 }
 
 /// <summary>
-/// Takes a price list of the sender off the ledger, once none of its EVSEs has it. What was agreed
-/// on by it is priced by it all the same.
+/// Removes one of the sender's tariffs. None of its EVSEs may still use the tariff. Existing
+/// reservations that pinned it are still priced by it.
 /// </summary>
 public sealed record WithdrawTariff(TariffId Id) : Body
 {
@@ -68,7 +70,7 @@ public sealed record WithdrawTariff(TariffId Id) : Body
         RecordCodec<WithdrawTariff>.Versioned(1).Field(1, "id", x => x.Id, TariffId.Codec);
 }
 
-/// <summary>Publishes or changes a price list of the sender.</summary>
+/// <summary>Publishes or updates one of the sender's tariffs.</summary>
 public sealed record PutTariff(TariffId Id, Tariff Tariff) : Body
 {
     public static new Codec<PutTariff> Codec { get; } = RecordCodec<PutTariff>.Versioned(1)

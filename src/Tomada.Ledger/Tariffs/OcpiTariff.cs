@@ -33,11 +33,13 @@ public enum TaxIncluded
     NotApplicable = 3,
 }
 
-/// <summary>OCPI PriceComponent with its tax.</summary>
-/// <param name="Type">What is priced.</param>
-/// <param name="PriceMicros">Millionths of the currency per kWh, per hour or once.</param>
-/// <param name="VatMicros">Millionths of the price: 10 % is 100,000; null: no tax known.</param>
-/// <param name="StepSize">Billing step in Wh or seconds; 1 or more.</param>
+/// <summary>An OCPI PriceComponent with its tax rate.</summary>
+/// <param name="Type">The dimension that is priced.</param>
+/// <param name="PriceMicros">The price per kWh, per hour or as a flat fee, in millionths of the
+/// currency.</param>
+/// <param name="VatMicros">The tax rate, in millionths of the price (10% is 100000). Absent if no
+/// rate is given.</param>
+/// <param name="StepSize">The billing step, in Wh or seconds.</param>
 public sealed record OcpiPrice(
     PriceDimension Type, long PriceMicros, int? VatMicros, int StepSize)
 {
@@ -48,9 +50,12 @@ public sealed record OcpiPrice(
         .Field(4, "stepSize", x => x.StepSize, Codecs.Int(1, 86_400));
 }
 
-/// <summary>OCPI TariffElement: components that apply together while restrictions hold.</summary>
-/// <param name="Components">1 to 4, each dimension once.</param>
-/// <param name="Restrictions">When they apply; null: always.</param>
+/// <summary>
+/// An OCPI TariffElement: price components that apply together while its restrictions are met.
+/// </summary>
+/// <param name="Components">One to four price components.</param>
+/// <param name="Restrictions">The conditions under which the components apply. If absent, they
+/// always apply.</param>
 public sealed record OcpiElement(
     ImmutableArray<OcpiPrice> Components, PriceRestrictions? Restrictions = null)
 {
@@ -69,9 +74,10 @@ public sealed record OcpiElement(
             : throw new FormatException("A type is there twice.");
 }
 
-/// <summary>OCPI Price as a limit of a whole session.</summary>
-/// <param name="BeforeTaxesMicros">Millionths of the currency.</param>
-/// <param name="AfterTaxesMicros">The same; null: taxes keep their share of the limit.</param>
+/// <summary>An OCPI Price that is the minimum or maximum for a whole session.</summary>
+/// <param name="BeforeTaxesMicros">The limit before taxes, in millionths of the currency.</param>
+/// <param name="AfterTaxesMicros">The limit including taxes, in millionths of the currency. If
+/// absent, taxes are scaled in proportion to the limited price.</param>
 public sealed record PriceLimit(long BeforeTaxesMicros, long? AfterTaxesMicros)
 {
     public static Codec<PriceLimit> Codec { get; } = RecordCodec<PriceLimit>.Part()
@@ -82,18 +88,17 @@ public sealed record PriceLimit(long BeforeTaxesMicros, long? AfterTaxesMicros)
 }
 
 /// <summary>
-/// The second version of <see cref="Tariff"/>: an OCPI tariff in full. A leg pins its hash in the
-/// same way.
+/// A complete OCPI Tariff, with restrictions, price limits and taxes. A leg pins its hash, as it
+/// does for a simple <see cref="Tariff"/>.
 /// </summary>
 /// <param name="Currency">The currency of all prices.</param>
-/// <param name="TaxIncluded">Whether prices hold their taxes.</param>
-/// <param name="Elements">Of those that apply the first with a dimension prices it.</param>
-/// <param name="MinPrice">A session costs at least this.</param>
-/// <param name="MaxPrice">A session costs at most this.</param>
-/// <param name="TimeZones">
-/// The version of the IANA time zones that local times are read by, as 2026a. It is part of what a
-/// leg pins: a later version changes no price that was agreed on.
-/// </param>
+/// <param name="TaxIncluded">Whether the prices include taxes.</param>
+/// <param name="Elements">The tariff elements. Each dimension is priced by the first element that
+/// applies and has a price for it.</param>
+/// <param name="MinPrice">The minimum price of a session.</param>
+/// <param name="MaxPrice">The maximum price of a session.</param>
+/// <param name="TimeZones">The version of the IANA time zone database for local times, such as
+/// 2026a. A leg pins it with the tariff, so a later version cannot change an agreed price.</param>
 public sealed record OcpiTariff(
     Currency Currency,
     TaxIncluded TaxIncluded,
@@ -133,9 +138,9 @@ public sealed record OcpiTariff(
 }
 
 /// <summary>
-/// Publishes or changes a price list of the sender, by its id as <see cref="PutTariff"/> does.
-/// Refused where the tariff names other time zones than the network's, or a current: the stations'
-/// readings state none.
+/// Publishes or updates one of the sender's tariffs, with the same ids as <see cref="PutTariff"/>.
+/// It is rejected if its time zone database version differs from the network's. It is also rejected
+/// if it restricts by current, which meter readings do not include.
 /// </summary>
 public sealed record PutOcpiTariff(TariffId Id, OcpiTariff Tariff) : Body
 {

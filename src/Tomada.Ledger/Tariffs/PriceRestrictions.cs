@@ -27,22 +27,26 @@ public enum Weekday
 }
 
 /// <summary>
-/// OCPI TariffRestrictions: all that are given must hold. Times and dates are the location's own.
+/// OCPI TariffRestrictions. All given restrictions must be met. Times and dates are local to the
+/// location.
 /// </summary>
-/// <param name="StartTime">From this time of day on.</param>
-/// <param name="EndTime">Before this time of day; not after StartTime: of the next day.</param>
-/// <param name="StartDate">From this day on.</param>
-/// <param name="EndDate">Before this day.</param>
-/// <param name="MinWh">From so much energy of the session on, in Wh.</param>
-/// <param name="MaxWh">Before so much energy of the session, in Wh.</param>
-/// <param name="MinCurrentMa">While so much current flows or more, in mA.</param>
-/// <param name="MaxCurrentMa">While less current flows, in mA.</param>
-/// <param name="MinPowerW">While so much power flows or more, in W.</param>
-/// <param name="MaxPowerW">While less power flows, in W.</param>
-/// <param name="MinDurationS">From so many seconds of the session on.</param>
-/// <param name="MaxDurationS">Before so many seconds of the session.</param>
-/// <param name="Days">On these days; none given: on all.</param>
-/// <param name="Reservation">Whether a reservation is priced, not charging.</param>
+/// <param name="StartTime">The start time of day, inclusive.</param>
+/// <param name="EndTime">The end time of day, exclusive. If it is not after the start time, it
+/// refers to the next day.</param>
+/// <param name="StartDate">The start date, inclusive.</param>
+/// <param name="EndDate">The end date, exclusive.</param>
+/// <param name="MinWh">The minimum energy delivered so far, in Wh, inclusive.</param>
+/// <param name="MaxWh">The maximum energy delivered so far, in Wh, exclusive.</param>
+/// <param name="MinCurrentMa">The minimum current, in mA, inclusive.</param>
+/// <param name="MaxCurrentMa">The maximum current, in mA, exclusive.</param>
+/// <param name="MinPowerW">The minimum power, in W, inclusive.</param>
+/// <param name="MaxPowerW">The maximum power, in W, exclusive.</param>
+/// <param name="MinDurationS">The minimum duration so far, in seconds, inclusive.</param>
+/// <param name="MaxDurationS">The maximum duration so far, in seconds, exclusive.</param>
+/// <param name="Days">The weekdays on which the element applies. If empty, it applies on all
+/// days.</param>
+/// <param name="Reservation">If present, the element prices a reservation instead of
+/// charging.</param>
 public sealed record PriceRestrictions(
     TimeOnly? StartTime = null,
     TimeOnly? EndTime = null,

@@ -34,15 +34,18 @@ public sealed record PricedSession(
     ImmutableArray<ChargingPeriod> Periods, bool ReservationExpired, string TimeZone);
 
 /// <summary>One priced line of a session.</summary>
-/// <param name="Type">What is priced.</param>
-/// <param name="Reservation">Set when it prices a reservation.</param>
-/// <param name="Element">The tariff's element, from 1.</param>
-/// <param name="From">When it first applied.</param>
-/// <param name="Volume">Measured: Wh, ms, or 1.</param>
-/// <param name="Billed">Billed: Wh, ms, or 1; more than measured by the step.</param>
-/// <param name="PriceMicros">Unit price.</param>
-/// <param name="VatMicros">Tax in millionths of the price; null: none known.</param>
-/// <param name="CostMicros">Its cost as priced, to the nearest millionth, for readers.</param>
+/// <param name="Type">The dimension that is priced.</param>
+/// <param name="Reservation">Present if the line prices a reservation.</param>
+/// <param name="Element">The number of the tariff element, starting at 1.</param>
+/// <param name="From">The time at which the price first applied.</param>
+/// <param name="Volume">The measured quantity in Wh or ms, or 1 for a flat fee.</param>
+/// <param name="Billed">The billed quantity, in the same unit. The billing step can make it larger
+/// than the measured quantity.</param>
+/// <param name="PriceMicros">The unit price, in millionths of the currency.</param>
+/// <param name="VatMicros">The tax rate, in millionths of the price. Absent if no rate is
+/// given.</param>
+/// <param name="CostMicros">The cost at the unit price, rounded to millionths of the currency. It
+/// is for display only.</param>
 public sealed record PriceLine(
     PriceDimension Type,
     ReservationKind? Reservation,

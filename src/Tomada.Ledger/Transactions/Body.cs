@@ -3,7 +3,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// The content of a transaction. Numbers are never reused; later kinds are added.
+/// The content of a transaction. Later releases can add kinds. The numbers of the kinds are never
+/// reused.
 /// </summary>
 public abstract record Body
 {

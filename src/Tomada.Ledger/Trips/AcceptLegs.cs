@@ -5,10 +5,11 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// An owner accepts many held legs, each as <see cref="AnswerLeg"/> would: a busy owner's answers
-/// would else be most of the log. Each effect of it names one trip, the one of its leg.
+/// A CPO accepts several held legs at once, each as with <see cref="AnswerLeg"/>. This keeps a busy
+/// CPO's responses from filling the log. Each effect refers to the trip of one leg.
 /// </summary>
-/// <param name="Legs">The sender's, each once; none of a trip that replaces another.</param>
+/// <param name="Legs">Legs at the sender's EVSEs, without duplicates. None may belong to a trip
+/// that replaces another.</param>
 public sealed record AcceptLegs(ImmutableArray<LegId> Legs) : Body
 {
     public static new Codec<AcceptLegs> Codec { get; } = RecordCodec<AcceptLegs>.Versioned(1)
@@ -28,8 +29,8 @@ public sealed record AcceptLegs(ImmutableArray<LegId> Legs) : Body
 }
 
 /// <summary>
-/// A leg of <see cref="AcceptLegs"/> waited for no answer any more: it had one, its trip had ended,
-/// or its deadline had passed. The others do not suffer for it.
+/// A leg in <see cref="AcceptLegs"/> was skipped because it already had a response, its trip had
+/// ended, or its deadline had passed. The other legs are not affected.
 /// </summary>
 public sealed record LegPassedOver(LegId Leg) : Effect
 {

@@ -26,11 +26,13 @@ public enum BreakReason
     NotUsed = 5,
 }
 
-/// <summary>What a station signs when it cannot keep a leg.</summary>
+/// <summary>
+/// A report that a leg cannot be honored, which the charging station signs if it can.
+/// </summary>
 /// <param name="Leg">A confirmed leg whose session has not started.</param>
-/// <param name="Evse">The leg's EVSE, whose station key signs.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="At">When it was said, on the ledger clock; not before the trip was
+/// <param name="Evse">The leg's EVSE, whose station key signs this record.</param>
+/// <param name="Reason">The reason for the failure.</param>
+/// <param name="At">The time of the report, on the ledger clock. It must not be before the trip was
 /// proposed.</param>
 public sealed record LegBreak(LegId Leg, EvseId Evse, BreakReason Reason, Timestamp At)
 {
@@ -46,12 +48,13 @@ public sealed record LegBreak(LegId Leg, EvseId Evse, BreakReason Reason, Timest
 }
 
 /// <summary>
-/// The owner breaks a confirmed leg before its session: the leg ends, the trip's other legs stand,
-/// and the owner owes the home company the rules' penalty.
+/// The CPO ends a confirmed leg before its session starts. The trip's other legs remain valid, and
+/// the CPO owes the eMSP the penalty that the network rules set. With the reason NOT_USED, the CPO
+/// instead frees the EVSE after a no-show and owes no penalty.
 /// </summary>
-/// <param name="Break">What is said.</param>
-/// <param name="StationSignature">Of the station, where it can still sign; absent when it cannot.
-/// It changes nothing of what is owed: it shows who said it.</param>
+/// <param name="Break">The report of the failure.</param>
+/// <param name="StationSignature">The charging station's signature, or absent if it cannot sign. It
+/// shows where the report came from and does not affect the penalty.</param>
 public sealed record BreakLeg(LegBreak Break, byte[]? StationSignature) : Body
 {
     public static new Codec<BreakLeg> Codec { get; } = RecordCodec<BreakLeg>.Versioned(1)
@@ -72,26 +75,28 @@ public enum PenaltyState
 }
 
 /// <summary>
-/// A leg that was not kept, and what is owed for that: by its owner, who broke it, or by its home
-/// when nobody came.
+/// A leg that was not honored or not used, and the resulting charge. The CPO owes a penalty if it
+/// failed to honor the leg. The eMSP owes a no-show fee if the driver did not arrive.
 /// </summary>
-/// <param name="Leg">The leg; it is broken once.</param>
-/// <param name="Owner">Whose EVSE it is.</param>
-/// <param name="Home">Whose trip it is.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="IsSigned">Whether the station's signature stands in the log.</param>
-/// <param name="At">Block time.</param>
-/// <param name="Permille">Of the rules at that time; 0 when they name no penalty.</param>
-/// <param name="Penalty">Of the owner: so much of the leg's price, rounded half-even to minor
-/// units. Of the home: what the price list asks for a reservation that expires. Zero when a company
-/// breaks a leg of its own trip.</param>
-/// <param name="SettledIn">The period that netted it; absent when it has not been netted, or when
-/// nothing is owed.</param>
-/// <param name="TimeZone">The site's, where the price list asked for the penalty.</param>
-/// <param name="State">Absent where it is owed, was settled, or nothing is owed.</param>
-/// <param name="StoodAt">When a dispute about it had come to nothing.</param>
+/// <param name="Leg">The leg. Each leg has at most one such record.</param>
+/// <param name="Owner">The CPO.</param>
+/// <param name="Home">The eMSP.</param>
+/// <param name="Reason">The reason why the leg ended.</param>
+/// <param name="IsSigned">Whether the log contains the charging station's signature.</param>
+/// <param name="At">The block time at which the leg ended.</param>
+/// <param name="Permille">The penalty rate of the network rules at that time, in thousandths. 0 if
+/// no penalty applies.</param>
+/// <param name="Penalty">The amount owed. A CPO owes the penalty rate times the leg's price,
+/// rounded half to even to minor units. An eMSP owes the tariff's price for an expired reservation.
+/// Zero if the CPO and the eMSP are the same company.</param>
+/// <param name="SettledIn">The period that netted the charge. Absent if it has not been netted, or
+/// if nothing is owed.</param>
+/// <param name="TimeZone">The location's time zone. Present if the tariff determined the
+/// amount.</param>
+/// <param name="State">Present only if the charge is disputed or was credited.</param>
+/// <param name="StoodAt">The block time at which a dispute ended without a credit.</param>
 /// <param name="IsPricedByOcpi">True for a no-show fee that was priced as OCPI specifies. Absent
-/// for a fee of edition 2 and for a penalty of the CPO.</param>
+/// for a fee from edition 2 and for a CPO's penalty.</param>
 public sealed record BrokenLeg(
     LegId Leg,
     CompanyId Owner,

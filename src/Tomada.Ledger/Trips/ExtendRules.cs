@@ -4,13 +4,13 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// The driver wants more of a stop that is his: time, energy, or both. Nothing is given up for it,
-/// and what is refused leaves the leg as it was.
+/// The eMSP adds time, energy or both to a leg. A rejected extension leaves the leg unchanged.
 /// </summary>
-/// <param name="Leg">A leg of the sender's trip that is confirmed or charging.</param>
-/// <param name="Until">Its new end, on the grid; no earlier than before.</param>
-/// <param name="EnergyWh">Its whole energy; no less than before.</param>
-/// <param name="PriceCap">What the whole session may cost; no less than before.</param>
+/// <param name="Leg">A confirmed or charging leg of one of the sender's trips.</param>
+/// <param name="Until">The new end of the window, on a multiple of gridMs. It must not be earlier
+/// than the current end.</param>
+/// <param name="EnergyWh">The new total energy, in Wh. It must not decrease.</param>
+/// <param name="PriceCap">The new price cap for the whole leg. It must not decrease.</param>
 public sealed record ExtendLeg(LegId Leg, Timestamp Until, long EnergyWh, Money PriceCap) : Body
 {
     public static new Codec<ExtendLeg> Codec { get; } = RecordCodec<ExtendLeg>.Versioned(1)

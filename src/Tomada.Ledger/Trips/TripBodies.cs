@@ -25,17 +25,17 @@ public enum RefusalReason
     StationRefused = 5,
 }
 
-/// <summary>One charging stop that is asked for.</summary>
-/// <param name="Evse">Where.</param>
-/// <param name="Window">When; on the grid of the rules.</param>
-/// <param name="EnergyWh">How much, in Wh; 1 to 1,000,000.</param>
-/// <param name="Tariff">Hash of the tariff that will price it.</param>
-/// <param name="PriceCap">What the session may cost at the most; it binds the owner, and is
-/// held.</param>
-/// <param name="SecretHash">SHA-256 of the secret that the car gives to the station at the
-/// plug.</param>
-/// <param name="Connector">Number of the plug, where plugs of the EVSE have prices of their own;
-/// absent: the EVSE's price.</param>
+/// <summary>A request for one charging stop.</summary>
+/// <param name="Evse">The EVSE to reserve.</param>
+/// <param name="Window">The reservation window. It starts and ends on multiples of gridMs.</param>
+/// <param name="EnergyWh">The requested energy, in Wh.</param>
+/// <param name="Tariff">The hash of the tariff that the leg pins.</param>
+/// <param name="PriceCap">The most that the CPO can charge for the window. It counts against the
+/// eMSP's credit limit.</param>
+/// <param name="SecretHash">The SHA-256 hash of the secret that the car presents to the charging
+/// station.</param>
+/// <param name="Connector">The connector number, for an EVSE whose connectors have their own
+/// tariffs. If absent, the EVSE's tariff applies.</param>
 public sealed record LegRequest(
     EvseId Evse,
     TimeWindow Window,
@@ -59,19 +59,20 @@ public sealed record LegRequest(
     public static Digest HashSecret(byte[] secret) => Digest.Tagged("tomada/v1/secret", secret);
 }
 
-/// <summary>Asks for every leg of a trip at once; the sender is the home company.</summary>
-/// <param name="Driver">A pseudonym for one trip, which only the home company can connect with a
+/// <summary>The eMSP requests all legs of a trip at once.</summary>
+/// <param name="Driver">The driver's pseudonym for this trip. Only the eMSP can link it to a
 /// car.</param>
-/// <param name="Priority">Order within the block.</param>
-/// <param name="DecideWithinMs">Time for the owners to answer after inclusion; 1 s to the rules'
-/// maximum.</param>
-/// <param name="Legs">1 to 16, in driving order; windows ascend.</param>
-/// <param name="Replaces">A trip of the sender that is confirmed, or has a broken leg. Its legs
-/// stand until this trip is confirmed, and are taken back in that block as by a cancel.</param>
-/// <param name="Wait">Puts the trip on the waiting list where its time is taken; absent: it is
-/// refused.</param>
-/// <param name="ReplacedLeg">The number of the one leg whose place the trip takes; absent: that of
-/// the whole trip.</param>
+/// <param name="Priority">The priority, which orders the trips within a block.</param>
+/// <param name="DecideWithinMs">The time that the CPOs have to respond, counted from the block that
+/// includes the trip. It is limited by decisionMaxMs.</param>
+/// <param name="Legs">The legs in driving order, with ascending windows.</param>
+/// <param name="Replaces">The sender's trip to replace, which must be confirmed or have a broken
+/// leg. Its legs remain valid until the new trip is confirmed, and are canceled in that
+/// block.</param>
+/// <param name="Wait">Puts the trip on the waiting list if a window is taken. If absent, such a
+/// trip is rejected.</param>
+/// <param name="ReplacedLeg">The number of the leg to replace. If absent, the whole trip is
+/// replaced.</param>
 public sealed record ProposeTrip(
     Digest Driver,
     PriorityClass Priority,
@@ -92,11 +93,12 @@ public sealed record ProposeTrip(
 }
 
 /// <summary>
-/// The home company takes back a trip, or one leg of it, before the car's time has come. Nobody
-/// owes anything.
+/// The eMSP cancels a trip or one of its legs. Canceling before the lead time is free. A later
+/// cancellation can incur a no-show fee.
 /// </summary>
-/// <param name="Trip">A trip of the sender that has not ended.</param>
-/// <param name="Leg">The number of one confirmed leg; absent: everything that still can be.</param>
+/// <param name="Trip">One of the sender's trips that has not ended.</param>
+/// <param name="Leg">The number of a confirmed leg. If absent, all legs that can still be canceled
+/// are canceled.</param>
 public sealed record CancelTrip(TripId Trip, int? Leg = null) : Body
 {
     public static new Codec<CancelTrip> Codec { get; } = RecordCodec<CancelTrip>.Versioned(1)
@@ -104,9 +106,9 @@ public sealed record CancelTrip(TripId Trip, int? Leg = null) : Body
         .OptionalValue(2, "leg", x => x.Leg, Codecs.Int(1, LegId.NumberMax));
 }
 
-/// <summary>The owner's answer for one held leg.</summary>
-/// <param name="Leg">A held leg whose EVSE is the sender's.</param>
-/// <param name="Refused">Why not; absent when the owner accepts.</param>
+/// <summary>The CPO accepts or rejects one held leg.</summary>
+/// <param name="Leg">A held leg at one of the sender's EVSEs.</param>
+/// <param name="Refused">The reason for the rejection. Absent if the CPO accepts.</param>
 public sealed record AnswerLeg(LegId Leg, RefusalReason? Refused) : Body
 {
     public static new Codec<AnswerLeg> Codec { get; } = RecordCodec<AnswerLeg>.Versioned(1)

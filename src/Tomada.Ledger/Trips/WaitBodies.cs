@@ -4,11 +4,11 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>How long a trip may wait, and what else would do.</summary>
-/// <param name="Until">From this block time on it is expired; sooner when the time of every choice
-/// has come.</param>
-/// <param name="Others">Other choices, the better ones first: another station, an hour later. Each
-/// has as many legs as the trip.</param>
+/// <summary>The time limit and the alternatives for a trip on the waiting list.</summary>
+/// <param name="Until">The block time at which the trip expires. It expires earlier if it is too
+/// late for every choice.</param>
+/// <param name="Others">The alternatives in order of preference, such as another EVSE or a later
+/// hour. Each has as many legs as the trip.</param>
 public sealed record WaitRequest(
     Timestamp Until, ImmutableArray<ImmutableArray<LegRequest>> Others)
 {
@@ -74,11 +74,12 @@ public readonly record struct WaitPlace(
 }
 
 /// <summary>
-/// A driver on the waiting list is busy for a while: his trip takes no offer until then, and keeps
-/// its place. <see cref="CancelTrip"/> leaves the list.
+/// Pauses a trip on the waiting list. It skips offers until the given time, but keeps its place. To
+/// leave the list, use <see cref="CancelTrip"/>.
 /// </summary>
-/// <param name="Trip">A trip of the sender that waits.</param>
-/// <param name="Until">Before its wait ends; a time that has passed ends the snooze.</param>
+/// <param name="Trip">One of the sender's waiting trips.</param>
+/// <param name="Until">The end of the snooze, which must be before the wait expires. A time in the
+/// past ends the snooze.</param>
 public sealed record SnoozeTrip(TripId Trip, Timestamp Until) : Body
 {
     public static new Codec<SnoozeTrip> Codec { get; } = RecordCodec<SnoozeTrip>.Versioned(1)

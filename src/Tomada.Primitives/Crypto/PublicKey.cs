@@ -2,9 +2,7 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Primitives;
 
-/// <summary>
-/// A public key of 32 bytes: Ed25519 (RFC 8032) wherever this project signs. 64 hexadecimal digits.
-/// </summary>
+/// <summary>A 32-byte Ed25519 public key (RFC 8032), written as 64 hexadecimal digits.</summary>
 public readonly record struct PublicKey(Digest Bytes) : IComparable<PublicKey>
 {
     /// <summary>Length in bytes.</summary>

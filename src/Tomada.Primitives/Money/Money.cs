@@ -4,9 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Primitives;
 
 /// <summary>
-/// An amount in minor units (centavos, cents) of one currency. Sums are checked: an overflow or two
-/// different currencies is a defect, never a wrong number. In JSON {"amount": 1234, "currency":
-/// "BRL"}.
+/// An amount in the minor units (centavos, cents) of one currency. Arithmetic fails on an overflow
+/// or on mixed currencies. In JSON: {"amount": 1234, "currency": "BRL"}.
 /// </summary>
 public readonly record struct Money(long Amount, Currency Currency)
 {

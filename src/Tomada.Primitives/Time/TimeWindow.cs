@@ -2,7 +2,7 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Primitives;
 
-/// <summary>A stretch of time: from its start, up to but not including its end.</summary>
+/// <summary>A time range that includes its start and excludes its end.</summary>
 public readonly record struct TimeWindow(Timestamp From, Timestamp Until)
 {
     public static Codec<TimeWindow> Codec { get; } = RecordCodec<TimeWindow>.Part()

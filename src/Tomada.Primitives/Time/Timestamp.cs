@@ -4,8 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Primitives;
 
 /// <summary>
-/// An instant: milliseconds since 1970-01-01T00:00:00Z, leap seconds ignored. 0 to the end of the
-/// year 9999. In JSON, RFC 3339 in UTC with milliseconds.
+/// A point in time between 1970 and the end of the year 9999, stored as Unix time in milliseconds.
+/// JSON uses RFC 3339 in UTC with milliseconds.
 /// </summary>
 public readonly record struct Timestamp(long UnixMs) : IComparable<Timestamp>
 {

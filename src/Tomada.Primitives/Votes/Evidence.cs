@@ -24,15 +24,13 @@ public enum EvidenceKind
 }
 
 /// <summary>
-/// Two signed votes that no honest member ever makes. Together with the signer's voting key it is a
-/// proof that needs no node, no ledger and no trust.
+/// Two signed votes that no honest member would both sign. Anyone can verify them offline with the
+/// signer's voting key.
 /// </summary>
 /// <param name="Network">The network id, which both votes sign.</param>
 /// <param name="Members">The governance root, which both votes sign.</param>
-/// <param name="First">
-/// The vote with the lower digest; of <see cref="EvidenceKind.HiddenLock"/> the Accept.
-/// </param>
-/// <param name="Second">The other one.</param>
+/// <param name="First">The vote with the lower digest. For a hidden lock, the Accept vote.</param>
+/// <param name="Second">The other vote.</param>
 public sealed record Evidence(Digest Network, Digest Members, SignedVote First, SignedVote Second)
 {
     public static Codec<Evidence> Codec { get; } = RecordCodec<Evidence>.Versioned(1)

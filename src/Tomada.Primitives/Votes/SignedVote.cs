@@ -3,15 +3,17 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Primitives;
 
 /// <summary>
-/// A vote without the message it came in: what was signed, by whom, and the signature.
+/// A consensus vote with its signer and signature, without the message that carried it.
 /// </summary>
-/// <param name="Type">The phase.</param>
-/// <param name="Height">Height it votes at.</param>
-/// <param name="Ballot">Ballot of that height.</param>
-/// <param name="Digest">As in <see cref="VoteContent"/>.</param>
-/// <param name="LockedBallot">As in <see cref="VoteContent"/>.</param>
-/// <param name="Signer">The member whose voting key signed.</param>
-/// <param name="Signature">64 bytes.</param>
+/// <param name="Type">The type of the vote.</param>
+/// <param name="Height">The height that the vote is for.</param>
+/// <param name="Ballot">The ballot at that height.</param>
+/// <param name="Digest">The digest of the value. In a Promise, the digest of the locked value, or
+/// zeros if there is no lock.</param>
+/// <param name="LockedBallot">In a Promise, the ballot of the lock. -1 if there is no lock, and in
+/// all other votes.</param>
+/// <param name="Signer">The member whose voting key signed the vote.</param>
+/// <param name="Signature">The Ed25519 signature.</param>
 public sealed record SignedVote(
     VoteType Type, long Height, int Ballot, Digest Digest, int LockedBallot, CompanyId Signer,
     byte[] Signature)

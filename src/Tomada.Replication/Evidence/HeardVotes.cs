@@ -5,10 +5,10 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Replication;
 
-/// <summary>The votes that were heard at one height, unchecked.</summary>
-/// <param name="Height">Decided when they were written down.</param>
-/// <param name="Members">The governance root that they sign.</param>
-/// <param name="Votes">As they came.</param>
+/// <summary>The unverified votes that a node received for one height.</summary>
+/// <param name="Height">The height, which was already decided when the votes were stored.</param>
+/// <param name="Members">The governance root that the votes sign.</param>
+/// <param name="Votes">The votes, as they were received.</param>
 public sealed record HeardHeight(long Height, Digest Members, ImmutableArray<SignedVote> Votes)
 {
     public static Codec<HeardHeight> Codec { get; } = RecordCodec<HeardHeight>.Part()
@@ -18,8 +18,10 @@ public sealed record HeardHeight(long Height, Digest Members, ImmutableArray<Sig
             SignedVote.Codec, 0, Limits.WatchedPerPeerMax));
 }
 
-/// <summary>The votes of a stretch of heights, as a node keeps them for a day.</summary>
-/// <param name="Heights">Ascending; those of which nothing was heard are left out.</param>
+/// <summary>
+/// The votes that a node received for a range of heights. It keeps them for a day.
+/// </summary>
+/// <param name="Heights">The heights in ascending order. Heights without votes are omitted.</param>
 public sealed record HeardVotes(ImmutableArray<HeardHeight> Heights)
 {
     public static Codec<HeardVotes> Codec { get; } = RecordCodec<HeardVotes>.Versioned(1)

@@ -7,14 +7,14 @@ using Encoding = System.Text.Encoding;
 namespace Tomada.Transparency;
 
 /// <summary>
-/// A head of the log with a company's dated signature over it (C2SP tlog-cosignature, type 04), as
-/// records carry it: without the names that the reader knows.
+/// A checkpoint of the log with a company's timestamped signature (C2SP tlog-cosignature, type 04).
+/// It omits the names of the log and the signer, which follow from the context.
 /// </summary>
-/// <param name="Size">Entries of the log; 1 or more.</param>
-/// <param name="Root">Root over them (RFC 9162 section 2.1.1).</param>
-/// <param name="UnixSeconds">When it was signed, on the signer's wall clock; to the year
+/// <param name="Size">The number of log entries.</param>
+/// <param name="Root">The Merkle root of those entries (RFC 9162 section 2.1.1).</param>
+/// <param name="UnixSeconds">The time of signing, by the signer's wall clock, up to the year
 /// 9999.</param>
-/// <param name="Signature">Ed25519 over the cosignature's message.</param>
+/// <param name="Signature">The Ed25519 signature of the cosignature message.</param>
 public sealed record SignedHead(long Size, Digest Root, long UnixSeconds, byte[] Signature)
 {
     private const int TimeSize = 8;

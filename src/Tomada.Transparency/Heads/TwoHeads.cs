@@ -5,21 +5,18 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Transparency;
 
 /// <summary>
-/// E5: two cosignatures of one company over heads that cannot be of one log. With the signer's
-/// identity key it is a proof that needs no node, no ledger and no trust.
+/// Evidence of kind E5: two checkpoints that one company cosigned and that cannot belong to the
+/// same log. Anyone can verify it offline with the signer's identity key.
 /// </summary>
-/// <param name="Network">The network id, which both heads name.</param>
-/// <param name="Guilty">Who signed both.</param>
-/// <param name="First">The smaller head; of two as large, the one with the lower root.</param>
-/// <param name="Second">The other one.</param>
-/// <param name="Meant">
-/// The root that <paramref name="Second"/> has over the entries of <paramref name="First"/>;
-/// absent when both are as large.
-/// </param>
-/// <param name="Proof">
-/// That <paramref name="Meant"/> is that root (RFC 9162 section 2.1.4); empty when both are as
-/// large.
-/// </param>
+/// <param name="Network">The network id, which both checkpoints name.</param>
+/// <param name="Guilty">The company that signed both checkpoints.</param>
+/// <param name="First">The checkpoint of the smaller log. If the sizes are equal, the one with the
+/// lower root.</param>
+/// <param name="Second">The other checkpoint.</param>
+/// <param name="Meant">The root of the second checkpoint's log at the size of the first. Absent if
+/// the sizes are equal.</param>
+/// <param name="Proof">The consistency proof from that root to the second checkpoint (RFC 9162
+/// section 2.1.4). Empty if the sizes are equal.</param>
 public sealed record TwoHeads(
     Digest Network,
     CompanyId Guilty,

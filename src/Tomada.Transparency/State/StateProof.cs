@@ -5,8 +5,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Transparency;
 
 /// <summary>A leaf of the state tree (spec/encoding.md, State tree).</summary>
-/// <param name="Path">From <see cref="StateTree.Path"/>.</param>
-/// <param name="ValueHash">SHA-256 of the value's canonical bytes.</param>
+/// <param name="Path">The record's path in the state tree.</param>
+/// <param name="ValueHash">The SHA-256 hash of the value's canonical bytes.</param>
 public sealed record StateEntry(Digest Path, Digest ValueHash)
 {
     public static Codec<StateEntry> Codec { get; } = RecordCodec<StateEntry>.Part()

@@ -961,7 +961,7 @@ export interface components {
             /** @description 1 to 40 characters of a-z, 0-9 and `-`. */
             id: string;
         };
-        /** @description A public key of 32 bytes: Ed25519 (RFC 8032) wherever this project signs. 64 hexadecimal digits. */
+        /** @description A 32-byte Ed25519 public key (RFC 8032), written as 64 hexadecimal digits. */
         Digest: string;
         /** @description An empty object. */
         EmptyRequest: Record<string, unknown>;
@@ -1003,34 +1003,34 @@ export interface components {
             /** @description The invitation from a member. */
             invitation: string;
         };
-        /** @description The home company accepts the CDR; its amount can be netted. */
+        /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
             /** @description Trip/number/attempt. */
             session: string;
         };
-        /** @description An owner accepts many held legs, each as AnswerLeg would: a busy owner's answers would else be most of the log. Each effect of it names one trip, the one of its leg. */
+        /** @description A CPO accepts several held legs at once, each as with AnswerLeg. This keeps a busy CPO's responses from filling the log. Each effect refers to the trip of one leg. */
         LedgerAcceptLegs: {
-            /** @description The sender's, each once; none of a trip that replaces another. A list of 1 to 64 items. */
+            /** @description Legs at the sender's EVSEs, without duplicates. None may belong to a trip that replaces another. A list of 1 to 64 items. */
             legs: string[];
         };
-        /** @description The eMSP has seen the CDR. Before edition 3, this starts its deadline. */
+        /** @description The eMSP confirms that it has received a CDR. Before edition 3, this starts the acceptance deadline. */
         LedgerAcknowledgeCdr: {
             /** @description Trip/number/attempt. */
             session: string;
         };
-        /** @description A company joins. */
+        /** @description A company joins the network. */
         LedgerAdmit: {
-            /** @description Its keys, bound together by its identity. */
+            /** @description The company's member record, signed with its identity key. */
             member: components["schemas"]["LedgerSignedMember"];
         };
-        /** @description The owner's answer for one held leg. */
+        /** @description The CPO accepts or rejects one held leg. */
         LedgerAnswerLeg: {
-            /** @description A held leg whose EVSE is the sender's. Trip/number, with a number from 1 to 16. */
+            /** @description A held leg at one of the sender's EVSEs. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description Why not; absent when the owner accepts. One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
+            /** @description The reason for the rejection. Absent if the CPO accepts. One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
             refused?: string;
         };
-        /** @description The content of a transaction. Numbers are never reused; later kinds are added. */
+        /** @description The content of a transaction. Later releases can add kinds. The numbers of the kinds are never reused. */
         LedgerBody: {
             /** @enum {string} */
             kind: "ProposeMember";
@@ -1196,112 +1196,112 @@ export interface components {
             kind: "VoteWriteOff";
             body: components["schemas"]["LedgerVoteWriteOff"];
         };
-        /** @description The owner breaks a confirmed leg before its session: the leg ends, the trip's other legs stand, and the owner owes the home company the rules' penalty. */
+        /** @description The CPO ends a confirmed leg before its session starts. The trip's other legs remain valid, and the CPO owes the eMSP the penalty that the network rules set. With the reason NOT_USED, the CPO instead frees the EVSE after a no-show and owes no penalty. */
         LedgerBreakLeg: {
-            /** @description What is said. */
+            /** @description The report of the failure. */
             break: components["schemas"]["LedgerLegBreak"];
-            /** @description Of the station, where it can still sign; absent when it cannot. It changes nothing of what is owed: it shows who said it. 64 bytes. */
+            /** @description The charging station's signature, or absent if it cannot sign. It shows where the report came from and does not affect the penalty. 64 bytes. */
             stationSignature?: string;
         };
-        /** @description A leg that was not kept, and what is owed for that: by its owner, who broke it, or by its home when nobody came. */
+        /** @description A leg that was not honored or not used, and the resulting charge. The CPO owes a penalty if it failed to honor the leg. The eMSP owes a no-show fee if the driver did not arrive. */
         LedgerBrokenLeg: {
-            /** @description The leg; it is broken once. Trip/number, with a number from 1 to 16. */
+            /** @description The leg. Each leg has at most one such record. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description Whose EVSE it is. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The CPO. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             owner: string;
-            /** @description Whose trip it is. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The eMSP. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             home: string;
-            /** @description Why. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
+            /** @description The reason why the leg ended. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
             reason: string;
-            /** @description Whether the station's signature stands in the log. True or false. */
+            /** @description Whether the log contains the charging station's signature. True or false. */
             isSigned: boolean;
-            /** @description Block time. */
+            /** @description The block time at which the leg ended. */
             at: components["schemas"]["Time"];
-            /** @description Of the rules at that time; 0 when they name no penalty. An integer from 0 to 1000. */
+            /** @description The penalty rate of the network rules at that time, in thousandths. 0 if no penalty applies. An integer from 0 to 1000. */
             permille: number;
-            /** @description Of the owner: so much of the leg's price, rounded half-even to minor units. Of the home: what the price list asks for a reservation that expires. Zero when a company breaks a leg of its own trip. */
+            /** @description The amount owed. A CPO owes the penalty rate times the leg's price, rounded half to even to minor units. An eMSP owes the tariff's price for an expired reservation. Zero if the CPO and the eMSP are the same company. */
             penalty: components["schemas"]["Money"];
-            /** @description The period that netted it; absent when it has not been netted, or when nothing is owed. An integer from 1 to 1000000. */
+            /** @description The period that netted the charge. Absent if it has not been netted, or if nothing is owed. An integer from 1 to 1000000. */
             settledIn?: number;
-            /** @description The site's, where the price list asked for the penalty. Text of 1 to 64 UTF-8 bytes without control characters. */
+            /** @description The location's time zone. Present if the tariff determined the amount. Text of 1 to 64 UTF-8 bytes without control characters. */
             timeZone?: string;
-            /** @description Absent where it is owed, was settled, or nothing is owed. One of DISPUTED, CREDITED. */
+            /** @description Present only if the charge is disputed or was credited. One of DISPUTED, CREDITED. */
             state?: string;
-            /** @description When a dispute about it had come to nothing. */
+            /** @description The block time at which a dispute ended without a credit. */
             stoodAt?: components["schemas"]["Time"];
-            /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee of edition 2 and for a penalty of the CPO. True or false. */
+            /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee from edition 2 and for a CPO's penalty. True or false. */
             isPricedByOcpi?: boolean;
         };
-        /** @description The home company takes back a trip, or one leg of it, before the car's time has come. Nobody owes anything. */
+        /** @description The eMSP cancels a trip or one of its legs. Canceling before the lead time is free. A later cancellation can incur a no-show fee. */
         LedgerCancelTrip: {
-            /** @description A trip of the sender that has not ended. */
+            /** @description One of the sender's trips that has not ended. */
             trip: components["schemas"]["Digest"];
-            /** @description The number of one confirmed leg; absent: everything that still can be. An integer from 1 to 16. */
+            /** @description The number of a confirmed leg. If absent, all legs that can still be canceled are canceled. An integer from 1 to 16. */
             leg?: number;
         };
-        /** @description What a session costs (OCPI CDR), computed by every replica; nobody sends an amount. */
+        /** @description An OCPI charge detail record (CDR), which prices a session. Every node computes it, and no company submits an amount. */
         LedgerCdr: {
-            /** @description The session; each has one CDR. Trip/number/attempt. */
+            /** @description The session id. Each session has one CDR. Trip/number/attempt. */
             session: string;
-            /** @description Who owes. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The eMSP, which pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             home: string;
-            /** @description Where; its company is owed. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE. Its company is the CPO, which is paid. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description Hash of the pinned tariff. */
+            /** @description The hash of the pinned tariff. */
             tariff: components["schemas"]["Digest"];
-            /** @description From start to end of the session. */
+            /** @description The time from the start to the end of the session. */
             period: components["schemas"]["Window"];
-            /** @description Energy delivered. An integer from 0 to 1000000. */
+            /** @description The delivered energy, in Wh. An integer from 0 to 1000000. */
             energyWh: number;
             /** @description The priced lines. A list of 0 to 32 items. */
             lines: components["schemas"]["LedgerCdrLine"][];
-            /** @description Sum of the lines, rounded once half-even. What the window cost is no more than the leg's price cap, and what the time after it cost no more than the rules' share. */
+            /** @description The price, rounded once, half to even. The cost of the reservation window is limited to the leg's price cap. The cost of the time after the window is limited to the share of that cap that the network rules set. */
             total: components["schemas"]["Money"];
-            /** @description Where it stands. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED. */
+            /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED. */
             state: string;
-            /** @description Block time. */
+            /** @description The block time at which the CDR was issued. */
             issuedAt: components["schemas"]["Time"];
             /** @description Block time at which the eMSP acknowledged or first disputed the CDR. Before edition 3, the time to dispute started with the acknowledgment. */
             acknowledgedAt?: components["schemas"]["Time"];
-            /** @description The period that netted it. An integer from 1 to 1000000. */
+            /** @description The settlement period that netted the CDR. An integer from 1 to 1000000. */
             settledIn?: number;
-            /** @description Of a car that stayed after its window: the share of the price cap that this time could cost, by the rules of that day. An integer from 1 to 10000. */
+            /** @description The most that the time after the window could cost, in thousandths of the price cap, under the rules at that time. Present only if the car stayed after its window. An integer from 1 to 10000. */
             idlePermille?: number;
-            /** @description Block time from which on it can be netted; absent before, and in edition 1. */
+            /** @description The block time at which the CDR was accepted for netting. Absent until then, and in edition 1. */
             acceptedAt?: components["schemas"]["Time"];
-            /** @description The period that was open when it was accepted, and nets it. Its row is not written again: it is settled once that period is no longer open, although it says accepted. Absent in edition 1, and when that period had no room. An integer from 1 to 1000000. */
+            /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, and if that period was full. An integer from 1 to 1000000. */
             dueIn?: number;
         };
         /** @description One priced line of a CDR. */
         LedgerCdrLine: {
-            /** @description Which component. One of ENERGY, TIME, FLAT. */
+            /** @description The dimension that is priced. One of ENERGY, TIME, FLAT. */
             type: string;
-            /** @description Billed Wh, seconds or sessions, after the step. An integer from 0 to 1125899906842624. */
+            /** @description The billed Wh, seconds or sessions, rounded up to the billing step. An integer from 0 to 1125899906842624. */
             volume: number;
-            /** @description Unit price. An integer from 0 to 1000000000000. */
+            /** @description The unit price, in millionths of the currency. An integer from 0 to 1000000000000. */
             priceMicros: number;
-            /** @description Its cost to the nearest millionth of the currency, half-even, for readers. A CDR's total is not a sum of these but of the exact products (Currency)). An integer from 0 to 9223372036854775807. */
+            /** @description The cost in millionths of the currency, rounded half to even. It is for display only: the CDR's total is computed from the exact costs. An integer from 0 to 9223372036854775807. */
             costMicros: number;
         };
-        /** @description How an OCPI tariff priced a session; beside its CDR, which holds what is owed: the sum after taxes, within the leg's bounds. */
+        /** @description The price breakdown of a session under an OCPI tariff. The CDR has the amount that is owed, which is the sum after taxes, limited by the leg's caps. */
         LedgerCdrPrice: {
-            /** @description The session. Trip/number/attempt. */
+            /** @description The session id. Trip/number/attempt. */
             session: string;
             /** @description The priced lines. A list of 0 to 128 items. */
             lines: components["schemas"]["LedgerPriceLine"][];
-            /** @description Their sum, rounded once. */
+            /** @description The sum before taxes, rounded once. */
             beforeTaxes: components["schemas"]["Money"];
-            /** @description The same with taxes. */
+            /** @description The sum including taxes, rounded once. */
             afterTaxes: components["schemas"]["Money"];
-            /** @description Which of the tariff's limits counted. One of NONE, MIN_PRICE, MAX_PRICE. */
+            /** @description The price limit of the tariff that was applied. One of NONE, MIN_PRICE, MAX_PRICE. */
             limit: string;
         };
-        /** @description Any member closes the open period: accepted CDRs are netted, the rest waits for the next. */
+        /** @description A member closes the open settlement period. Accepted CDRs are netted, and the others wait for a later period. */
         LedgerClosePeriod: {
-            /** @description The open period; they count from 1. An integer from 1 to 1000000. */
+            /** @description The number of the open period. An integer from 1 to 1000000. */
             period: number;
         };
-        /** @description The creditor says that the money has come, with the same reference. */
+        /** @description The creditor confirms that a payment has arrived. The reference must match the debtor's report. */
         LedgerConfirmPayment: {
             /** @description An integer from 1 to 1000000. */
             period: number;
@@ -1309,113 +1309,113 @@ export interface components {
             number: number;
             referenceHash: components["schemas"]["Digest"];
         };
-        /** @description OCPI Connector: one plug of an EVSE. */
+        /** @description An OCPI Connector: one socket or cable of an EVSE. */
         LedgerConnector: {
-            /** @description 1 to 8 within its EVSE. An integer from 1 to 8. */
+            /** @description The connector's number within its EVSE. An integer from 1 to 8. */
             number: number;
-            /** @description The plug. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO. */
+            /** @description The connector type. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO. */
             standard: string;
-            /** @description AC or DC. One of AC_1_PHASE, AC_3_PHASE, DC. */
+            /** @description The type of current. One of AC_1_PHASE, AC_3_PHASE, DC. */
             powerType: string;
-            /** @description OCPI max_electric_power, in W. An integer from 1 to 10000000. */
+            /** @description The maximum power (OCPI max_electric_power), in W. An integer from 1 to 10000000. */
             maxPowerW: number;
-            /** @description What it costs at this plug; absent: as at its EVSE. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The connector's own tariff. If absent, the EVSE's tariff applies. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff?: string;
         };
-        /** @description The creditor takes a disputed charge back whole, and is owed the admitted part instead. */
+        /** @description The creditor cancels a disputed charge. The admitted amount is owed instead. */
         LedgerCreditCdr: {
             /** @description Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
         };
-        /** @description The creditor says that a reported payment has not come: members that are no party decide. */
+        /** @description The creditor denies that a reported payment has arrived. The members that are not a party to the payment then vote on it. */
         LedgerDenyPayment: {
-            /** @description A closed period. An integer from 1 to 1000000. */
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
             period: number;
-            /** @description The payment. An integer from 1 to 1000. */
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
             number: number;
-            /** @description SHA-256 of what the creditor shows for it. */
+            /** @description The SHA-256 hash of the creditor's evidence. */
             evidence: components["schemas"]["Digest"];
         };
-        /** @description A member goes by its own will. */
+        /** @description A member leaves the network voluntarily. */
         LedgerDepart: {
             /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
         };
-        /** @description A charge that its debtor does not owe, or not whole. */
+        /** @description A debtor's claim that it owes only part of a charge, or none of it. */
         LedgerDispute: {
-            /** @description What is disputed, once. Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The disputed charge. Each charge can be disputed once. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description Who disputes: the home company of a CDR or a no-show, the owner that broke a leg. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The company that disputes the charge: the eMSP for a CDR or a no-show fee, or the CPO for a penalty. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             debtor: string;
-            /** @description Who answers. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The company that must respond. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             creditor: string;
-            /** @description Why. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
+            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
             reason: string;
-            /** @description SHA-256 of what the two companies show each other. */
+            /** @description The SHA-256 hash of the evidence, which the companies exchange outside the ledger. */
             evidence: components["schemas"]["Digest"];
-            /** @description The charge: a credit takes back exactly this. */
+            /** @description The amount of the charge. A credit cancels exactly this amount. */
             total: components["schemas"]["Money"];
-            /** @description What the debtor owes in its own words; less than the total. */
+            /** @description The amount that the debtor admits it owes. It is less than the total. */
             admitted: components["schemas"]["Money"];
-            /** @description Where it stands. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED. */
+            /** @description The state of the dispute. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED. */
             state: string;
-            /** @description Block time of its beginning. */
+            /** @description The block time at which the dispute was opened. */
             at: components["schemas"]["Time"];
-            /** @description The period that had netted it before; a credit is netted by a later one. Absent when none had. An integer from 1 to 1000000. */
+            /** @description The period that had already netted the charge, if any. A later period nets the credit. An integer from 1 to 1000000. */
             corrects?: number;
-            /** @description SHA-256 of what the creditor shows. */
+            /** @description The SHA-256 hash of the creditor's evidence. */
             answer?: components["schemas"]["Digest"];
-            /** @description Ordered by company. A list of 0 to 100 items. */
+            /** @description The votes, ordered by company. A list of 0 to 100 items. */
             votes: components["schemas"]["LedgerDisputeVote"][];
-            /** @description Block time of its end. */
+            /** @description The block time at which the dispute ended. */
             endedAt?: components["schemas"]["Time"];
             /** @description The period that netted the credit. An integer from 1 to 1000000. */
             settledIn?: number;
         };
-        /** @description A company does not owe a CDR, or the penalty or fee for a leg that was not kept, or not whole. It may say so again with a larger admitted part, until the creditor has answered. */
+        /** @description The debtor disputes all or part of a CDR, a penalty or a no-show fee. Until the creditor responds, the debtor can submit this again with a higher admitted amount. */
         LedgerDisputeCdr: {
-            /** @description Of the CDR, accepted or not, or the leg; a settled one for 7 days after the end of its period. Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The session of the CDR, or the leg of the penalty or fee. An accepted CDR can still be disputed, and so can a settled charge for 7 days after the end of its period. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description Why. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
+            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
             reason: string;
-            /** @description SHA-256 of what the two companies show each other. */
+            /** @description The SHA-256 hash of the evidence, which the companies exchange outside the ledger. */
             evidence: components["schemas"]["Digest"];
-            /** @description What it owes in its own words: zero or more, and less than the total. */
+            /** @description The amount that the debtor admits it owes. It must be zero or more, and less than the total. */
             admitted: components["schemas"]["Money"];
         };
-        /** @description What a member that is no party to a dispute says. */
+        /** @description A vote on a dispute by a member that is not a party to it. */
         LedgerDisputeVote: {
-            /** @description Who. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member that voted. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
-            /** @description Whether the CDR stands. True or false. */
+            /** @description True to uphold the charge, false to credit it. True or false. */
             upholds: boolean;
         };
-        /** @description The owner brings a session's end; the rules compute the CDR in the same block. */
+        /** @description The CPO reports the end of a session. The ledger computes the CDR in the same block. */
         LedgerEndSession: {
             end: components["schemas"]["LedgerSessionEnd"];
             /** @description 64 bytes. */
             stationSignature: string;
         };
-        /** @description Two signed votes that no honest member ever makes. Together with the signer's voting key it is a proof that needs no node, no ledger and no trust. */
+        /** @description Two signed votes that no honest member would both sign. Anyone can verify them offline with the signer's voting key. */
         LedgerEvidence: {
             /** @description The network id, which both votes sign. */
             network: components["schemas"]["Digest"];
             /** @description The governance root, which both votes sign. */
             members: components["schemas"]["Digest"];
-            /** @description The vote with the lower digest; of HiddenLock the Accept. */
+            /** @description The vote with the lower digest. For a hidden lock, the Accept vote. */
             first: components["schemas"]["LedgerSignedVote"];
-            /** @description The other one. */
+            /** @description The other vote. */
             second: components["schemas"]["LedgerSignedVote"];
         };
-        /** @description The driver wants more of a stop that is his: time, energy, or both. Nothing is given up for it, and what is refused leaves the leg as it was. */
+        /** @description The eMSP adds time, energy or both to a leg. A rejected extension leaves the leg unchanged. */
         LedgerExtendLeg: {
-            /** @description A leg of the sender's trip that is confirmed or charging. Trip/number, with a number from 1 to 16. */
+            /** @description A confirmed or charging leg of one of the sender's trips. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description Its new end, on the grid; no earlier than before. */
+            /** @description The new end of the window, on a multiple of gridMs. It must not be earlier than the current end. */
             until: components["schemas"]["Time"];
-            /** @description Its whole energy; no less than before. An integer from 1 to 1000000. */
+            /** @description The new total energy, in Wh. It must not decrease. An integer from 1 to 1000000. */
             energyWh: number;
-            /** @description What the whole session may cost; no less than before. */
+            /** @description The new price cap for the whole leg. It must not decrease. */
             priceCap: components["schemas"]["Money"];
         };
         /** @description A new Ed25519 key that signs transactions. */
@@ -1424,124 +1424,124 @@ export interface components {
             /** @description 64 bytes. */
             proof: string;
         };
-        /** @description A company's new key in place of one of its three; each rotates alone. Numbers are never reused. */
+        /** @description A replacement for one of a company's three keys. Each key is rotated separately. The numbers of the kinds are never reused. */
         LedgerKeyChange: {
             /** @description One of IdentityKey, VotingKey, TlsKey, or what later releases add. */
             kind: string;
             body: components["schemas"]["LedgerIdentityKey"] | components["schemas"]["LedgerVotingKey"] | components["schemas"]["LedgerTlsKey"] | Record<string, unknown>;
         };
-        /** @description A member wants to vote no more; its open legs, sessions and payments go on to their end. */
+        /** @description A member asks to leave the network. It can still finish its open legs, sessions and payments. */
         LedgerLeave: Record<string, unknown>;
-        /** @description What a station signs when it cannot keep a leg. */
+        /** @description A report that a leg cannot be honored, which the charging station signs if it can. */
         LedgerLegBreak: {
             /** @description A confirmed leg whose session has not started. Trip/number, with a number from 1 to 16. */
             leg: string;
-            /** @description The leg's EVSE, whose station key signs. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The leg's EVSE, whose station key signs this record. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description Why. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
+            /** @description The reason for the failure. One of FAULTED, INOPERATIVE, OCCUPIED, STATION_UNREACHABLE, NOT_USED. */
             reason: string;
-            /** @description When it was said, on the ledger clock; not before the trip was proposed. */
+            /** @description The time of the report, on the ledger clock. It must not be before the trip was proposed. */
             at: components["schemas"]["Time"];
         };
-        /** @description One charging stop that is asked for. */
+        /** @description A request for one charging stop. */
         LedgerLegRequest: {
-            /** @description Where. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE to reserve. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description When; on the grid of the rules. */
+            /** @description The reservation window. It starts and ends on multiples of gridMs. */
             window: components["schemas"]["Window"];
-            /** @description How much, in Wh; 1 to 1,000,000. An integer from 1 to 1000000. */
+            /** @description The requested energy, in Wh. An integer from 1 to 1000000. */
             energyWh: number;
-            /** @description Hash of the tariff that will price it. */
+            /** @description The hash of the tariff that the leg pins. */
             tariff: components["schemas"]["Digest"];
-            /** @description What the session may cost at the most; it binds the owner, and is held. */
+            /** @description The most that the CPO can charge for the window. It counts against the eMSP's credit limit. */
             priceCap: components["schemas"]["Money"];
-            /** @description SHA-256 of the secret that the car gives to the station at the plug. */
+            /** @description The SHA-256 hash of the secret that the car presents to the charging station. */
             secretHash: components["schemas"]["Digest"];
-            /** @description Number of the plug, where plugs of the EVSE have prices of their own; absent: the EVSE's price. An integer from 1 to 8. */
+            /** @description The connector number, for an EVSE whose connectors have their own tariffs. If absent, the EVSE's tariff applies. An integer from 1 to 8. */
             connector?: number;
         };
-        /** @description What may happen to the set of members. Equal words are one change, whoever says them: its id is the hash of them. Numbers are never reused. */
+        /** @description A change of the membership. Its id is the hash of its content, so identical proposals from different members are the same change. The numbers of the kinds are never reused. */
         LedgerMemberChange: {
             /** @description One of Admit, Suspend, Remove, Replace, Depart, Rotate, or what later releases add. */
             kind: string;
             body: components["schemas"]["LedgerAdmit"] | components["schemas"]["LedgerSuspend"] | components["schemas"]["LedgerRemove"] | components["schemas"]["LedgerReplace"] | components["schemas"]["LedgerDepart"] | components["schemas"]["LedgerRotate"] | Record<string, unknown>;
         };
-        /** @description A company's keys as it announces them and as the ledger keeps them. */
+        /** @description A company's name and public keys, as it announces them and as the ledger stores them. */
         LedgerMemberRecord: {
-            /** @description Its id. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The company id. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
-            /** @description Its name for people. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The display name. Text of 1 to 200 UTF-8 bytes without control characters. */
             name: string;
-            /** @description Ed25519: signs transactions and cosignatures. */
+            /** @description The Ed25519 key that signs transactions and cosigns checkpoints. */
             identityKey: components["schemas"]["Digest"];
-            /** @description Ed25519: signs consensus votes. */
+            /** @description The Ed25519 key that signs consensus votes. */
             votingKey: components["schemas"]["Digest"];
-            /** @description SHA-256 of the SubjectPublicKeyInfo of its P-256 TLS key. */
+            /** @description The SHA-256 hash of the SubjectPublicKeyInfo of its P-256 TLS key. */
             tlsKeyHash: components["schemas"]["Digest"];
         };
-        /** @description What a station signs during a session. */
+        /** @description A meter reading during a session, as signed by the charging station. */
         LedgerMeterReading: {
-            /** @description A running session. Trip/number/attempt. */
+            /** @description The id of an active session. Trip/number/attempt. */
             session: string;
-            /** @description OCPP's seqNo: 0 is the start, then 1, 2, 3 … without gap. An integer from 1 to 1000000. */
+            /** @description The sequence number (OCPP seqNo). The start is 0, and each reading adds 1. An integer from 1 to 1000000. */
             sequence: number;
-            /** @description On the station's ledger clock; ascends. */
+            /** @description The time of the reading, by the station's ledger clock. Times must ascend. */
             at: components["schemas"]["Time"];
-            /** @description The meter's reading, in Wh; never falls. An integer from 0 to 1125899906842624. */
+            /** @description The meter reading, in Wh. It must not decrease. An integer from 0 to 1125899906842624. */
             meterWh: number;
         };
-        /** @description OCPI TariffElement: components that apply together while restrictions hold. */
+        /** @description An OCPI TariffElement: price components that apply together while its restrictions are met. */
         LedgerOcpiElement: {
-            /** @description 1 to 4, each dimension once. Components of different types. */
+            /** @description One to four price components. Components of different types. */
             components: components["schemas"]["LedgerOcpiPrice"][];
-            /** @description When they apply; null: always. */
+            /** @description The conditions under which the components apply. If absent, they always apply. */
             restrictions?: components["schemas"]["LedgerPriceRestrictions"];
         };
-        /** @description OCPI PriceComponent with its tax. */
+        /** @description An OCPI PriceComponent with its tax rate. */
         LedgerOcpiPrice: {
-            /** @description What is priced. One of ENERGY, TIME, FLAT, PARKING_TIME. */
+            /** @description The dimension that is priced. One of ENERGY, TIME, FLAT, PARKING_TIME. */
             type: string;
-            /** @description Millionths of the currency per kWh, per hour or once. An integer from 0 to 1000000000000. */
+            /** @description The price per kWh, per hour or as a flat fee, in millionths of the currency. An integer from 0 to 1000000000000. */
             priceMicros: number;
-            /** @description Millionths of the price: 10 % is 100,000; null: no tax known. An integer from 0 to 1000000. */
+            /** @description The tax rate, in millionths of the price (10% is 100000). Absent if no rate is given. An integer from 0 to 1000000. */
             vatMicros?: number;
-            /** @description Billing step in Wh or seconds; 1 or more. An integer from 1 to 86400. */
+            /** @description The billing step, in Wh or seconds. An integer from 1 to 86400. */
             stepSize: number;
         };
-        /** @description The second version of Tariff: an OCPI tariff in full. A leg pins its hash in the same way. */
+        /** @description A complete OCPI Tariff, with restrictions, price limits and taxes. A leg pins its hash, as it does for a simple Tariff. */
         LedgerOcpiTariff: {
             /** @description The currency of all prices. An ISO 4217 code such as BRL. */
             currency: string;
-            /** @description Whether prices hold their taxes. One of YES, NO, NOT_APPLICABLE. */
+            /** @description Whether the prices include taxes. One of YES, NO, NOT_APPLICABLE. */
             taxIncluded: string;
-            /** @description Of those that apply the first with a dimension prices it. A list of 1 to 32 items. */
+            /** @description The tariff elements. Each dimension is priced by the first element that applies and has a price for it. A list of 1 to 32 items. */
             elements: components["schemas"]["LedgerOcpiElement"][];
-            /** @description A session costs at least this. */
+            /** @description The minimum price of a session. */
             minPrice?: components["schemas"]["LedgerPriceLimit"];
-            /** @description A session costs at most this. */
+            /** @description The maximum price of a session. */
             maxPrice?: components["schemas"]["LedgerPriceLimit"];
-            /** @description The version of the IANA time zones that local times are read by, as 2026a. It is part of what a leg pins: a later version changes no price that was agreed on. Text of 1 to 16 UTF-8 bytes without control characters. */
+            /** @description The version of the IANA time zone database for local times, such as 2026a. A leg pins it with the tariff, so a later version cannot change an agreed price. Text of 1 to 16 UTF-8 bytes without control characters. */
             timeZones: string;
         };
-        /** @description When one can charge at a site (OCPI Hours, where charging ends with the opening hours). A site without them is open day and night. */
+        /** @description The opening hours of a location (OCPI Hours). Charging is possible only within them. A location without opening hours is always open. */
         LedgerOpenHours: {
-            /** @description Every week; any order, overlaps count once. A list of 0 to 64 items. */
+            /** @description The regular weekly hours, in any order. They may overlap. A list of 0 to 64 items. */
             week: components["schemas"]["LedgerOpenSpan"][];
-            /** @description Exceptions that open it. A list of 0 to 64 items. */
+            /** @description Exceptional openings. A list of 0 to 64 items. */
             opened: components["schemas"]["Window"][];
-            /** @description Exceptions that close it; they win. A list of 0 to 64 items. */
+            /** @description Exceptional closings, which override all openings. A list of 0 to 64 items. */
             closed: components["schemas"]["Window"][];
         };
-        /** @description A stretch of a weekday in which one can charge, by the site's own clock. */
+        /** @description A range of opening hours on one weekday, in the location's local time. */
         LedgerOpenSpan: {
             /** @description The weekday. One of MONDAY, TUESDAY, WEDNESDAY, THURSDAY, FRIDAY, SATURDAY, SUNDAY. */
             day: string;
-            /** @description Minutes after midnight. An integer from 0 to 1439. */
+            /** @description The opening time, in minutes after midnight. An integer from 0 to 1439. */
             fromMinute: number;
-            /** @description The same; 1,440 is the midnight after. An integer from 1 to 1440. */
+            /** @description The closing time, in minutes after midnight. 1440 is the end of the day. An integer from 1 to 1440. */
             untilMinute: number;
         };
-        /** @description One of at most n−1 payments per currency that settle a period, or one that took the place of another which was not paid. */
+        /** @description A payment that settles a period. Netting n companies creates at most n − 1 payments per currency. Further payments can replace one that was not made. */
         LedgerPayment: {
             /** @description An integer from 1 to 1000. */
             number: number;
@@ -1556,18 +1556,18 @@ export interface components {
             /** @description One of LOSS, COVER, KEPT. */
             kind?: string;
         };
-        /** @description What was said of a payment that its creditor did not confirm. */
+        /** @description The denial and the votes for a payment that its creditor has not confirmed. */
         LedgerPaymentContest: {
-            /** @description What the creditor shows; absent while it is silent. */
+            /** @description The SHA-256 hash of the creditor's evidence. Absent if the creditor has not denied the payment. */
             denial?: components["schemas"]["Digest"];
-            /** @description Ordered by company. A list of 0 to 100 items. */
+            /** @description The votes, ordered by company. A list of 0 to 100 items. */
             votes: components["schemas"]["LedgerPaymentVote"][];
-            /** @description Block time of the decision that it was not paid. */
+            /** @description The block time at which the payment was found unpaid. */
             endedAt?: components["schemas"]["Time"];
-            /** @description Block time of the debtor's last report after that decision. From then on members can vote again. Absent before edition 3. */
+            /** @description The block time of the debtor's latest report after the payment was found unpaid. From then on, members can vote again. Absent before edition 3. */
             reportedAgainAt?: components["schemas"]["Time"];
         };
-        /** @description What a member says of a payment between two others. */
+        /** @description A member's vote on a contested payment between two other companies. */
         LedgerPaymentVote: {
             /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
@@ -1576,215 +1576,215 @@ export interface components {
         };
         /** @description A settlement period on the ledger. */
         LedgerPeriod: {
-            /** @description From 1. An integer from 1 to 1000000. */
+            /** @description The period number. An integer from 1 to 1000000. */
             number: number;
-            /** @description Where it stands. One of OPEN, CLOSED, FINAL, CUT_OFF. */
+            /** @description The state of the period. One of OPEN, CLOSED, FINAL, CUT_OFF. */
             state: string;
-            /** @description Block time at which it opened. */
+            /** @description The block time at which it opened. */
             from: components["schemas"]["Time"];
-            /** @description Block time of its cut-off; absent while open. */
+            /** @description The block time at which it was cut off. Absent while it is open. */
             until?: components["schemas"]["Time"];
-            /** @description Ordered by currency, then company; they sum to zero per currency. A list of 0 to 1000 items. */
+            /** @description The net positions, ordered by currency and then by company. They sum to zero in each currency. A list of 0 to 1000 items. */
             positions: components["schemas"]["LedgerPosition"][];
-            /** @description Numbered from 1: those that netting made, then those that came when losses returned. A list of 0 to 1000 items. */
+            /** @description The payments, numbered from 1. Those from netting come first, followed by those that were added when losses were shared. A list of 0 to 1000 items. */
             payments: components["schemas"]["LedgerPayment"][];
         };
-        /** @description What a company owes (negative) or is owed (positive) after netting. */
+        /** @description The net amount that a company owes (negative) or is owed (positive) after netting. */
         LedgerPosition: {
             /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
             net: components["schemas"]["Money"];
         };
-        /** @description OCPI PriceComponent. */
+        /** @description An OCPI PriceComponent. */
         LedgerPriceComponent: {
-            /** @description What is priced. One of ENERGY, TIME, FLAT. */
+            /** @description The dimension that is priced. One of ENERGY, TIME, FLAT. */
             type: string;
-            /** @description Millionths of the currency per kWh, per hour or per session. An integer from 0 to 1000000000000. */
+            /** @description The price per kWh, hour or session, in millionths of the currency. An integer from 0 to 1000000000000. */
             priceMicros: number;
-            /** @description Billing step in Wh or seconds; 1 or more. An integer from 1 to 86400. */
+            /** @description The billing step, in Wh or seconds. An integer from 1 to 86400. */
             stepSize: number;
         };
-        /** @description OCPI Price as a limit of a whole session. */
+        /** @description An OCPI Price that is the minimum or maximum for a whole session. */
         LedgerPriceLimit: {
-            /** @description Millionths of the currency. An integer from 0 to 1000000000000. */
+            /** @description The limit before taxes, in millionths of the currency. An integer from 0 to 1000000000000. */
             beforeTaxesMicros: number;
-            /** @description The same; null: taxes keep their share of the limit. An integer from 0 to 1000000000000. */
+            /** @description The limit including taxes, in millionths of the currency. If absent, taxes are scaled in proportion to the limited price. An integer from 0 to 1000000000000. */
             afterTaxesMicros?: number;
         };
         /** @description One priced line of a session. */
         LedgerPriceLine: {
-            /** @description What is priced. One of ENERGY, TIME, FLAT, PARKING_TIME. */
+            /** @description The dimension that is priced. One of ENERGY, TIME, FLAT, PARKING_TIME. */
             type: string;
-            /** @description Set when it prices a reservation. One of RESERVATION, RESERVATION_EXPIRES. */
+            /** @description Present if the line prices a reservation. One of RESERVATION, RESERVATION_EXPIRES. */
             reservation?: string;
-            /** @description The tariff's element, from 1. An integer from 1 to 32. */
+            /** @description The number of the tariff element, starting at 1. An integer from 1 to 32. */
             element: number;
-            /** @description When it first applied. */
+            /** @description The time at which the price first applied. */
             from: components["schemas"]["Time"];
-            /** @description Measured: Wh, ms, or 1. An integer from 0 to 9223372036854775807. */
+            /** @description The measured quantity in Wh or ms, or 1 for a flat fee. An integer from 0 to 9223372036854775807. */
             volume: number;
-            /** @description Billed: Wh, ms, or 1; more than measured by the step. An integer from 0 to 9223372036854775807. */
+            /** @description The billed quantity, in the same unit. The billing step can make it larger than the measured quantity. An integer from 0 to 9223372036854775807. */
             billed: number;
-            /** @description Unit price. An integer from 0 to 1000000000000. */
+            /** @description The unit price, in millionths of the currency. An integer from 0 to 1000000000000. */
             priceMicros: number;
-            /** @description Tax in millionths of the price; null: none known. An integer from 0 to 1000000. */
+            /** @description The tax rate, in millionths of the price. Absent if no rate is given. An integer from 0 to 1000000. */
             vatMicros?: number;
-            /** @description Its cost as priced, to the nearest millionth, for readers. An integer from 0 to 9223372036854775807. */
+            /** @description The cost at the unit price, rounded to millionths of the currency. It is for display only. An integer from 0 to 9223372036854775807. */
             costMicros: number;
         };
-        /** @description OCPI TariffRestrictions: all that are given must hold. Times and dates are the location's own. */
+        /** @description OCPI TariffRestrictions. All given restrictions must be met. Times and dates are local to the location. */
         LedgerPriceRestrictions: {
-            /** @description From this time of day on. A time of day as 17:05. */
+            /** @description The start time of day, inclusive. A time of day as 17:05. */
             startTime?: string;
-            /** @description Before this time of day; not after StartTime: of the next day. A time of day as 17:05. */
+            /** @description The end time of day, exclusive. If it is not after the start time, it refers to the next day. A time of day as 17:05. */
             endTime?: string;
-            /** @description From this day on. A date as 2026-11-23. */
+            /** @description The start date, inclusive. A date as 2026-11-23. */
             startDate?: string;
-            /** @description Before this day. A date as 2026-11-23. */
+            /** @description The end date, exclusive. A date as 2026-11-23. */
             endDate?: string;
-            /** @description From so much energy of the session on, in Wh. An integer from 0 to 1000000000. */
+            /** @description The minimum energy delivered so far, in Wh, inclusive. An integer from 0 to 1000000000. */
             minWh?: number;
-            /** @description Before so much energy of the session, in Wh. An integer from 0 to 1000000000. */
+            /** @description The maximum energy delivered so far, in Wh, exclusive. An integer from 0 to 1000000000. */
             maxWh?: number;
-            /** @description While so much current flows or more, in mA. An integer from 0 to 1000000000. */
+            /** @description The minimum current, in mA, inclusive. An integer from 0 to 1000000000. */
             minCurrentMa?: number;
-            /** @description While less current flows, in mA. An integer from 0 to 1000000000. */
+            /** @description The maximum current, in mA, exclusive. An integer from 0 to 1000000000. */
             maxCurrentMa?: number;
-            /** @description While so much power flows or more, in W. An integer from 0 to 1000000000. */
+            /** @description The minimum power, in W, inclusive. An integer from 0 to 1000000000. */
             minPowerW?: number;
-            /** @description While less power flows, in W. An integer from 0 to 1000000000. */
+            /** @description The maximum power, in W, exclusive. An integer from 0 to 1000000000. */
             maxPowerW?: number;
-            /** @description From so many seconds of the session on. An integer from 0 to 1000000000. */
+            /** @description The minimum duration so far, in seconds, inclusive. An integer from 0 to 1000000000. */
             minDurationS?: number;
-            /** @description Before so many seconds of the session. An integer from 0 to 1000000000. */
+            /** @description The maximum duration so far, in seconds, exclusive. An integer from 0 to 1000000000. */
             maxDurationS?: number;
-            /** @description On these days; none given: on all. A list of 0 to 7 items. */
+            /** @description The weekdays on which the element applies. If empty, it applies on all days. A list of 0 to 7 items. */
             days: string[];
-            /** @description Whether a reservation is priced, not charging. One of RESERVATION, RESERVATION_EXPIRES. */
+            /** @description If present, the element prices a reservation instead of charging. One of RESERVATION, RESERVATION_EXPIRES. */
             reservation?: string;
         };
-        /** @description A member asks for a change and votes for it at once. When the same change is open already this is a vote like any other. */
+        /** @description A member proposes a membership change and votes for it. If the same change is already open, this counts as a vote for it. */
         LedgerProposeMember: {
             /** @description Admit, Suspend, Remove or Replace. */
             change: components["schemas"]["LedgerMemberChange"];
         };
-        /** @description Asks for every leg of a trip at once; the sender is the home company. */
+        /** @description The eMSP requests all legs of a trip at once. */
         LedgerProposeTrip: {
-            /** @description A pseudonym for one trip, which only the home company can connect with a car. */
+            /** @description The driver's pseudonym for this trip. Only the eMSP can link it to a car. */
             driver: components["schemas"]["Digest"];
-            /** @description Order within the block. One of EMERGENCY, NORMAL, FLEXIBLE. */
+            /** @description The priority, which orders the trips within a block. One of EMERGENCY, NORMAL, FLEXIBLE. */
             priority: string;
-            /** @description Time for the owners to answer after inclusion; 1 s to the rules' maximum. An integer from 1000 to 3600000. */
+            /** @description The time that the CPOs have to respond, counted from the block that includes the trip. It is limited by decisionMaxMs. An integer from 1000 to 3600000. */
             decideWithinMs: number;
-            /** @description 1 to 16, in driving order; windows ascend. A list of 1 to 16 items. */
+            /** @description The legs in driving order, with ascending windows. A list of 1 to 16 items. */
             legs: components["schemas"]["LedgerLegRequest"][];
-            /** @description A trip of the sender that is confirmed, or has a broken leg. Its legs stand until this trip is confirmed, and are taken back in that block as by a cancel. */
+            /** @description The sender's trip to replace, which must be confirmed or have a broken leg. Its legs remain valid until the new trip is confirmed, and are canceled in that block. */
             replaces?: components["schemas"]["Digest"];
-            /** @description Puts the trip on the waiting list where its time is taken; absent: it is refused. */
+            /** @description Puts the trip on the waiting list if a window is taken. If absent, such a trip is rejected. */
             wait?: components["schemas"]["LedgerWaitRequest"];
-            /** @description The number of the one leg whose place the trip takes; absent: that of the whole trip. An integer from 1 to 16. */
+            /** @description The number of the leg to replace. If absent, the whole trip is replaced. An integer from 1 to 16. */
             replacedLeg?: number;
         };
-        /** @description A member says where people open its pages. Readers of any company's page go on there when that company's node is away, and compare what the companies show. */
+        /** @description A member publishes the public URL of its web apps. Another company's web app uses it as a fallback when its own node is down, and to compare the companies' data. */
         LedgerPublishPage: {
-            /** @description Null: nowhere any more. A lower-case http:// or https:// URL of at most 100 characters, without a path, IPv6 address or default port, such as https://aratu.example. */
+            /** @description The URL. Omit it to remove the published URL. A lower-case http:// or https:// URL of at most 100 characters, without a path, IPv6 address or default port, such as https://aratu.example. */
             page?: string;
         };
-        /** @description Publishes or changes an EVSE of the sender. */
+        /** @description Publishes or updates one of the sender's EVSEs. */
         LedgerPutEvse: {
-            /** @description Its id; the company is the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE id. Its company must be the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description An existing site of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description An existing location of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description Ed25519: signs sessions and meter values of this EVSE. */
+            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. */
             stationKey: components["schemas"]["Digest"];
-            /** @description One to eight; numbers ascend. A list of 1 to 8 items. */
+            /** @description The connectors, in ascending order of their numbers. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff: string;
         };
-        /** @description Publishes or changes a site of the sender (OCPI Location). */
+        /** @description Publishes or updates one of the sender's locations (OCPI Location). */
         LedgerPutLocation: {
-            /** @description Its id; the company is the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The location id. Its company must be the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description For people. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The name shown to drivers. Text of 1 to 200 UTF-8 bytes without control characters. */
             name: string;
-            /** @description Street and number, or the kilometre of a highway. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The street and number, or the kilometer marker of a highway. Text of 1 to 200 UTF-8 bytes without control characters. */
             address: string;
-            /** @description OCPI city. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The city. Text of 1 to 200 UTF-8 bytes without control characters. */
             city: string;
-            /** @description Millionths of a degree, −90,000,000 to 90,000,000. An integer from -90000000 to 90000000. */
+            /** @description The latitude, in millionths of a degree. An integer from -90000000 to 90000000. */
             latitudeE6: number;
-            /** @description Millionths of a degree, −180,000,000 to 180,000,000. An integer from -180000000 to 180000000. */
+            /** @description The longitude, in millionths of a degree. An integer from -180000000 to 180000000. */
             longitudeE6: number;
-            /** @description IANA name, for example America/Bahia. Text of 1 to 64 UTF-8 bytes without control characters. */
+            /** @description The IANA time zone, such as America/Bahia. Text of 1 to 64 UTF-8 bytes without control characters. */
             timeZone: string;
-            /** @description When one can charge; absent: day and night. */
+            /** @description The opening hours. If absent, the location is always open. */
             hours?: components["schemas"]["LedgerOpenHours"];
         };
-        /** @description Publishes or changes a price list of the sender, by its id as PutTariff does. Refused where the tariff names other time zones than the network's, or a current: the stations' readings state none. */
+        /** @description Publishes or updates one of the sender's tariffs, with the same ids as PutTariff. It is rejected if its time zone database version differs from the network's. It is also rejected if it restricts by current, which meter readings do not include. */
         LedgerPutOcpiTariff: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
             tariff: components["schemas"]["LedgerOcpiTariff"];
         };
-        /** @description Publishes or changes a price list of the sender. */
+        /** @description Publishes or updates one of the sender's tariffs. */
         LedgerPutTariff: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
             tariff: components["schemas"]["LedgerTariff"];
         };
-        /** @description "I am up and know the newest block": said by each company of the members that an approved change would lead to, also by the one that is none yet. Counts for 60 s. */
+        /** @description A company reports that its node is online and up to date for an approved membership change. Every company in the new membership sends it, including one that is about to join. The report is valid for 60 seconds. */
         LedgerReady: {
-            /** @description The change's id. */
+            /** @description The proposal id. */
             proposal: components["schemas"]["Digest"];
-            /** @description The newest block that the signer knows; 0 at genesis. An integer from 0 to 9223372036854775807. */
+            /** @description The height of the sender's latest block. 0 at the genesis. An integer from 0 to 9223372036854775807. */
             height: number;
-            /** @description Its digest; the network id at height 0. */
+            /** @description The digest of that block, or the network id at height 0. */
             tip: components["schemas"]["Digest"];
-            /** @description Its time; at most 30 s before that of the newest block. */
+            /** @description The time of that block. It must be at most 30 seconds before the time of the network's latest block. */
             tipTime: components["schemas"]["Time"];
         };
-        /** @description A member is put out. */
+        /** @description A member is removed from the network. */
         LedgerRemove: {
-            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member to remove. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
-            /** @description For people; 1 to 200 bytes. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
-        /** @description One out, one in; n stays. */
+        /** @description A member is replaced by another company, so the number of members is unchanged. */
         LedgerReplace: {
-            /** @description The member that goes. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member that leaves. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
-            /** @description Who comes in its place. */
+            /** @description The company that joins in its place. */
             successor: components["schemas"]["LedgerSignedMember"];
-            /** @description For people; 1 to 200 bytes. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
-        /** @description Two contradictory votes of a member, for all to see. What follows is the members' to decide; the rules only check it and keep it. */
+        /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
             evidence: components["schemas"]["LedgerEvidence"];
         };
-        /** @description The owner brings a meter reading of a running session. */
+        /** @description The CPO reports a meter reading of an active session. */
         LedgerReportMeter: {
             reading: components["schemas"]["LedgerMeterReading"];
             /** @description 64 bytes. */
             stationSignature: string;
         };
-        /** @description The debtor says that it has paid, outside the ledger (Pix, SEPA). */
+        /** @description The debtor reports that it has paid outside the ledger, for example by Pix or SEPA. */
         LedgerReportPayment: {
-            /** @description A closed period. An integer from 1 to 1000000. */
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
             period: number;
-            /** @description The payment within the period, from 1. An integer from 1 to 1000. */
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
             number: number;
-            /** @description SHA-256 of the bank's reference; the reference itself stays private. */
+            /** @description The SHA-256 hash of the payment reference. The reference itself is not published. */
             referenceHash: components["schemas"]["Digest"];
         };
-        /** @description Two cosignatures of a company over heads that cannot be of one log, for all to see. As with votes, the rules only check it and keep it. */
+        /** @description Publishes two checkpoints that one company cosigned and that cannot belong to the same log. The ledger only verifies and stores the evidence. */
         LedgerReportTwoHeads: {
-            /** @description The two heads. */
+            /** @description The two checkpoints. */
             evidence: components["schemas"]["LedgerTwoHeads"];
-            /** @description The key that signed both. */
+            /** @description The key that signed both checkpoints. */
             identityKey: components["schemas"]["Digest"];
         };
         /** @description A member changes one of its keys. */
@@ -1793,7 +1793,7 @@ export interface components {
             company: string;
             key: components["schemas"]["LedgerKeyChange"];
         };
-        /** @description A member's new key, in force from the height after the block that holds this. It needs nobody's vote: who lost its disk votes again with a key that can contradict nothing. */
+        /** @description A member replaces one of its keys, from the next block on. No vote is needed. A member that lost its disk can safely vote again with a new key, which has no earlier votes to contradict. */
         LedgerRotateKey: {
             key: components["schemas"]["LedgerKeyChange"];
         };
@@ -1832,80 +1832,80 @@ export interface components {
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
-            /** @description Leg and attempt. Trip/number/attempt. */
+            /** @description The session id. Trip/number/attempt. */
             id: string;
-            /** @description Who pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The eMSP, which pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             home: string;
-            /** @description Where; its company is the owner. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE. Its company is the CPO. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description What the station signed at the start. */
+            /** @description The start of the session, as signed by the charging station. */
             start: components["schemas"]["LedgerSessionStart"];
-            /** @description Sequence of the newest reading; 0 at the start. An integer from 0 to 1000000. */
+            /** @description The sequence number of the latest reading. 0 at the start. An integer from 0 to 1000000. */
             lastSequence: number;
-            /** @description Time of the newest reading. */
+            /** @description The time of the latest reading. */
             lastAt: components["schemas"]["Time"];
-            /** @description Newest reading. An integer from 0 to 1125899906842624. */
+            /** @description The latest meter reading, in Wh. An integer from 0 to 1125899906842624. */
             lastMeterWh: number;
-            /** @description Active or completed. One of ACTIVE, COMPLETED. */
+            /** @description The state of the session. One of ACTIVE, COMPLETED. */
             state: string;
         };
-        /** @description What a station signs when a session ends. */
+        /** @description The end of a session, as signed by the charging station. */
         LedgerSessionEnd: {
-            /** @description A running session. Trip/number/attempt. */
+            /** @description The id of an active session. Trip/number/attempt. */
             session: string;
-            /** @description One more than the last reading's. An integer from 1 to 1000000. */
+            /** @description The sequence number of the last reading, plus 1. An integer from 1 to 1000000. */
             sequence: number;
-            /** @description End on the station's ledger clock. */
+            /** @description The end time, by the station's ledger clock. */
             at: components["schemas"]["Time"];
-            /** @description The meter's last reading, in Wh. An integer from 0 to 1125899906842624. */
+            /** @description The final meter reading, in Wh. An integer from 0 to 1125899906842624. */
             meterWh: number;
-            /** @description Why it ended. One of DRIVER, COMPLETE, WINDOW_ENDED, FAULT. */
+            /** @description The reason why the session ended. One of DRIVER, COMPLETE, WINDOW_ENDED, FAULT. */
             reason: string;
         };
-        /** @description What a station signs when a session starts. */
+        /** @description The start of a session, as signed by the charging station. */
         LedgerSessionStart: {
-            /** @description Leg and attempt. Trip/number/attempt. */
+            /** @description The session id. Trip/number/attempt. */
             session: string;
-            /** @description The EVSE whose station key signs. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description The EVSE, whose station key signs this record. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description 32 bytes that the car gave at the plug; hashes to the leg's secretHash. 32 bytes. */
+            /** @description The secret that the car presented to the charging station. Its hash must equal the leg's secretHash. 32 bytes. */
             secret: string;
-            /** @description Start on the station's ledger clock; inside the leg's window. */
+            /** @description The start time, by the station's ledger clock. It must be within the reservation window. */
             at: components["schemas"]["Time"];
-            /** @description The meter's reading, in Wh. An integer from 0 to 1125899906842624. */
+            /** @description The meter reading, in Wh. An integer from 0 to 1125899906842624. */
             meterWh: number;
         };
-        /** @description A company bounds what another one may owe it, holds included. It counts instead of the rules' limit wherever the debtor's drivers ask for time at the creditor's EVSEs. */
+        /** @description A company limits how much another company can owe it, including open reservations. The limit replaces the network's credit limit for the debtor's reservations at the sender's EVSEs. */
         LedgerSetCreditLimit: {
-            /** @description Another member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member that the limit applies to. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             debtor: string;
-            /** @description Limits are per currency. An ISO 4217 code such as BRL. */
+            /** @description The currency of the limit. Each currency has its own. An ISO 4217 code such as BRL. */
             currency: string;
-            /** @description In minor units; 0 grants no credit. Absent: the rules' limit counts again. An integer from 0 to 10000000000. */
+            /** @description The limit, in minor units. 0 grants no credit. If absent, the network's credit limit applies again. An integer from 0 to 10000000000. */
             limit?: number;
         };
-        /** @description Says whether an EVSE is offered, and until when that holds. */
+        /** @description Sets whether an EVSE is offered for reservations, and until when. */
         LedgerSetEvseAvailability: {
-            /** @description An EVSE of the sender. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            /** @description One of the sender's EVSEs. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
-            /** @description AVAILABLE is an offer that binds the owner. One of AVAILABLE, INOPERATIVE, OUT_OF_ORDER. */
+            /** @description The availability. AVAILABLE is a binding offer by the CPO. One of AVAILABLE, INOPERATIVE, OUT_OF_ORDER. */
             availability: string;
-            /** @description From then on the EVSE counts as not offered until said again. */
+            /** @description The time at which the offer expires unless it is renewed. */
             validUntil: components["schemas"]["Time"];
         };
         /** @description One member's vote for new rules. They take effect in the block in which a quorum of members has voted for the same rules with the next version number. */
         LedgerSetRules: {
             rules: components["schemas"]["LedgerRules"];
         };
-        /** @description A head of the log with a company's dated signature over it (C2SP tlog-cosignature, type 04), as records carry it: without the names that the reader knows. */
+        /** @description A checkpoint of the log with a company's timestamped signature (C2SP tlog-cosignature, type 04). It omits the names of the log and the signer, which follow from the context. */
         LedgerSignedHead: {
-            /** @description Entries of the log; 1 or more. An integer from 1 to 281474976710656. */
+            /** @description The number of log entries. An integer from 1 to 281474976710656. */
             size: number;
-            /** @description Root over them (RFC 9162 section 2.1.1). */
+            /** @description The Merkle root of those entries (RFC 9162 section 2.1.1). */
             root: components["schemas"]["Digest"];
-            /** @description When it was signed, on the signer's wall clock; to the year 9999. An integer from 0 to 253402300799. */
+            /** @description The time of signing, by the signer's wall clock, up to the year 9999. An integer from 0 to 253402300799. */
             unixSeconds: number;
-            /** @description Ed25519 over the cosignature's message. 64 bytes. */
+            /** @description The Ed25519 signature of the cosignature message. 64 bytes. */
             signature: string;
         };
         /** @description A member record with the signature of its identity key. */
@@ -1914,143 +1914,143 @@ export interface components {
             /** @description 64 bytes. */
             signature: string;
         };
-        /** @description A vote without the message it came in: what was signed, by whom, and the signature. */
+        /** @description A consensus vote with its signer and signature, without the message that carried it. */
         LedgerSignedVote: {
-            /** @description The phase. One of PROPOSE, ENDORSE, ACCEPT, PROMISE. */
+            /** @description The type of the vote. One of PROPOSE, ENDORSE, ACCEPT, PROMISE. */
             type: string;
-            /** @description Height it votes at. An integer from 0 to 9223372036854775806. */
+            /** @description The height that the vote is for. An integer from 0 to 9223372036854775806. */
             height: number;
-            /** @description Ballot of that height. An integer from 0 to 1073741824. */
+            /** @description The ballot at that height. An integer from 0 to 1073741824. */
             ballot: number;
-            /** @description As in VoteContent. */
+            /** @description The digest of the value. In a Promise, the digest of the locked value, or zeros if there is no lock. */
             digest: components["schemas"]["Digest"];
-            /** @description As in VoteContent. An integer from -1 to 1073741824. */
+            /** @description In a Promise, the ballot of the lock. -1 if there is no lock, and in all other votes. An integer from -1 to 1073741824. */
             lockedBallot: number;
-            /** @description The member whose voting key signed. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member whose voting key signed the vote. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             signer: string;
-            /** @description 64 bytes. 64 bytes. */
+            /** @description The Ed25519 signature. 64 bytes. */
             signature: string;
         };
-        /** @description A driver on the waiting list is busy for a while: his trip takes no offer until then, and keeps its place. CancelTrip leaves the list. */
+        /** @description Pauses a trip on the waiting list. It skips offers until the given time, but keeps its place. To leave the list, use CancelTrip. */
         LedgerSnoozeTrip: {
-            /** @description A trip of the sender that waits. */
+            /** @description One of the sender's waiting trips. */
             trip: components["schemas"]["Digest"];
-            /** @description Before its wait ends; a time that has passed ends the snooze. */
+            /** @description The end of the snooze, which must be before the wait expires. A time in the past ends the snooze. */
             until: components["schemas"]["Time"];
         };
-        /** @description The owner brings a session's start; the secret proves that the car was at the plug. */
+        /** @description The CPO reports the start of a session. The secret proves that the car was at the EVSE. */
         LedgerStartSession: {
             start: components["schemas"]["LedgerSessionStart"];
             /** @description 64 bytes. */
             stationSignature: string;
         };
-        /** @description A member votes no more until it is admitted again. */
+        /** @description A member is suspended and cannot vote until it is admitted again. */
         LedgerSuspend: {
-            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The member to suspend. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             company: string;
-            /** @description For people; 1 to 200 bytes. Text of 1 to 200 UTF-8 bytes without control characters. */
+            /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
-        /** @description OCPI Tariff. What a leg pins is the hash of this content, so a later change binds nobody. */
+        /** @description A simple OCPI Tariff, without restrictions or taxes. A leg pins the hash of this content, so later changes do not affect existing reservations. */
         LedgerTariff: {
             /** @description An ISO 4217 code such as BRL. */
             currency: string;
             /** @description A list of 1 to 32 items. */
             elements: components["schemas"]["LedgerTariffElement"][];
         };
-        /** @description OCPI TariffElement: components that apply together. */
+        /** @description An OCPI TariffElement: price components that apply together. */
         LedgerTariffElement: {
             /** @description A list of 1 to 32 items. */
             components: components["schemas"]["LedgerPriceComponent"][];
         };
-        /** @description A new P-256 key for TLS; the next handshake proves that it is held. */
+        /** @description A new P-256 key for TLS. The next handshake proves that the company has the private key. */
         LedgerTlsKey: {
-            /** @description SHA-256 of its SubjectPublicKeyInfo. */
+            /** @description The SHA-256 hash of the key's SubjectPublicKeyInfo. */
             keyHash: components["schemas"]["Digest"];
         };
-        /** @description E5: two cosignatures of one company over heads that cannot be of one log. With the signer's identity key it is a proof that needs no node, no ledger and no trust. */
+        /** @description Evidence of kind E5: two checkpoints that one company cosigned and that cannot belong to the same log. Anyone can verify it offline with the signer's identity key. */
         LedgerTwoHeads: {
-            /** @description The network id, which both heads name. */
+            /** @description The network id, which both checkpoints name. */
             network: components["schemas"]["Digest"];
-            /** @description Who signed both. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            /** @description The company that signed both checkpoints. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             guilty: string;
-            /** @description The smaller head; of two as large, the one with the lower root. */
+            /** @description The checkpoint of the smaller log. If the sizes are equal, the one with the lower root. */
             first: components["schemas"]["LedgerSignedHead"];
-            /** @description The other one. */
+            /** @description The other checkpoint. */
             second: components["schemas"]["LedgerSignedHead"];
-            /** @description The root that has over the entries of ; absent when both are as large. */
+            /** @description The root of the second checkpoint's log at the size of the first. Absent if the sizes are equal. */
             meant?: components["schemas"]["Digest"];
-            /** @description That is that root (RFC 9162 section 2.1.4); empty when both are as large. A list of 0 to 98 items. */
+            /** @description The consistency proof from that root to the second checkpoint (RFC 9162 section 2.1.4). Empty if the sizes are equal. A list of 0 to 98 items. */
             proof: components["schemas"]["Digest"][];
         };
-        /** @description The creditor stands by a disputed charge: members that are no party decide. */
+        /** @description The creditor upholds a disputed charge. The members that are not a party to the dispute then vote on it. */
         LedgerUpholdCdr: {
-            /** @description What is disputed. Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The disputed charge. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description SHA-256 of what the creditor shows for it. */
+            /** @description The SHA-256 hash of the creditor's evidence. */
             answer: components["schemas"]["Digest"];
         };
-        /** @description A member that is no party to a dispute decides with others; the last word of each counts. */
+        /** @description A member that is not a party to a dispute votes on it. Each member's latest vote counts. */
         LedgerVoteDispute: {
-            /** @description What is disputed. Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The disputed charge. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description Whether the charge stands; otherwise it is credited. True or false. */
+            /** @description True to uphold the charge, false to credit it. True or false. */
             upholds: boolean;
         };
-        /** @description A member's vote for an open change, or the end of one it gave. */
+        /** @description A member votes for an open membership change, or withdraws its vote. */
         LedgerVoteMember: {
-            /** @description The change's id. */
+            /** @description The proposal id. */
             proposal: components["schemas"]["Digest"];
-            /** @description False takes an earlier vote back; there is no vote against. True or false. */
+            /** @description True to vote for the change, false to withdraw an earlier vote. A member cannot vote against a change. True or false. */
             approves: boolean;
         };
-        /** @description A member that is no party to a contested payment decides with others; the last word of each counts. */
+        /** @description A member that is not a party to a contested payment votes on it. Each member's latest vote counts. */
         LedgerVotePayment: {
-            /** @description A closed period. An integer from 1 to 1000000. */
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
             period: number;
-            /** @description The payment. An integer from 1 to 1000. */
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
             number: number;
-            /** @description Whether the money has gone to its creditor. True or false. */
+            /** @description Whether the payment was made to the creditor. True or false. */
             isPaid: boolean;
         };
         /** @description A member other than the debtor votes to write off an open payment, or withdraws that vote. */
         LedgerVoteWriteOff: {
-            /** @description A closed period. An integer from 1 to 1000000. */
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
             period: number;
-            /** @description The payment. An integer from 1 to 1000. */
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
             number: number;
-            /** @description True to write it off; false withdraws the member's vote. True or false. */
+            /** @description True to write off the payment, false to withdraw the member's vote. True or false. */
             approves: boolean;
         };
-        /** @description A new Ed25519 key that signs votes; never one that anybody voted with. */
+        /** @description A new Ed25519 key that signs votes. It must not have been any member's voting key before. */
         LedgerVotingKey: {
             key: components["schemas"]["Digest"];
             /** @description 64 bytes. */
             proof: string;
         };
-        /** @description How long a trip may wait, and what else would do. */
+        /** @description The time limit and the alternatives for a trip on the waiting list. */
         LedgerWaitRequest: {
-            /** @description From this block time on it is expired; sooner when the time of every choice has come. */
+            /** @description The block time at which the trip expires. It expires earlier if it is too late for every choice. */
             until: components["schemas"]["Time"];
-            /** @description Other choices, the better ones first: another station, an hour later. Each has as many legs as the trip. A list of 0 to 12 items. */
+            /** @description The alternatives in order of preference, such as another EVSE or a later hour. Each has as many legs as the trip. A list of 0 to 12 items. */
             others: components["schemas"]["LedgerLegRequest"][][];
         };
-        /** @description Who disputes takes it back: it owes the charge whole. */
+        /** @description The debtor withdraws its dispute and owes the whole charge. */
         LedgerWithdrawDispute: {
             /** @description Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
         };
-        /** @description Takes an EVSE of the sender off the ledger: it is offered no more, its bookings stand, and with the last trip that names it it leaves; so does a site with its last EVSE. PutEvse brings it back. */
+        /** @description Withdraws one of the sender's EVSEs. It can no longer be reserved, but existing reservations remain valid. It is removed from the state with the last trip that refers to it, and a location is removed with its last EVSE. PutEvse publishes it again. */
         LedgerWithdrawEvse: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             evse: string;
         };
-        /** @description Takes a site of the sender off the ledger that has no EVSE; one that has leaves with its last. */
+        /** @description Removes one of the sender's locations that has no EVSEs. A location that has EVSEs is removed with the last of them. */
         LedgerWithdrawLocation: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
         };
-        /** @description Takes a price list of the sender off the ledger, once none of its EVSEs has it. What was agreed on by it is priced by it all the same. */
+        /** @description Removes one of the sender's tariffs. None of its EVSEs may still use the tariff. Existing reservations that pinned it are still priced by it. */
         LedgerWithdrawTariff: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
@@ -2110,7 +2110,7 @@ export interface components {
             /** @description Why. It is published on the ledger, and long text is truncated. */
             reason?: string;
         };
-        /** @description An amount in minor units (centavos, cents) of one currency. Sums are checked: an overflow or two different currencies is a defect, never a wrong number. In JSON {"amount": 1234, "currency": "BRL"}. */
+        /** @description An amount in the minor units (centavos, cents) of one currency. Arithmetic fails on an overflow or on mixed currencies. In JSON: {"amount": 1234, "currency": "BRL"}. */
         Money: {
             /** @description An integer from -1000000000000000 to 1000000000000000. */
             amount: number;
@@ -2458,7 +2458,7 @@ export interface components {
         };
         /**
          * Format: date-time
-         * @description An instant: milliseconds since 1970-01-01T00:00:00Z, leap seconds ignored. 0 to the end of the year 9999. In JSON, RFC 3339 in UTC with milliseconds.
+         * @description A point in time between 1970 and the end of the year 9999, stored as Unix time in milliseconds. JSON uses RFC 3339 in UTC with milliseconds.
          */
         Time: string;
         /** @description The events of a trip that this company's node has recorded. */
@@ -2556,7 +2556,7 @@ export interface components {
             /** @description Whether to vote even if a member is not known to support that edition. */
             force?: boolean;
         };
-        /** @description A stretch of time: from its start, up to but not including its end. */
+        /** @description A time range that includes its start and excludes its end. */
         Window: {
             from: components["schemas"]["Time"];
             until: components["schemas"]["Time"];
