@@ -55,7 +55,8 @@ public sealed class LabTests(OutsideNetwork network)
         Ended refused = await OutsideProcess.RunAsync(stop, "bench", "growth", "--trips", "1");
         Assert.Equal(Usage, refused.ExitCode);
         Assert.Equal(
-            "tomada: --trips is 1000 to 10000000. See 'tomada bench growth --help'.",
+            "tomada: --trips must be from 1000 to 10000000, not 1. "
+                + "See 'tomada bench growth --help'.",
             refused.Errors);
     }
 
