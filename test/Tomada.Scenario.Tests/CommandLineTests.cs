@@ -77,7 +77,7 @@ public sealed class CommandLineTests(OutsideNetwork network)
             (Usage, "atlantis", ["plan", "salvador", "atlantis"]),
             (Usage, "60 km", ["plan", "0,0", "recife"]),
             (Usage, "byd-dolphin", ["plan", "salvador", "recife", "--car", "tank"]),
-            (Usage, "1 to 5", ["plan", "salvador", "recife", "--plans", "6"]),
+            (Usage, "6 is not between 1 and 5", ["plan", "salvador", "recife", "--plans", "6"]),
             (Usage, "--price", ["plan", "salvador", "recife", "--price", "dear"]),
             (Configuration, missing, ["plan", "salvador", "recife", "--stations", missing]),
             (Configuration, missing, ["plan", "salvador", "recife", "--roads", missing]),

@@ -95,12 +95,14 @@ public static class NodeHost
         AddFeatures(builder.Services, settings);
         IHost host = builder.Build();
         await using IAsyncDisposable features = (IAsyncDisposable)host;
+        // This takes the directory's lock. Without it, endpoints.json is another process's file.
+        DataDirectoryFeature directory = host.Services.GetRequiredService<DataDirectoryFeature>();
+        bool isStarted = false;
         try
         {
             await host.StartAsync(stop);
-            return await tasks.RunAsync()
-                ? host.Services.GetRequiredService<DataDirectoryFeature>().Endpoints
-                : null;
+            isStarted = true;
+            return await tasks.RunAsync() ? directory.Endpoints : null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -108,7 +110,9 @@ public static class NodeHost
         }
         finally
         {
-            await host.StopAsync(CancellationToken.None);
+            directory.Unpublish();
+            // The host throws if it is stopped after an early failure, which would hide the cause.
+            await (isStarted ? host.StopAsync(CancellationToken.None) : Task.CompletedTask);
         }
     }
 }

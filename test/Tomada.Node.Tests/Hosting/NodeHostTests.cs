@@ -35,6 +35,27 @@ public sealed class NodeHostTests : IDisposable
     }
 
     [Fact]
+    public async Task A_node_that_is_stopped_before_it_starts_ends_without_an_error()
+    {
+        Init();
+        await NodeHost.RunAsync(_directory.Path, new CancellationToken(canceled: true));
+        using NodeStore free = NodeStore.Open(_directory.Path);
+        Assert.Null(NodeEndpoints.TryLoad(_directory.Path));
+    }
+
+    [Fact]
+    public async Task A_locked_directory_is_reported_and_keeps_its_endpoints()
+    {
+        Init();
+        using NodeStore owner = NodeStore.Open(_directory.Path);
+        NodeEndpoints endpoints = new("127.0.0.1:1", "127.0.0.1:2", null, null);
+        endpoints.Save(_directory.Path);
+        await Assert.ThrowsAsync<DataDirectoryException>(
+            () => NodeHost.RunAsync(_directory.Path, Stop));
+        Assert.Equal(endpoints, NodeEndpoints.TryLoad(_directory.Path));
+    }
+
+    [Fact]
     public async Task An_operator_lets_devices_in_and_puts_them_out()
     {
         Init();

@@ -25,7 +25,7 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         // The database holds the directory's lock, so this file is left from a killed process.
-        NodeEndpoints.Remove(_settings.DataDirectory);
+        Unpublish();
         if (_store.Salvaged is { } salvaged)
         {
             LogSalvaged(_logger, salvaged.Why, salvaged.Folder, salvaged.Rows);
@@ -34,11 +34,7 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
         return Task.CompletedTask;
     }
 
-    public override Task StopAsync(CancellationToken cancellationToken)
-    {
-        NodeEndpoints.Remove(_settings.DataDirectory);
-        return Task.CompletedTask;
-    }
+    public void Unpublish() => NodeEndpoints.Remove(_settings.DataDirectory);
 
     public void Publish(NodeEndpoints endpoints)
     {

@@ -10,7 +10,7 @@ internal abstract class NodeFeature : IHostedService, IAsyncDisposable
 
     public abstract Task StartAsync(CancellationToken cancellationToken);
 
-    public virtual Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>The container calls this twice: for the feature and for the service.</summary>
     public ValueTask DisposeAsync() =>
