@@ -62,7 +62,12 @@ internal sealed class CodecSchemas(OpenApiDocument document, bool listsTransacti
 
         if (document.Components?.Schemas?.ContainsKey(name) != true)
         {
-            OpenApiSchema schema = new() { Description = Comments.Of(type) };
+            OpenApiSchema schema = new()
+            {
+                Description = name == "Digest"
+                    ? "A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits."
+                    : Comments.Of(type),
+            };
             document.AddComponent(name, schema);
             Fill(schema, type);
         }

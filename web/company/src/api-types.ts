@@ -961,7 +961,7 @@ export interface components {
             /** @description 1 to 40 characters of a-z, 0-9 and `-`. */
             id: string;
         };
-        /** @description A 32-byte Ed25519 public key (RFC 8032), written as 64 hexadecimal digits. */
+        /** @description A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits. */
         Digest: string;
         /** @description An empty object. */
         EmptyRequest: Record<string, unknown>;

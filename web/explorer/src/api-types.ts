@@ -1240,7 +1240,7 @@ export interface components {
             /** @description A histogram, fastest bucket first. Empty buckets are omitted. */
             took: components["schemas"]["Took"][];
         };
-        /** @description A SHA-256 hash: 32 bytes, written as 64 lower-case hexadecimal digits. */
+        /** @description A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits. */
         Digest: string;
         /** @description An entry of the log. */
         Entry: {
