@@ -85,7 +85,7 @@ public sealed class PublishTests : IAsyncLifetime
         ], stop);
         ended.Passed();
         Assert.Contains(
-            "br-ccc did not answer in time",
+            "br-ccc did not respond in time",
             ended.Results[2]!["why"]!.GetValue<string>(),
             StringComparison.Ordinal);
         JsonNode instead = ended.Results[2]!["body"]!["replan"]!;
