@@ -124,8 +124,15 @@ public sealed class OcppTests : IDisposable
             """u8.ToArray(),
             WebSocketMessageType.Text, true, stop);
         byte[] buffer = new byte[4_096];
-        WebSocketReceiveResult read = await charger.ReceiveAsync(buffer, stop);
-        return Encoding.UTF8.GetString(buffer, 0, read.Count);
+        string message;
+        do
+        {
+            // The gateway may send a known charger its own request before the response.
+            WebSocketReceiveResult read = await charger.ReceiveAsync(buffer, stop);
+            message = Encoding.UTF8.GetString(buffer, 0, read.Count);
+        }
+        while (message.StartsWith("[2,", StringComparison.Ordinal));
+        return message;
     }
 
     private static int FreePort()
