@@ -105,6 +105,24 @@ public static class DeviceLimits
     /// <summary>Maximum number of EVSEs in one charging station.</summary>
     public const int EvsesMax = 64;
 
+    /// <summary>The longest card id, in characters, as in OCPI and OCPP 2.0.1.</summary>
+    public const int CardMax = 36;
+
+    /// <summary>The most readings in the report of an ad hoc session.</summary>
+    public const int ReadingsMax = 200;
+
+    /// <summary>The most signed meter values of one session. The first and last count.</summary>
+    public const int SignedValuesMax = 4;
+
+    /// <summary>The longest signed meter value, in characters.</summary>
+    public const int SignedValueMax = 6_000;
+
+    /// <summary>The longest public key of a meter, in characters.</summary>
+    public const int MeterKeyMax = 1_000;
+
+    /// <summary>The most sessions in one reply to request/sessions.</summary>
+    public const int SessionsListedMax = 100;
+
     /// <summary>Longest retry delay that a node can send to a device.</summary>
     public const long RetryAfterMaxMs = 86_400_000;
 

@@ -275,6 +275,9 @@ public static class LedgerLimits
     /// <summary>Maximum number of connectors of one EVSE.</summary>
     public const int ConnectorsMax = 8;
 
+    /// <summary>The longest label of an EVSE, in bytes. OCPI allows 16 characters.</summary>
+    public const int LabelMax = 64;
+
     /// <summary>
     /// Maximum number of intervals in a location's weekly opening hours. The same number applies to
     /// exceptional openings and to exceptional closings.

@@ -31,9 +31,10 @@ public sealed record ChargerEvse(EvseId Id, int PowerMaxW, ImmutableArray<int> C
 /// nobody else reaches the gateway.</param>
 /// <param name="MeterUnitWh">How many Wh one of its meter is; 1, or 1,000 for those that say Wh and
 /// mean kWh. Null: 1.</param>
+/// <param name="FreeCharging">True if any card may charge here without paying.</param>
 public sealed record ChargerConfig(
     string Id, string Station, string Secret, ImmutableArray<ChargerEvse> Evses,
-    Digest? PasswordHash = null, int? MeterUnitWh = null)
+    Digest? PasswordHash = null, int? MeterUnitWh = null, bool? FreeCharging = null)
 {
     /// <summary>Longest name that a charger may have.</summary>
     public const int IdMax = 48;
@@ -49,7 +50,8 @@ public sealed record ChargerConfig(
         .Field(3, "secret", x => x.Secret, Codecs.Text(64, 64))
         .Field(4, "evses", x => x.Evses, Codecs.List(ChargerEvse.Codec, 1, OcppLimits.EvsesMax))
         .OptionalValue(5, "passwordHash", x => x.PasswordHash, Digest.Codec)
-        .OptionalValue(6, "meterUnitWh", x => x.MeterUnitWh, Codecs.Int(1, 1_000));
+        .OptionalValue(6, "meterUnitWh", x => x.MeterUnitWh, Codecs.Int(1, 1_000))
+        .OptionalValue(7, "freeCharging", x => x.FreeCharging, Codecs.Bool);
 
     /// <summary>What a reading is multiplied with.</summary>
     public int MeterFactor => MeterUnitWh ?? 1;

@@ -18,8 +18,8 @@ public partial class ModuleTests
             ["Commands", "Audit", "Ocpp", "Clearing", "Publish", "Import", "Help", Root],
         ["Tomada.Node"] =
         [
-            "Hosting", "Handlers", "PublicApi", "Control", "Chain", "Peers", "Devices", "Storage",
-            "Keys", "Configuration", "Common",
+            "Hosting", "Handlers", "PublicApi", "Control", "Roaming", "Chain", "Peers", "Devices",
+            "Storage", "Keys", "Configuration", "Common",
         ],
     };
 

@@ -47,6 +47,7 @@ public static class DeviceContract
         DownTopic.LegBrokenEvent => "event-leg-broken",
         DownTopic.PlanAdviceEvent => "event-plan-advice",
         DownTopic.PriceEvent => "event-price",
+        DownTopic.ProgressEvent => "event-progress",
         DownTopic.Node => "node",
         _ => throw new UnreachableException(topic.Path),
     }];
@@ -125,10 +126,18 @@ public static class DeviceContract
             RequestOp.Charge, s_car, "Reserve an EVSE from now on, to charge at once."),
         Answer<ReserveReply>(RequestOp.Charge, s_car),
         Ask<StartRequest>(
-            RequestOp.Start, s_both, "Start ad hoc charging without a reservation."),
+            RequestOp.Start, s_both,
+            "Start a session remotely. From a station: ask whether an EVSE is free."),
         Answer<StartReply>(RequestOp.Start, s_both),
         Ask<StopRequest>(RequestOp.Stop, s_car, "Stop a session remotely."),
         Answer<ReservationBody>(RequestOp.Stop, s_car),
+        Ask<SessionsRequest>(
+            RequestOp.Sessions, s_car, "List the driver's running and latest sessions."),
+        Answer<SessionsReply>(RequestOp.Sessions, s_car),
+        Ask<AuthorizeRequest>(RequestOp.Authorize, s_station, "Ask whether a card may charge."),
+        Answer<AuthorizeReply>(RequestOp.Authorize, s_station),
+        Ask<ReportRequest>(RequestOp.Report, s_station, "Report the state of an ad hoc session."),
+        Answer<ReportReply>(RequestOp.Report, s_station),
     ];
 
     private static IEnumerable<DeviceMessage> Told() =>
@@ -157,6 +166,9 @@ public static class DeviceContract
         Down<PriceBody>(
             "event-price", new DownTopic.PriceEvent(), s_car,
             "The price of a session of this car."),
+        Down<ProgressBody>(
+            "event-progress", new DownTopic.ProgressEvent(), s_car,
+            "The live energy, power and cost of a session of this driver."),
         Down<NodeBody>(
             "node", new DownTopic.Node(), s_both,
             "The node's presence and the ledger clock. Queue your messages while it is offline."),

@@ -64,4 +64,11 @@ namespace Tomada.DeviceApi.Json;
 [JsonSerializable(typeof(AvailabilityCommand))]
 [JsonSerializable(typeof(PriceBody))]
 [JsonSerializable(typeof(PlanAdviceBody))]
+[JsonSerializable(typeof(AuthorizeRequest))]
+[JsonSerializable(typeof(AuthorizeReply))]
+[JsonSerializable(typeof(ReportRequest))]
+[JsonSerializable(typeof(ReportReply))]
+[JsonSerializable(typeof(ProgressBody))]
+[JsonSerializable(typeof(SessionsRequest))]
+[JsonSerializable(typeof(SessionsReply))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

@@ -67,14 +67,17 @@ public sealed record SnoozeRequest(TripId Trip, long ForMs) : IDeviceBody<Snooze
         .Long("forMs", x => x.ForMs, 0, DeviceLimits.WaitMaxMs);
 }
 
-/// <summary>
-/// The driver ends his session from afar. Only a station of his own company can be told; at others
-/// he pulls the plug.
-/// </summary>
-/// <param name="Leg">A leg of this car that charges.</param>
-public sealed record StopRequest(LegId Leg) : IDeviceBody<StopRequest>
+/// <summary>Stops one of the driver's sessions, at any member's EVSE.</summary>
+/// <param name="Leg">For a reserved session: its leg.</param>
+/// <param name="Authorization">For an ad hoc session: from reply/start or event/progress. The reply
+/// then has no data.</param>
+public sealed record StopRequest(LegId? Leg = null, Digest? Authorization = null)
+    : IDeviceBody<StopRequest>
 {
     public static JsonTypeInfo<StopRequest> Json => DeviceJson.Default.StopRequest;
 
-    public static BodyRules<StopRequest> Rules { get; } = new();
+    public static BodyRules<StopRequest> Rules { get; } = new BodyRules<StopRequest>()
+        .Also(x => (x.Leg is null) == (x.Authorization is null)
+            ? "leg: expected either leg or authorization"
+            : null);
 }

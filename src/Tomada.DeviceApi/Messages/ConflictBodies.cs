@@ -6,23 +6,34 @@ using Tomada.Primitives;
 namespace Tomada.DeviceApi;
 
 /// <summary>
-/// Somebody without a reservation wants to charge. A station asks when he stands there, or his car
-/// asks before: then the station is told by command/start. No session of the ledger comes of it;
-/// what is reserved goes first.
+/// From a car: starts a session at any member's EVSE, whose station then gets command/start. From a
+/// station: asks whether one of its EVSEs is free for ad hoc charging. Reservations come first.
 /// </summary>
-/// <param name="Evse">An EVSE of the station, or of the car's own company.</param>
-public sealed record StartRequest(EvseId Evse) : IDeviceBody<StartRequest>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Connector">From a car: the connector's number, if the driver chose one.</param>
+/// <param name="Leg">From a car: the reservation to use; default: the car's reservation that is due
+/// at this EVSE, if it has one. Otherwise the session is ad hoc.</param>
+/// <param name="UntilFull">From a car: whether a reserved session may pass its planned energy.
+/// </param>
+public sealed record StartRequest(
+    EvseId Evse, int? Connector = null, LegId? Leg = null, bool? UntilFull = null)
+    : IDeviceBody<StartRequest>
 {
     public static JsonTypeInfo<StartRequest> Json => DeviceJson.Default.StartRequest;
 
-    public static BodyRules<StartRequest> Rules { get; } = new();
+    public static BodyRules<StartRequest> Rules { get; } = new BodyRules<StartRequest>()
+        .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax);
 }
 
-/// <summary>The walk-in may start.</summary>
-/// <param name="LeaveBy">Ledger time at which the plug must be free again, for the station shows
-/// RESERVED from then on; absent while nothing is reserved.</param>
-/// <param name="Next">Whose turn it is then.</param>
-public sealed record StartReply(Timestamp? LeaveBy = null, LegId? Next = null)
+/// <summary>The session may start.</summary>
+/// <param name="LeaveBy">The ledger time at which the EVSE must be free for the next reservation.
+/// Absent while nothing is reserved.</param>
+/// <param name="Next">The leg of that reservation.</param>
+/// <param name="Authorization">Identifies the ad hoc session in event/progress and request/stop.
+/// </param>
+/// <param name="Leg">The reservation that the session uses, if any.</param>
+public sealed record StartReply(
+    Timestamp? LeaveBy = null, LegId? Next = null, Digest? Authorization = null, LegId? Leg = null)
     : IDeviceBody<StartReply>
 {
     public static JsonTypeInfo<StartReply> Json => DeviceJson.Default.StartReply;

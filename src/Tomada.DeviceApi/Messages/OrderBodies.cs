@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
 using Tomada.Primitives;
@@ -5,24 +6,35 @@ using Tomada.Primitives;
 namespace Tomada.DeviceApi;
 
 /// <summary>
-/// Lets a car without a reservation charge: its driver has asked the company, not the station. The
-/// plug must be in within 5 min of the ledger clock.
+/// Starts a session that the driver requested remotely. The car must be plugged in within 5 min of
+/// the ledger clock. Only a station that announced adHoc gets an authorization or a secret.
 /// </summary>
 /// <param name="Evse">An EVSE of the station.</param>
-/// <param name="LeaveBy">Ledger time at which the plug must be free again; absent while nothing is
-/// reserved.</param>
-public sealed record StartCommand(EvseId Evse, Timestamp? LeaveBy = null)
-    : IDeviceBody<StartCommand>
+/// <param name="LeaveBy">The ledger time at which the EVSE must be free for the next reservation.
+/// Absent while nothing is reserved.</param>
+/// <param name="Authorization">For an ad hoc session: names the payer in request/report.</param>
+/// <param name="Secret">For a reserved session: the 32 bytes that start it.</param>
+/// <param name="Connector">The connector's number within the EVSE, if the driver chose one.</param>
+public sealed record StartCommand(
+    EvseId Evse,
+    Timestamp? LeaveBy = null,
+    Digest? Authorization = null,
+    [property: JsonConverter(typeof(SecretConverter))] byte[]? Secret = null,
+    int? Connector = null) : IDeviceBody<StartCommand>
 {
     public static JsonTypeInfo<StartCommand> Json => DeviceJson.Default.StartCommand;
 
-    public static BodyRules<StartCommand> Rules { get; } = new();
+    public static BodyRules<StartCommand> Rules { get; } = new BodyRules<StartCommand>()
+        .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax);
 }
 
 /// <summary>Ends what charges there, reserved or not.</summary>
 /// <param name="Evse">An EVSE of the station.</param>
 /// <param name="Why">For the driver.</param>
-public sealed record StopCommand(EvseId Evse, string Why) : IDeviceBody<StopCommand>
+/// <param name="Authorization">If present, stop only the ad hoc session that has it, and cancel it
+/// if it has not started.</param>
+public sealed record StopCommand(EvseId Evse, string Why, Digest? Authorization = null)
+    : IDeviceBody<StopCommand>
 {
     public static JsonTypeInfo<StopCommand> Json => DeviceJson.Default.StopCommand;
 

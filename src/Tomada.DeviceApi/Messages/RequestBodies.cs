@@ -9,8 +9,10 @@ namespace Tomada.DeviceApi;
 /// <param name="Model">What it is; 1 to 200 characters.</param>
 /// <param name="Firmware">What runs on it; 1 to 200 characters.</param>
 /// <param name="Evses">Of a station: its EVSEs.</param>
+/// <param name="AdHoc">Of a station: true if it reports ad hoc sessions with request/report, and
+/// follows the authorization or secret in command/start.</param>
 public sealed record BootRequest(
-    string Model, string Firmware, ImmutableArray<EvseId>? Evses = null)
+    string Model, string Firmware, ImmutableArray<EvseId>? Evses = null, bool? AdHoc = null)
     : IDeviceBody<BootRequest>
 {
     public static JsonTypeInfo<BootRequest> Json => DeviceJson.Default.BootRequest;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
@@ -41,6 +42,9 @@ public enum SessionEndReason
 /// <param name="Signature">64 bytes, Ed25519.</param>
 /// <param name="Secret">Of a start: the 32 bytes that the car gave at the plug.</param>
 /// <param name="Reason">Of an end.</param>
+/// <param name="Doubt">Of an end, if the energy is in doubt. meterWh then covers only the energy
+/// that is certain. It is not signed.</param>
+/// <param name="SignedValues">Of an end: what the meter itself signed.</param>
 public sealed record SessionBody(
     SessionEvent Event,
     int TxSeq,
@@ -51,7 +55,9 @@ public sealed record SessionBody(
     bool Offline,
     [property: JsonConverter(typeof(SignatureConverter))] byte[] Signature,
     [property: JsonConverter(typeof(SecretConverter))] byte[]? Secret = null,
-    SessionEndReason? Reason = null) : IDeviceBody<SessionBody>
+    SessionEndReason? Reason = null,
+    EnergyDoubt? Doubt = null,
+    ImmutableArray<SignedValue>? SignedValues = null) : IDeviceBody<SessionBody>
 {
     public static JsonTypeInfo<SessionBody> Json => DeviceJson.Default.SessionBody;
 
@@ -60,6 +66,9 @@ public sealed record SessionBody(
         .Long("meterWh", x => x.MeterWh, 0, DeviceLimits.MeterWhMax)
         .Long("txSeq", x => x.TxSeq, 0, DeviceLimits.TxSeqMax)
         .Known("reason", x => x.Reason)
+        .Part("doubt", x => x.Doubt, EnergyDoubt.Rules)
+        .Count("signedValues", x => x.SignedValues?.Length ?? 0, 0, DeviceLimits.SignedValuesMax)
+        .Each("signedValues", x => x.SignedValues ?? [], SignedValue.Rules)
         .Also(x => x switch
         {
             { Event: SessionEvent.Started, TxSeq: not 0 } =>

@@ -21,6 +21,7 @@ public abstract record DownTopic
         LegBrokenEvent => "event/leg-broken",
         PlanAdviceEvent => "event/plan-advice",
         PriceEvent => "event/price",
+        ProgressEvent => "event/progress",
         Node => "node",
         _ => throw new UnreachableException(GetType().Name),
     };
@@ -39,6 +40,7 @@ public abstract record DownTopic
             ["event", "leg-broken"] => new LegBrokenEvent(),
             ["event", "plan-advice"] => new PlanAdviceEvent(),
             ["event", "price"] => new PriceEvent(),
+            ["event", "progress"] => new ProgressEvent(),
             ["node"] => new Node(),
             _ => null,
         };
@@ -64,6 +66,9 @@ public abstract record DownTopic
     /// <summary>What a stop of this device cost.</summary>
     public sealed record PriceEvent : DownTopic;
 
+    /// <summary>The live energy, power and cost of a session of this device.</summary>
+    public sealed record ProgressEvent : DownTopic;
+
     /// <summary>The node's presence and the ledger clock.</summary>
     public sealed record Node : DownTopic;
 }
@@ -87,6 +92,9 @@ public static class OpNames
         RequestOp.Snooze => "snooze",
         RequestOp.Extend => "extend",
         RequestOp.Costs => "costs",
+        RequestOp.Authorize => "authorize",
+        RequestOp.Report => "report",
+        RequestOp.Sessions => "sessions",
         _ => throw new UnreachableException(op.ToString()),
     };
 
@@ -118,6 +126,9 @@ public static class OpNames
         "snooze" => RequestOp.Snooze,
         "extend" => RequestOp.Extend,
         "costs" => RequestOp.Costs,
+        "authorize" => RequestOp.Authorize,
+        "report" => RequestOp.Report,
+        "sessions" => RequestOp.Sessions,
         _ => null,
     };
 

@@ -20,6 +20,9 @@ public enum RequestOp
     Snooze = 12,
     Extend = 13,
     Costs = 14,
+    Authorize = 15,
+    Report = 16,
+    Sessions = 17,
 }
 
 /// <summary>What a company asks of its station.</summary>
@@ -41,7 +44,7 @@ public abstract record UpTopic
     public const string Allowed =
         "state, evse/{uid}/state, meter/{uid}, session/{trip}-{leg}-{attempt}, heartbeat, "
         + "request/{boot|enroll|plan|reserve|cancel|replace|snooze|extend|costs|charge|start|stop"
-        + "|history|receipt}, "
+        + "|history|receipt|authorize|report|sessions}, "
         + "ack/{hold|reserve|release|start|stop|availability|resend}, position";
 
     private UpTopic()

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Tomada.DeviceApi;
 
@@ -78,6 +79,39 @@ public sealed record CableLine(
     /// </summary>
     [JsonIgnore]
     public SessionEndReason? Reason { get; init; }
+
+    /// <summary>Of Plug: the id of the card that the driver presented.</summary>
+    public string? Card { get; init; }
+
+    /// <summary>Of Plug: the connector's number within the EVSE, if it is known.</summary>
+    public int? Connector { get; init; }
+
+    /// <summary>Of Plug: the operator lets everyone charge without paying. Not on a cable.
+    /// </summary>
+    [JsonIgnore]
+    public bool IsFree { get; init; }
+
+    /// <summary>
+    /// Of Plug: identifies a gateway's transaction, so that a restart continues its session instead
+    /// of starting another. Not on a cable.
+    /// </summary>
+    [JsonIgnore]
+    public MessageId? Transaction { get; init; }
+
+    /// <summary>
+    /// Of Draw: charging is over and this energy is final, but the car is still connected. The time
+    /// until Unplug is parking. Not on a cable.
+    /// </summary>
+    [JsonIgnore]
+    public bool IsParked { get; init; }
+
+    /// <summary>Of Unplug: present if the energy is in doubt. Not on a cable.</summary>
+    [JsonIgnore]
+    public EnergyDoubt? Doubt { get; init; }
+
+    /// <summary>Of Unplug: what the meter signed. Not on a cable.</summary>
+    [JsonIgnore]
+    public ImmutableArray<SignedValue>? SignedValues { get; init; }
 }
 
 [JsonSourceGenerationOptions(

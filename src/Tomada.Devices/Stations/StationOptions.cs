@@ -71,9 +71,17 @@ public abstract record StationEvent(string Station)
     public sealed record Switched(string Station, EvseId Evse, bool IsOperative)
         : StationEvent(Station);
 
-    /// <summary>The company lets the next one without a reservation charge.</summary>
+    /// <summary>A driver started a session remotely, and the next car may charge.</summary>
     public sealed record Invited(string Station, EvseId Evse, Timestamp? LeaveBy)
-        : StationEvent(Station);
+        : StationEvent(Station)
+    {
+        /// <summary>Starts a reserved session. It is never printed.</summary>
+        [System.Text.Json.Serialization.JsonIgnore]
+        public byte[]? Secret { get; init; }
+
+        /// <summary>The connector's number within the EVSE, if the driver chose one.</summary>
+        public int? Connector { get; init; }
+    }
 
     /// <summary>Something simulated goes wrong.</summary>
     public sealed record TroubleBegan(string Station, TroubleKind Kind, TimeSpan Lasts)

@@ -150,6 +150,18 @@ public readonly record struct Edition(int Number)
     public bool PricesNoShowsByOcpi => Number >= 3;
 
     /// <summary>
+    /// Whether vouchers pay for ad hoc sessions, and members call each other outside the ledger.
+    /// </summary>
+    public bool HasVouchers => Number >= 3;
+
+    /// <summary>Whether a failed charging attempt leaves the reservation usable.</summary>
+    public bool RetriesFailedAttempts => Number >= 3;
+
+    /// <summary>Whether an EVSE can have every OCPI connector type, a label and a meter key.
+    /// </summary>
+    public bool DescribesEvsesFully => Number >= 3;
+
+    /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
     /// the zones is voted in with the edition that knows it.

@@ -88,12 +88,17 @@ public sealed record PutLocation(
 /// EVSE.</param>
 /// <param name="Connectors">The connectors, in ascending order of their numbers.</param>
 /// <param name="Tariff">An existing tariff of the same company.</param>
+/// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
+/// <param name="MeterKey">The SHA-256 hash of the meter's public key, in DER encoding
+/// (SubjectPublicKeyInfo). Signed meter values count only if this key signed them.</param>
 public sealed record PutEvse(
     EvseId Evse,
     LocationId Location,
     PublicKey StationKey,
     ImmutableArray<Connector> Connectors,
-    TariffId Tariff) : Body
+    TariffId Tariff,
+    string? Label = null,
+    Digest? MeterKey = null) : Body
 {
     public static new Codec<PutEvse> Codec { get; } = RecordCodec<PutEvse>.Versioned(1)
         .Field(1, "evse", x => x.Evse, EvseId.Codec)
@@ -104,7 +109,9 @@ public sealed record PutEvse(
             "connectors",
             x => x.Connectors,
             Codecs.List(Connector.Codec, 1, LedgerLimits.ConnectorsMax))
-        .Field(5, "tariff", x => x.Tariff, TariffId.Codec);
+        .Field(5, "tariff", x => x.Tariff, TariffId.Codec)
+        .Optional(6, "label", x => x.Label, Codecs.Text(1, LedgerLimits.LabelMax))
+        .OptionalValue(7, "meterKey", x => x.MeterKey, Digest.Codec);
 }
 
 /// <summary>

@@ -7,18 +7,8 @@ namespace Tomada.Ocpp;
 /// <summary>
 /// OCPP 2.0.1. What it calls an EVSE has the numbers that version 1.6 gives to connectors.
 /// </summary>
-internal sealed class Ocpp201 : IOcppVersion
+internal sealed partial class Ocpp201 : IOcppVersion
 {
-    private static readonly (string Component, string Variable, string Value)[] s_settings =
-    [
-        ("SampledDataCtrlr", "TxUpdatedInterval", "60"),
-        ("SampledDataCtrlr", "TxUpdatedMeasurands",
-            "Energy.Active.Import.Register,Power.Active.Import,Voltage,Current.Import,SoC"),
-        // A car that only stands there is no transaction.
-        ("TxCtrlr", "TxStartPoint", "PowerPathClosed"), ("TxCtrlr", "TxStopPoint", "EVConnected"),
-        ("TxCtrlr", "StopTxOnInvalidId", "true"),
-    ];
-
     public string Subprotocol => "ocpp2.0.1";
 
     public async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
@@ -64,92 +54,6 @@ internal sealed class Ocpp201 : IOcppVersion
                 return null;
         }
     }
-
-    public IEnumerable<Order> Settings() => s_settings.Select(each => new Order(
-        "SetVariables",
-        new JsonObject
-        {
-            ["setVariableData"] = new JsonArray(new JsonObject
-            {
-                ["component"] = new JsonObject { ["name"] = each.Component },
-                ["variable"] = new JsonObject { ["name"] = each.Variable },
-                ["attributeValue"] = each.Value,
-            }),
-        },
-        each.Variable));
-
-    public Order AskForFeatures() => new(
-        "GetVariables",
-        new JsonObject
-        {
-            ["getVariableData"] = new JsonArray(new JsonObject
-            {
-                ["component"] = new JsonObject { ["name"] = "ReservationCtrlr" },
-                ["variable"] = new JsonObject { ["name"] = "Available" },
-            }),
-        },
-        "features");
-
-    public bool HasReservations(JsonElement answer) => answer.Items("getVariableResult").All(
-        each => each.Text("attributeStatus") is not ("UnknownComponent" or "UnknownVariable")
-            && each.Text("attributeValue") != "false");
-
-    public Order Trigger(string message, int? connector = null)
-    {
-        // Readings of a transaction come with what else happens to it.
-        JsonObject payload = new()
-        {
-            ["requestedMessage"] = message == "MeterValues" ? "TransactionEvent" : message,
-        };
-        if (connector is { } evse)
-        {
-            payload["evse"] = new JsonObject { ["id"] = evse, ["connectorId"] = 1 };
-        }
-
-        return new Order("TriggerMessage", payload);
-    }
-
-    public Order Start(int connector, string tag, int number) => new(
-        "RequestStartTransaction",
-        new JsonObject
-        {
-            ["evseId"] = connector,
-            ["idToken"] = Token(tag),
-            ["remoteStartId"] = number,
-        });
-
-    public Order Stop(OcppTransaction transaction) => new(
-        "RequestStopTransaction",
-        new JsonObject { ["transactionId"] = transaction.Name ?? $"{transaction.Number}" });
-
-    public Order Reserve(
-        int number, int connector, string tag, string group, DateTimeOffset until) => new(
-        "ReserveNow",
-        new JsonObject
-        {
-            ["id"] = number,
-            ["expiryDateTime"] = OcppTime.Write(until),
-            ["idToken"] = Token(tag),
-            ["evseId"] = connector,
-            ["groupIdToken"] = Token(group),
-        });
-
-    public Order CancelReservation(int number) => new(
-        "CancelReservation", new JsonObject { ["reservationId"] = number });
-
-    public Order Switch(int connector, bool isOperative) => new(
-        "ChangeAvailability",
-        new JsonObject
-        {
-            ["operationalStatus"] = isOperative ? "Operative" : "Inoperative",
-            ["evse"] = new JsonObject { ["id"] = connector },
-        });
-
-    public Order Reset(bool isForced) => new(
-        "Reset", new JsonObject { ["type"] = isForced ? "Immediate" : "OnIdle" });
-
-    public Order Unlock(int connector) => new(
-        "UnlockConnector", new JsonObject { ["evseId"] = connector, ["connectorId"] = 1 });
 
     /// <summary>
     /// One message for a whole transaction. Whoever started it may be named only after it began,

@@ -86,7 +86,7 @@ internal sealed class StationOrders(
     /// <summary>A car's driver ends his session.</summary>
     public Reply Stop(DeviceAddress car, MessageId id, StopRequest request)
     {
-        LegId at = request.Leg;
+        LegId at = request.Leg ?? default;
         KeptReservation? kept = store.FindReservation(at.Trip);
         if (kept?.Device == car.User && own.FindEnd(kept) is { } end)
         {

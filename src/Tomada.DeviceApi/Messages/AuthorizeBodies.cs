@@ -1,0 +1,41 @@
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Tomada.DeviceApi.Json;
+using Tomada.Primitives;
+
+namespace Tomada.DeviceApi;
+
+/// <summary>
+/// Asks whether a card may charge at this station. The node replies within 3 s. UNAUTHORIZED means
+/// that the card is unknown, blocked or rejected by its eMSP.
+/// </summary>
+/// <param name="Card">The id that the reader reported. The node never logs it.</param>
+/// <param name="Evse">The EVSE, if it is known; default: any EVSE of the station.</param>
+/// <param name="StartedAt">The ledger time at which the session started, if the station let the
+/// card in without asking.</param>
+public sealed record AuthorizeRequest(string Card, EvseId? Evse = null, Timestamp? StartedAt = null)
+    : IDeviceBody<AuthorizeRequest>
+{
+    public static JsonTypeInfo<AuthorizeRequest> Json => DeviceJson.Default.AuthorizeRequest;
+
+    public static BodyRules<AuthorizeRequest> Rules { get; } = new BodyRules<AuthorizeRequest>()
+        .Text("card", x => x.Card, DeviceLimits.CardMax);
+}
+
+/// <summary>The card may charge, either ad hoc or on its holder's reservation.</summary>
+/// <param name="Authorization">For ad hoc charging: names the payer in request/report. It is valid
+/// for one session.</param>
+/// <param name="StartBy">The ledger time by which that session must start.</param>
+/// <param name="Evse">For a reservation: the reserved EVSE.</param>
+/// <param name="Secret">For a reservation: the 32 bytes that start its session.</param>
+public sealed record AuthorizeReply(
+    Digest? Authorization = null,
+    Timestamp? StartBy = null,
+    EvseId? Evse = null,
+    [property: JsonConverter(typeof(SecretConverter))] byte[]? Secret = null)
+    : IDeviceBody<AuthorizeReply>
+{
+    public static JsonTypeInfo<AuthorizeReply> Json => DeviceJson.Default.AuthorizeReply;
+
+    public static BodyRules<AuthorizeReply> Rules { get; } = new();
+}

@@ -1,0 +1,48 @@
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Whether a CPO may accept a card without a reply from its eMSP (after OCPI).</summary>
+internal enum Whitelist
+{
+    /// <summary>The CPO may accept it while the eMSP is unreachable.</summary>
+    AllowedOffline = 1,
+
+    /// <summary>The eMSP must authorize every session.</summary>
+    Never = 2,
+}
+
+/// <summary>A card as a CPO knows it, from its own cards or from an eMSP's list.</summary>
+/// <param name="Home">The eMSP. It can be this company.</param>
+/// <param name="Alias">The eMSP's name for the card. It differs for each CPO.</param>
+/// <param name="IsValid">False if the card is blocked or has expired.</param>
+/// <param name="Whitelist">What applies while the eMSP is unreachable.</param>
+/// <param name="IsListFresh">Whether the eMSP confirmed its list in the last 24 hours.</param>
+internal sealed record ListedCard(
+    CompanyId Home, string Alias, bool IsValid, Whitelist Whitelist, bool IsListFresh);
+
+/// <summary>One of the company's own cards, as seen by one CPO.</summary>
+/// <param name="Number">The card's number in this node. It is safe to log.</param>
+/// <param name="Driver">The id of the driver's car device, if the card has a holder.</param>
+/// <param name="Whitelist">What applies while this node is unreachable.</param>
+/// <param name="InvalidFrom">The wall time from which it is blocked or expired, if there is one.
+/// </param>
+/// <param name="LiableUntil">The wall time until which this company pays for sessions that the CPO
+/// started offline. It is null while the card has no end. For a blocked card, it is when the CPO
+/// acknowledged the block, and at most 24 hours after the block.</param>
+internal sealed record OwnCard(
+    long Number, string? Driver, Whitelist Whitelist, DateTimeOffset? InvalidFrom,
+    DateTimeOffset? LiableUntil);
+
+/// <summary>The company's own cards and the lists of other eMSPs. Safe on any thread.</summary>
+internal interface ICards
+{
+    /// <summary>Raised with the card's number after one of the own cards was blocked.</summary>
+    event Action<long> Blocked;
+
+    /// <summary>For a CPO: finds a card by the id that a reader reported.</summary>
+    ListedCard? Find(string cardId);
+
+    /// <summary>For an eMSP: finds its own card by the alias that a CPO was given.</summary>
+    OwnCard? Resolve(CompanyId owner, string alias);
+}

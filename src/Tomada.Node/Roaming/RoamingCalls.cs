@@ -1,0 +1,142 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Peers.Calls;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming;
+
+/// <summary>The calls between a CPO's node and an eMSP's node about sessions.</summary>
+internal static class RoamingCalls
+{
+    // 1-9 card lists, 10-19 sessions, 20-29 signed meter values.
+
+    /// <summary>From the CPO to the eMSP.</summary>
+    public static PeerCall<AuthorizeCall, AuthorizeResult> Authorize { get; } =
+        new(10, AuthorizeCall.Codec, AuthorizeResult.Codec);
+
+    /// <summary>From the CPO to the eMSP.</summary>
+    public static PeerCall<ProgressCall, ProgressResult> Progress { get; } =
+        new(11, ProgressCall.Codec, ProgressResult.Codec);
+
+    /// <summary>From the eMSP to the CPO.</summary>
+    public static PeerCall<StartCall, OrderResult> Start { get; } =
+        new(12, StartCall.Codec, OrderResult.Codec);
+
+    /// <summary>From the eMSP to the CPO.</summary>
+    public static PeerCall<StopCall, OrderResult> Stop { get; } =
+        new(13, StopCall.Codec, OrderResult.Codec);
+
+    internal static Codec<string> Text { get; } = Codecs.Text(1, DeviceLimits.TextMax);
+}
+
+/// <summary>The means to start a reserved session.</summary>
+internal sealed record LegSecret(LegId Leg, EvseId Evse, byte[] Secret)
+{
+    public static Codec<LegSecret> Codec { get; } = RecordCodec<LegSecret>.Part()
+        .Field(1, "leg", x => x.Leg, LegId.Codec)
+        .Field(2, "evse", x => x.Evse, EvseId.Codec)
+        .Field(3, "secret", x => x.Secret, Codecs.Bytes(32, 32));
+}
+
+/// <summary>Asks an eMSP to pay for one of its cards.</summary>
+/// <param name="Authorization">A random id from the CPO. It becomes the voucher's id.</param>
+/// <param name="Alias">The card, as the eMSP's list names it.</param>
+/// <param name="Evses">The EVSEs of one location at which the session may start.</param>
+/// <param name="StartedAt">Present if the CPO has already let the card in: the time of that.
+/// </param>
+internal sealed record AuthorizeCall(
+    Digest Authorization, string Alias, ImmutableArray<EvseId> Evses, Timestamp? StartedAt)
+{
+    public static Codec<AuthorizeCall> Codec { get; } = RecordCodec<AuthorizeCall>.Versioned(1)
+        .Field(1, "authorization", x => x.Authorization, Digest.Codec)
+        .Field(2, "alias", x => x.Alias, RoamingCalls.Text)
+        .Field(3, "evses", x => x.Evses, Codecs.List(EvseId.Codec, 1, DeviceLimits.EvsesMax))
+        .OptionalValue(4, "startedAt", x => x.StartedAt, Timestamp.Codec);
+}
+
+/// <summary>Has a voucher, or the card holder's reservation, or the reason for a rejection.
+/// </summary>
+internal sealed record AuthorizeResult(SignedVoucher? Voucher, LegSecret? Leg, string? Why)
+{
+    public static Codec<AuthorizeResult> Codec { get; } = RecordCodec<AuthorizeResult>.Versioned(1)
+        .Optional(1, "voucher", x => x.Voucher, SignedVoucher.Codec)
+        .Optional(2, "leg", x => x.Leg, LegSecret.Codec)
+        .Optional(3, "why", x => x.Why, RoamingCalls.Text);
+}
+
+/// <summary>
+/// The live state of a session. The CPO repeats the final one until the eMSP has replied.
+/// </summary>
+/// <param name="Authorization">The voucher's id, for an ad hoc session.</param>
+/// <param name="Leg">The leg, for a reserved session.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="StartedAt">The start, in ledger time.</param>
+/// <param name="At">The time of the latest reading.</param>
+/// <param name="EnergyWh">The energy so far.</param>
+/// <param name="Cost">The price so far, before any cap.</param>
+/// <param name="IsEnded">Whether the session is over.</param>
+/// <param name="PowerW">The present power.</param>
+/// <param name="SocPermille">The car's state of charge.</param>
+internal sealed record ProgressCall(
+    Digest? Authorization, LegId? Leg, EvseId Evse, Timestamp StartedAt, Timestamp At,
+    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille)
+{
+    public static Codec<ProgressCall> Codec { get; } = RecordCodec<ProgressCall>.Versioned(1)
+        .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
+        .OptionalValue(2, "leg", x => x.Leg, LegId.Codec)
+        .Field(3, "evse", x => x.Evse, EvseId.Codec)
+        .Field(4, "startedAt", x => x.StartedAt, Timestamp.Codec)
+        .Field(5, "at", x => x.At, Timestamp.Codec)
+        .Field(6, "energyWh", x => x.EnergyWh, Codecs.Long(0, DeviceLimits.EnergyWhMax))
+        .Field(7, "cost", x => x.Cost, Money.Codec)
+        .Field(8, "isEnded", x => x.IsEnded, Codecs.Bool)
+        .OptionalValue(9, "powerW", x => x.PowerW, Codecs.Int(0, DeviceLimits.PowerWMax))
+        .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000));
+}
+
+/// <summary>The eMSP's response to a session's progress.</summary>
+/// <param name="Voucher">For an ad hoc session, its newest voucher. The eMSP raises the cap when
+/// the cost comes near it.</param>
+/// <param name="Stop">If present, the CPO must stop the session. This is the reason.</param>
+internal sealed record ProgressResult(SignedVoucher? Voucher, string? Stop)
+{
+    public static Codec<ProgressResult> Codec { get; } = RecordCodec<ProgressResult>.Versioned(1)
+        .Optional(1, "voucher", x => x.Voucher, SignedVoucher.Codec)
+        .Optional(2, "stop", x => x.Stop, RoamingCalls.Text);
+}
+
+/// <summary>Asks a CPO to start a session, with either a voucher or a reservation.</summary>
+internal sealed record StartCall(
+    EvseId Evse, int? Connector, SignedVoucher? Voucher, LegSecret? Leg)
+{
+    public static Codec<StartCall> Codec { get; } = RecordCodec<StartCall>.Versioned(1)
+        .Field(1, "evse", x => x.Evse, EvseId.Codec)
+        .OptionalValue(2, "connector", x => x.Connector, Codecs.Int(1, DeviceLimits.ConnectorMax))
+        .Optional(3, "voucher", x => x.Voucher, SignedVoucher.Codec)
+        .Optional(4, "leg", x => x.Leg, LegSecret.Codec);
+}
+
+/// <summary>Asks a CPO to stop one of the caller's sessions, ad hoc or reserved.</summary>
+internal sealed record StopCall(Digest? Authorization, LegId? Leg, string Why)
+{
+    public static Codec<StopCall> Codec { get; } = RecordCodec<StopCall>.Versioned(1)
+        .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
+        .OptionalValue(2, "leg", x => x.Leg, LegId.Codec)
+        .Field(3, "why", x => x.Why, RoamingCalls.Text);
+}
+
+/// <summary>The result of a start or a stop.</summary>
+/// <param name="Code">OK if the station acknowledged the command.</param>
+/// <param name="Why">The reason for any other code, for the driver.</param>
+/// <param name="LeaveBy">For an ad hoc start: when the next reservation needs the EVSE.</param>
+/// <param name="Next">The leg of that reservation.</param>
+internal sealed record OrderResult(ReplyCode Code, string? Why, Timestamp? LeaveBy, LegId? Next)
+{
+    public static Codec<OrderResult> Codec { get; } = RecordCodec<OrderResult>.Versioned(1)
+        .Field(1, "code", x => x.Code, Codecs.Enum<ReplyCode>())
+        .Optional(2, "why", x => x.Why, RoamingCalls.Text)
+        .OptionalValue(3, "leaveBy", x => x.LeaveBy, Timestamp.Codec)
+        .OptionalValue(4, "next", x => x.Next, LegId.Codec);
+}

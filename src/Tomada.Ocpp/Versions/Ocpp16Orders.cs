@@ -1,0 +1,83 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Tomada.Ocpp;
+
+/// <summary>The requests that the gateway sends.</summary>
+internal sealed partial class Ocpp16
+{
+    private const string FeaturesKey = "SupportedFeatureProfiles";
+
+    private static readonly (string Key, string Value)[] s_settings =
+    [
+        ("MeterValueSampleInterval", "60"),
+        ("MeterValuesSampledData", "Energy.Active.Import.Register,Power.Active.Import,Voltage,"
+            + "Current.Import,SoC"),
+        ("StopTransactionOnInvalidId", "true"), ("AuthorizeRemoteTxRequests", "false"),
+        ("LocalPreAuthorize", "false"), ("WebSocketPingInterval", "30"),
+    ];
+
+    public IEnumerable<Order> Settings()
+    {
+        foreach ((string key, string value) in s_settings)
+        {
+            yield return new Order(
+                "ChangeConfiguration", new JsonObject { ["key"] = key, ["value"] = value }, key);
+        }
+    }
+
+    /// <summary>Of one key alone: there are chargers that answer no longer question.</summary>
+    public Order AskForFeatures() => new(
+        "GetConfiguration", new JsonObject { ["key"] = new JsonArray(FeaturesKey) }, "features");
+
+    public bool HasReservations(JsonElement answer) => answer.Items("configurationKey")
+        .Where(each => each.Text("key") == FeaturesKey).Select(each => each.Text("value"))
+        .All(each => each?.Contains("Reservation", StringComparison.OrdinalIgnoreCase) != false);
+
+    public Order Trigger(string message, int? connector = null)
+    {
+        JsonObject payload = new() { ["requestedMessage"] = message };
+        if (connector is { } number)
+        {
+            payload["connectorId"] = number;
+        }
+
+        return new Order("TriggerMessage", payload);
+    }
+
+    public Order Start(int connector, string tag, int number) => new(
+        "RemoteStartTransaction",
+        new JsonObject { ["connectorId"] = connector, ["idTag"] = tag });
+
+    public Order Stop(OcppTransaction transaction) => new(
+        "RemoteStopTransaction", new JsonObject { ["transactionId"] = transaction.Number });
+
+    public Order Reserve(
+        int number, int connector, string tag, string group, DateTimeOffset until) => new(
+        "ReserveNow",
+        new JsonObject
+        {
+            ["connectorId"] = connector,
+            ["expiryDate"] = OcppTime.Write(until),
+            ["idTag"] = tag,
+            ["parentIdTag"] = group,
+            ["reservationId"] = number,
+        });
+
+    public Order CancelReservation(int number) => new(
+        "CancelReservation", new JsonObject { ["reservationId"] = number });
+
+    public Order Switch(int connector, bool isOperative) => new(
+        "ChangeAvailability",
+        new JsonObject
+        {
+            ["connectorId"] = connector,
+            ["type"] = isOperative ? "Operative" : "Inoperative",
+        });
+
+    public Order Reset(bool isForced) => new(
+        "Reset", new JsonObject { ["type"] = isForced ? "Hard" : "Soft" });
+
+    public Order Unlock(int connector) => new(
+        "UnlockConnector", new JsonObject { ["connectorId"] = connector });
+}
