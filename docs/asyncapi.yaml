@@ -547,6 +547,84 @@ channels:
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-sessions:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/sessions"
+    messages:
+      request-sessions:
+        "$ref": "#/components/messages/request-sessions"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-sessions:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/sessions"
+    messages:
+      reply-sessions:
+        "$ref": "#/components/messages/reply-sessions"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-authorize:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/authorize"
+    messages:
+      request-authorize:
+        "$ref": "#/components/messages/request-authorize"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["station"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-authorize:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/authorize"
+    messages:
+      reply-authorize:
+        "$ref": "#/components/messages/reply-authorize"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["station"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-report:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/report"
+    messages:
+      request-report:
+        "$ref": "#/components/messages/request-report"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["station"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-report:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/report"
+    messages:
+      reply-report:
+        "$ref": "#/components/messages/reply-report"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["station"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
   command-hold:
     address: "tomada/1/{company}/{kind}/{id}/dn/command/hold"
     messages:
@@ -695,6 +773,19 @@ channels:
     messages:
       event-price:
         "$ref": "#/components/messages/event-price"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  event-progress:
+    address: "tomada/1/{company}/{kind}/{id}/dn/event/progress"
+    messages:
+      event-progress:
+        "$ref": "#/components/messages/event-progress"
     parameters:
       company:
         description: "The id of the device's company, such as br-abc."
@@ -1091,7 +1182,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-start"
-    summary: "Start ad hoc charging without a reservation."
+    summary: "Start a session remotely. From a station: ask whether an EVSE is free."
     bindings:
       mqtt:
         qos: 1
@@ -1122,6 +1213,66 @@ operations:
     channel:
       "$ref": "#/channels/reply-stop"
     summary: "The reply to the stop request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  request-sessions:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-sessions"
+    summary: "List the driver's running and latest sessions."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-sessions:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-sessions"
+    summary: "The reply to the sessions request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  request-authorize:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-authorize"
+    summary: "Ask whether a card may charge."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-authorize:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-authorize"
+    summary: "The reply to the authorize request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  request-report:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-report"
+    summary: "Report the state of an ad hoc session."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-report:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-report"
+    summary: "The reply to the report request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1242,6 +1393,16 @@ operations:
     channel:
       "$ref": "#/channels/event-price"
     summary: "The price of a session of this car."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  event-progress:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/event-progress"
+    summary: "The live energy, power and cost of a session of this driver."
     bindings:
       mqtt:
         qos: 1
@@ -1668,7 +1829,7 @@ components:
                 "$ref": "#/components/schemas/reply-charge"
     request-start:
       name: "request-start"
-      summary: "Start ad hoc charging without a reservation."
+      summary: "Start a session remotely. From a station: ask whether an EVSE is free."
       payload:
         allOf:
           -
@@ -1710,6 +1871,72 @@ components:
             properties:
               body:
                 "$ref": "#/components/schemas/reply-stop"
+    request-sessions:
+      name: "request-sessions"
+      summary: "List the driver's running and latest sessions."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-sessions"
+    reply-sessions:
+      name: "reply-sessions"
+      summary: "The reply to the sessions request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-sessions"
+    request-authorize:
+      name: "request-authorize"
+      summary: "Ask whether a card may charge."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-authorize"
+    reply-authorize:
+      name: "reply-authorize"
+      summary: "The reply to the authorize request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-authorize"
+    request-report:
+      name: "request-report"
+      summary: "Report the state of an ad hoc session."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-report"
+    reply-report:
+      name: "reply-report"
+      summary: "The reply to the report request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-report"
     command-hold:
       name: "command-hold"
       summary: "Acknowledge with OK if the window can be reserved."
@@ -1842,6 +2069,17 @@ components:
             properties:
               body:
                 "$ref": "#/components/schemas/event-price"
+    event-progress:
+      name: "event-progress"
+      summary: "The live energy, power and cost of a session of this driver."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/event-progress"
     node:
       name: "node"
       summary: "The node's presence and the ledger clock. Queue your messages while it is offline."
@@ -2003,6 +2241,38 @@ components:
         reason:
           type: "string"
           enum: ["DRIVER","COMPLETE","WINDOW_ENDED","FAULT"]
+        doubt:
+          type: ["object","null"]
+          properties:
+            why:
+              type: "string"
+              minLength: 1
+              maxLength: 200
+            claimedWh:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 1125899906842624
+          required: ["why"]
+        signedValues:
+          type: ["array","null"]
+          items:
+            type: "object"
+            properties:
+              format:
+                type: "string"
+                minLength: 1
+                maxLength: 200
+              data:
+                type: "string"
+                minLength: 1
+                maxLength: 6000
+              publicKey:
+                type: ["string","null"]
+                minLength: 1
+                maxLength: 1000
+            required: ["format","data"]
+          minItems: 0
+          maxItems: 4
       required: ["event","txSeq","session","evse","at","meterWh","offline","signature"]
     heartbeat:
       type: "object"
@@ -2212,6 +2482,8 @@ components:
           type: ["array","null"]
           minItems: 0
           maxItems: 64
+        adHoc:
+          type: ["boolean","null"]
       required: ["model","firmware"]
     reply-boot:
       type: "object"
@@ -2888,6 +3160,8 @@ components:
         priority:
           type: "string"
           enum: ["EMERGENCY","NORMAL","FLEXIBLE"]
+        untilFull:
+          type: ["boolean","null"]
       required: ["legs"]
     reply-reserve:
       type: "object"
@@ -3504,6 +3778,8 @@ components:
           type: ["integer","null"]
           minimum: 1
           maximum: 16
+        untilFull:
+          type: ["boolean","null"]
       required: ["trip","legs"]
     reply-replace:
       type: "object"
@@ -4167,6 +4443,8 @@ components:
           type: ["integer","null"]
           minimum: 1
           maximum: 8
+        untilFull:
+          type: ["boolean","null"]
       required: ["evse","energyWh"]
     reply-charge:
       type: "object"
@@ -4492,6 +4770,16 @@ components:
           type: "string"
           pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
           description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+        connector:
+          type: ["integer","null"]
+          minimum: 1
+          maximum: 8
+        leg:
+          type: "string"
+          pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+          description: "trip/number"
+        untilFull:
+          type: ["boolean","null"]
       required: ["evse"]
     reply-start:
       type: "object"
@@ -4526,6 +4814,14 @@ components:
               type: "string"
               pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
               description: "trip/number"
+            authorization:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+            leg:
+              type: "string"
+              pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+              description: "trip/number"
       required: ["re","ok","code"]
     request-stop:
       type: "object"
@@ -4534,7 +4830,10 @@ components:
           type: "string"
           pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
           description: "trip/number"
-      required: ["leg"]
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
     reply-stop:
       type: "object"
       properties:
@@ -4578,6 +4877,268 @@ components:
               minItems: 1
               maxItems: 16
           required: ["trip","state","legs"]
+      required: ["re","ok","code"]
+    request-sessions:
+      type: "object"
+      properties:
+        limit:
+          type: ["integer","null"]
+          minimum: 1
+          maximum: 100
+    reply-sessions:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            sessions:
+              type: "array"
+              items:
+                type: "object"
+                properties:
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  startedAt:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  at:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  energyWh:
+                    type: "integer"
+                    minimum: 0
+                    maximum: 1000000
+                  cost:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  ended:
+                    type: "boolean"
+                  authorization:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  powerW:
+                    type: ["integer","null"]
+                    minimum: 0
+                    maximum: 10000000
+                  socPermille:
+                    type: ["integer","null"]
+                    minimum: 0
+                    maximum: 1000
+                required: ["evse","startedAt","at","energyWh","cost","ended"]
+              minItems: 0
+              maxItems: 100
+          required: ["sessions"]
+      required: ["re","ok","code"]
+    request-authorize:
+      type: "object"
+      properties:
+        card:
+          type: "string"
+          minLength: 1
+          maxLength: 36
+        evse:
+          type: "string"
+          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+        startedAt:
+          type: "string"
+          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
+      required: ["card"]
+    reply-authorize:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            authorization:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+            startBy:
+              type: "string"
+              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
+            evse:
+              type: "string"
+              pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+              description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+            secret:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+      required: ["re","ok","code"]
+    request-report:
+      type: "object"
+      properties:
+        session:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        evse:
+          type: "string"
+          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+        startedAt:
+          type: "string"
+          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
+        readings:
+          type: "array"
+          items:
+            type: "object"
+            properties:
+              at:
+                type: "string"
+                pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                description: "a time such as 2026-11-23T14:00:00.000Z"
+              energyWh:
+                type: "integer"
+                minimum: 0
+                maximum: 1000000
+            required: ["at","energyWh"]
+          minItems: 0
+          maxItems: 200
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+        free:
+          type: ["boolean","null"]
+        connector:
+          type: ["integer","null"]
+          minimum: 1
+          maximum: 8
+        powerW:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 10000000
+        socPermille:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 1000
+        reason:
+          type: "string"
+          enum: ["DRIVER","COMPLETE","WINDOW_ENDED","FAULT"]
+        doubt:
+          type: ["object","null"]
+          properties:
+            why:
+              type: "string"
+              minLength: 1
+              maxLength: 200
+            claimedWh:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 1125899906842624
+          required: ["why"]
+        signedValues:
+          type: ["array","null"]
+          items:
+            type: "object"
+            properties:
+              format:
+                type: "string"
+                minLength: 1
+                maxLength: 200
+              data:
+                type: "string"
+                minLength: 1
+                maxLength: 6000
+              publicKey:
+                type: ["string","null"]
+                minLength: 1
+                maxLength: 1000
+            required: ["format","data"]
+          minItems: 0
+          maxItems: 4
+        gateway:
+          type: ["boolean","null"]
+      required: ["session","evse","startedAt","readings"]
+    reply-report:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            stop:
+              type: ["string","null"]
+              minLength: 1
+              maxLength: 200
       required: ["re","ok","code"]
     command-hold:
       type: "object"
@@ -4693,6 +5254,18 @@ components:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
           description: "a time such as 2026-11-23T14:00:00.000Z"
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+        secret:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+        connector:
+          type: ["integer","null"]
+          minimum: 1
+          maximum: 8
       required: ["evse"]
     command-stop:
       type: "object"
@@ -4705,6 +5278,10 @@ components:
           type: "string"
           minLength: 1
           maxLength: 200
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
       required: ["evse","why"]
     command-availability:
       type: "object"
@@ -4917,6 +5494,55 @@ components:
               description: "ISO 4217"
           required: ["amount","currency"]
       required: ["session","evse","period","energyWh","price"]
+    event-progress:
+      type: "object"
+      properties:
+        evse:
+          type: "string"
+          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+        startedAt:
+          type: "string"
+          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
+        at:
+          type: "string"
+          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
+        energyWh:
+          type: "integer"
+          minimum: 0
+          maximum: 1000000
+        cost:
+          type: "object"
+          description: "minor units of the currency"
+          properties:
+            amount:
+              type: "integer"
+            currency:
+              type: "string"
+              pattern: "^[A-Z]{3}$"
+              description: "ISO 4217"
+          required: ["amount","currency"]
+        ended:
+          type: "boolean"
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+        leg:
+          type: "string"
+          pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+          description: "trip/number"
+        powerW:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 10000000
+        socPermille:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 1000
+      required: ["evse","startedAt","at","energyWh","cost","ended"]
     node:
       type: "object"
       properties:

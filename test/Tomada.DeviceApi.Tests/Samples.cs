@@ -16,12 +16,12 @@ internal static class Samples
     public static readonly SessionId Session = new(Leg, 1);
     public static readonly Money Price = new(4_321, Currency.Brl);
 
-    private const string A = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
-    private const string B = "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb";
-    private const string T = "\"2026-11-23T14:00:00.000Z\"";
-    private const string W =
+    public const string A = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
+    public const string B = "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb";
+    public const string T = "\"2026-11-23T14:00:00.000Z\"";
+    public const string W =
         """{"from":"2026-11-23T14:00:00.000Z","until":"2026-11-23T14:40:00.000Z"}""";
-    private const string M = """{"amount":4321,"currency":"BRL"}""";
+    public const string M = """{"amount":4321,"currency":"BRL"}""";
 
     private const string Pem = "\"-----BEGIN CERTIFICATE-----\"";
 
@@ -93,6 +93,7 @@ internal static class Samples
             seen);
         CheckRequests(seen);
         CheckTrips(seen);
+        AdHocSamples.Check(seen);
     }
 
     private static void CheckRequests(Action<object, Envelope> seen)
@@ -215,12 +216,13 @@ internal static class Samples
                 new JourneyBody(new PlanRequest("salvador", "recife", 900, Vehicle)),
                 Wait,
                 TripPriority.Emergency,
-                2),
+                2,
+                true),
             $$"""{"trip":"{{A}}","legs":[{"evse":"br-bbb/dc-1","window":{{W}}"""
             + ""","energyWh":20000}],"decideWithinMs":5000,"journey":{"plan":{"from":"salvador" """
                 .TrimEnd()
             + ""","to":"recife","startSocPermille":900,"vehicle":{"id":"car"}}}"""
-            + WaitJson + ",\"leg\":2}",
+            + WaitJson + ",\"leg\":2,\"untilFull\":true}",
             seen);
     }
 
@@ -243,13 +245,14 @@ internal static class Samples
                     1,
                     [new MissedBody(Evse, Window)]),
                 Wait,
-                TripPriority.Emergency),
+                TripPriority.Emergency,
+                true),
             $$"""{"legs":[{"evse":"br-bbb/dc-1","window":{{W}},"energyWh":20000}]"""
             + ""","decideWithinMs":5000,"journey":{"plan":{"from":"salvador" """.TrimEnd()
             + ""","to":"recife","startSocPermille":900,"vehicle":{"id":"car"}}"""
             + ""","replans":1 """.TrimEnd()
             + $$$""","missed":[{"evse":"br-bbb/dc-1","window":{{{W}}}}]}"""
-            + WaitJson + "}",
+            + WaitJson + ",\"untilFull\":true}",
             seen);
         One(
             new ReserveReply(
@@ -349,7 +352,7 @@ internal static class Samples
             seen);
     }
 
-    private static void One<T>(T body, string golden, Action<object, Envelope> seen)
+    public static void One<T>(T body, string golden, Action<object, Envelope> seen)
         where T : class, IDeviceBody<T>
     {
         byte[] payload = Envelope.Encode(Id, Time, 1, 2, body);

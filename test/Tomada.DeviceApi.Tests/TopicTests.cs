@@ -29,6 +29,9 @@ public class TopicTests
         "request/snooze",
         "request/extend",
         "request/costs",
+        "request/authorize",
+        "request/report",
+        "request/sessions",
         "ack/hold",
         "ack/reserve",
         "ack/release",
@@ -55,6 +58,9 @@ public class TopicTests
         "reply/snooze",
         "reply/extend",
         "reply/costs",
+        "reply/authorize",
+        "reply/report",
+        "reply/sessions",
         "command/hold",
         "command/reserve",
         "command/release",
@@ -66,6 +72,7 @@ public class TopicTests
         "event/receipt",
         "event/plan-advice",
         "event/price",
+        "event/progress",
         "event/leg-broken", "node",
     ];
 

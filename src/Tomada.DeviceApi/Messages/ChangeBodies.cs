@@ -28,6 +28,7 @@ public sealed record CancelRequest(TripId Trip, int? Leg = null) : IDeviceBody<C
 /// <param name="Wait">As of a reservation.</param>
 /// <param name="Priority">As of a reservation.</param>
 /// <param name="Leg">The number of the one leg that is replaced; default: the whole trip.</param>
+/// <param name="UntilFull">As in request/reserve.</param>
 public sealed record ReplaceRequest(
     TripId Trip,
     ImmutableArray<LegBody> Legs,
@@ -35,7 +36,8 @@ public sealed record ReplaceRequest(
     JourneyBody? Journey = null,
     WaitBody? Wait = null,
     TripPriority? Priority = null,
-    int? Leg = null) : IDeviceBody<ReplaceRequest>
+    int? Leg = null,
+    bool? UntilFull = null) : IDeviceBody<ReplaceRequest>
 {
     public static JsonTypeInfo<ReplaceRequest> Json => DeviceJson.Default.ReplaceRequest;
 
@@ -50,7 +52,7 @@ public sealed record ReplaceRequest(
 
     /// <summary>The same without what is replaced.</summary>
     public ReserveRequest ToReserve() =>
-        new(Legs, DecideWithinMs, Journey, Wait, Priority);
+        new(Legs, DecideWithinMs, Journey, Wait, Priority, UntilFull);
 }
 
 /// <summary>

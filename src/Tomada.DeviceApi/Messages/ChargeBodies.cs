@@ -13,7 +13,9 @@ namespace Tomada.DeviceApi;
 /// <param name="EnergyWh">How much he wants; 1 to 1,000,000.</param>
 /// <param name="Connector">Number of his plug, where plugs differ in price; default: any, at the
 /// EVSE's price.</param>
-public sealed record ChargeRequest(EvseId Evse, long EnergyWh, int? Connector = null)
+/// <param name="UntilFull">Whether the session may pass energyWh, as in request/reserve.</param>
+public sealed record ChargeRequest(
+    EvseId Evse, long EnergyWh, int? Connector = null, bool? UntilFull = null)
     : IDeviceBody<ChargeRequest>
 {
     public static JsonTypeInfo<ChargeRequest> Json => DeviceJson.Default.ChargeRequest;

@@ -45,12 +45,15 @@ public sealed record LegBody(
 /// <param name="Wait">Where a stop is taken the trip goes on the waiting list; default: it is
 /// refused.</param>
 /// <param name="Priority">Default: NORMAL.</param>
+/// <param name="UntilFull">Whether each session may pass its planned energy and window. The node
+/// then extends the leg while the car charges and the EVSE is free. Default: false.</param>
 public sealed record ReserveRequest(
     ImmutableArray<LegBody> Legs,
     long? DecideWithinMs = null,
     JourneyBody? Journey = null,
     WaitBody? Wait = null,
-    TripPriority? Priority = null)
+    TripPriority? Priority = null,
+    bool? UntilFull = null)
     : IDeviceBody<ReserveRequest>
 {
     public static JsonTypeInfo<ReserveRequest> Json => DeviceJson.Default.ReserveRequest;

@@ -59,7 +59,8 @@ internal static class ChargingNow
             ],
             Math.Min(
                 (long)HandlerLimits.NowDecidedWithin.TotalMilliseconds * state.Clock.Factor,
-                state.Rules.DecisionMaxMs));
+                state.Rules.DecisionMaxMs),
+            UntilFull: request.UntilFull);
     }
 
     /// <summary>Until when nobody else has the EVSE that is free from a time on.</summary>
