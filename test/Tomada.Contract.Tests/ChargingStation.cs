@@ -3,7 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Devices.Tests;
 using Tomada.Ledger;
-using Tomada.Node.Handlers;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Contract.Tests;

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;

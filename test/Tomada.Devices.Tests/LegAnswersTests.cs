@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 

@@ -8,6 +8,7 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Devices.Tests;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;

@@ -45,6 +45,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly CarNews _news;
     private readonly DeviceOrder _order;
     private readonly MissingMessages _missing;
+    private readonly HandlerLoop _loop;
+    private readonly IDriverRequests? _drivers;
 
     private DeviceHandlers(
         DeviceHandlersOptions options, DeviceStore store, DeviceRegistry registry, DeviceLog log,
@@ -58,6 +60,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         Broker = broker;
         _order = new DeviceOrder(
             broker.KeepsOrder ? TimeSpan.Zero : BrokerLimits.HeldFor, HandlerLimits.CommandRetry);
+        _loop = new HandlerLoop(_inputs.Writer);
         _missing = new MissingMessages(broker, _order);
         _submitter = new Submitter(_ledger, _inputs.Writer.WriteAsync);
         _stations = new StationHandler(_ledger, broker, _submitter, options.Wall);
@@ -86,10 +89,12 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _orders = new StationOrders(
             _ledger, broker, store, _stations, _conflicts, options.Wall, _own);
         _news = new CarNews(_ledger, broker, store, _trips);
+        _drivers = options.Drivers?.Invoke(
+            new DriverParts(_ledger, broker, store, _own, _loop, options.Wall));
         _requests =
             new RequestHandler(
                 _ledger, broker, store, registry, _stations, _trips, plans, options.Wall,
-                receipts, _conflicts, _orders, _changes, _own, _order.BootOf);
+                receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -178,13 +183,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
     }
 
     /// <summary>The company's stations as the desks see them now.</summary>
-    public async Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken ct)
-    {
-        TaskCompletionSource<IReadOnlyList<StationShown>> answer =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-        await _inputs.Writer.WriteAsync(new HandlerInput.Asked(answer), ct).ConfigureAwait(false);
-        return await answer.Task.WaitAsync(ct).ConfigureAwait(false);
-    }
+    public Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken ct) =>
+        _loop.RunAsync(_stations.Describe, ct);
 
     public async ValueTask DisposeAsync()
     {
@@ -279,12 +279,12 @@ public sealed class DeviceHandlers : IAsyncDisposable
                     _trips.On(ended);
                     _changes.On(ended);
                     break;
-                case HandlerInput.Asked asked:
-                    asked.Answer.SetResult(_stations.Describe());
+                case HandlerInput.Run run:
+                    run.Work();
                     break;
                 case HandlerInput.Failed failed:
-                    throw new InvalidOperationException("A handler could not submit its "
-                        + "transaction.", failed.Why);
+                    throw new InvalidOperationException(
+                        "A handler's background work failed.", failed.Why);
                 case HandlerInput.Tick:
                     Tick(ct);
                     break;
@@ -356,11 +356,13 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _stations.Start(state);
         _conflicts.Start(state);
         _clearing.Start(state);
+        _drivers?.Start(state);
     }
 
     private void Take(AppliedBlock block)
     {
         _own.On(block);
+        _drivers?.On(block);
         _trips.Look(block.After);
         foreach (Effect effect in HandlerLedger.EffectsOf(block))
         {

@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
@@ -57,6 +58,9 @@ public sealed record DeviceHandlersOptions
     /// What other companies say of their EVSEs; without it the ledger's word is what plans use.
     /// </summary>
     public LiveAvailability? Owners { get; init; }
+
+    /// <summary>Creates the handler of drivers' request/start, stop and sessions.</summary>
+    internal Func<DriverParts, IDriverRequests>? Drivers { get; init; }
 
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;

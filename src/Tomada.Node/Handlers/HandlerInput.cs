@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
 using Tomada.Primitives;
 
@@ -26,11 +26,10 @@ internal abstract record HandlerInput
     /// <summary>Time passed: commands are repeated and deadlines looked at.</summary>
     public sealed record Tick : HandlerInput;
 
-    /// <summary>Somebody outside wants to know how the stations fare.</summary>
-    public sealed record Asked(
-        TaskCompletionSource<IReadOnlyList<StationShown>> Answer) : HandlerInput;
+    /// <summary>Code from another thread that needs the handlers' state.</summary>
+    public sealed record Run(Action Work) : HandlerInput;
 
-    /// <summary>A defect while submitting: the desks, and the node with them, must stop.</summary>
+    /// <summary>Background work failed, so the node must stop.</summary>
     public sealed record Failed(Exception Why) : HandlerInput;
 
     /// <summary>Of a refused reservation: its final reply, with another plan or without.</summary>

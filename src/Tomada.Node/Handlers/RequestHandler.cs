@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Conflicts;
@@ -19,7 +20,7 @@ internal sealed class RequestHandler(
     StationHandler stations, TripHandler trips, PlanHandler plans, TimeProvider wall,
     ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
     OwnTrips own,
-    Func<DeviceAddress, long>? bootOf = null)
+    Func<DeviceAddress, long>? bootOf = null, IDriverRequests? drivers = null)
 {
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
     {
@@ -123,6 +124,25 @@ internal sealed class RequestHandler(
                 break;
             case RequestOp.Receipt when message.TryRead(out ReceiptRequest? asked):
                 receipts.Answer(message.From, envelope.Id, asked.Trip, ct);
+                break;
+            default:
+                TakeSession(message, op, ct);
+                break;
+        }
+    }
+
+    private void TakeSession(Received message, RequestOp op, CancellationToken ct)
+    {
+        Envelope envelope = message.Envelope;
+        switch (op)
+        {
+            case RequestOp.Start or RequestOp.Stop or RequestOp.Sessions
+                when message.From.Kind == DeviceKind.Car && drivers is not null:
+                drivers.On(message, op, ct);
+                break;
+            case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions:
+                Send(message, op, Reply.Refused(
+                    envelope.Id, ReplyCode.Unavailable, "this node has no ad hoc charging"));
                 break;
             case RequestOp.Start when message.TryRead(out StartRequest? start):
                 Send(message, op, message.From.Kind == DeviceKind.Station

@@ -25,7 +25,7 @@ internal sealed record Intake(
         MqttApplicationMessage message, out Received? received, CancellationToken ct)
     {
         received = Read(message, out byte[] payload);
-        return received is null
+        return received is not { IsLogged: true }
             || message.QualityOfServiceLevel == MqttQualityOfServiceLevel.AtMostOnce
             ? Task.CompletedTask
             : Log.AppendAsync(

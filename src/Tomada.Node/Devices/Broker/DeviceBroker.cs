@@ -21,6 +21,13 @@ public sealed record Received(
     /// <summary>What the topic says that it is, read once at the border.</summary>
     internal object? Body { get; init; }
 
+    /// <summary>
+    /// Whether the message log stores it. An authorization contains a card id, and a report is
+    /// stored with its session before the reply.
+    /// </summary>
+    internal bool IsLogged =>
+        Topic is not UpTopic.Request { Op: RequestOp.Authorize or RequestOp.Report };
+
     /// <summary>The body, where it is of this type.</summary>
     internal bool TryRead<T>([NotNullWhen(true)] out T? body)
         where T : class, IDeviceBody<T>

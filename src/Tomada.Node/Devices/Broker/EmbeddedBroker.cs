@@ -256,17 +256,17 @@ public sealed class EmbeddedBroker : DeviceBroker
             return;
         }
 
-        if (publication.Qos != MqttQualityOfServiceLevel.AtMostOnce)
+        if (received!.IsLogged && publication.Qos != MqttQualityOfServiceLevel.AtMostOnce)
         {
-            LoggedMessage logged = new(session.Device.User, received!.Topic.Path, payload);
+            LoggedMessage logged = new(session.Device.User, received.Topic.Path, payload);
             await _log.AppendAsync(logged, args.CancellationToken).ConfigureAwait(false);
         }
 
         // While the desks are behind, nothing more is read of whoever sends: MQTT 3.1.1 knows no
         // way to say "later".
-        NoteRoute(received!);
-        await Arrivals.Writer.WriteAsync(received!, args.CancellationToken).ConfigureAwait(false);
-        BrokerMetrics.Received(received!.Topic.GetType().Name);
+        NoteRoute(received);
+        await Arrivals.Writer.WriteAsync(received, args.CancellationToken).ConfigureAwait(false);
+        BrokerMetrics.Received(received.Topic.GetType().Name);
     }
 
     private Task SubscribeAsync(InterceptingSubscriptionEventArgs args)

@@ -50,7 +50,7 @@ internal static class MessageReader
         payload = publication.Payload.ToArray();
         if (!Envelope.TryDecode(payload, out Envelope? envelope, out string? why))
         {
-            return new(MqttPubAckReasonCode.PayloadFormatInvalid, "payload", why);
+            return new(MqttPubAckReasonCode.PayloadFormatInvalid, "payload", Redact(topic!, why));
         }
 
         object? body = DeviceContract.Read(topic!, envelope, out why);
@@ -59,13 +59,21 @@ internal static class MessageReader
             return new(MqttPubAckReasonCode.PayloadFormatInvalid, "payload", why);
         }
 
-        received = new Received(device, topic!, envelope, why)
+        received = new Received(
+            device, topic!, envelope, why is null ? null : Redact(topic!, why))
         {
             Body = body,
             Route = publication.Route,
         };
         return null;
     }
+
+    /// <summary>A parser's error can quote the payload, and devices log errors.</summary>
+    private static string Redact(UpTopic topic, string why) =>
+        topic is UpTopic.Request { Op: RequestOp.Authorize }
+            ? $"body: expected a card of 1 to {DeviceLimits.CardMax} characters, and optionally "
+                + "evse and startedAt, in a valid envelope"
+            : why;
 
     private static Refusal? WhyNotHere(
         Publication publication, DeviceLogin login, out UpTopic? topic)

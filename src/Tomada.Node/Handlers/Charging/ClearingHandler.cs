@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Charging;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Primitives;
 using Tomada.Routing;

@@ -1,5 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;

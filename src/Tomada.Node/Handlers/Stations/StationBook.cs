@@ -1,4 +1,5 @@
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
 

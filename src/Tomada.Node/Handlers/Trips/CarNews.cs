@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Conflicts;

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Plans;

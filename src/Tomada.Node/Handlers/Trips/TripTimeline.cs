@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;

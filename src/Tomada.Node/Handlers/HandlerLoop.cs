@@ -1,0 +1,31 @@
+using System.Threading.Channels;
+
+namespace Tomada.Node.Handlers;
+
+/// <summary>Lets other threads run short pieces of code on the handlers' loop.</summary>
+internal sealed class HandlerLoop(ChannelWriter<HandlerInput> inputs)
+{
+    /// <summary>Runs a function on the loop and returns its result.</summary>
+    public async Task<T> RunAsync<T>(Func<T> work, CancellationToken ct)
+    {
+        TaskCompletionSource<T> result = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await inputs.WriteAsync(new HandlerInput.Run(() => result.SetResult(work())), ct)
+            .ConfigureAwait(false);
+        return await result.Task.WaitAsync(ct).ConfigureAwait(false);
+    }
+
+    /// <summary>Starts work beside the loop. An exception is a defect and stops the node.</summary>
+    public void Spawn(Func<Task> work, CancellationToken ct) => _ = Task.Run(
+        async () =>
+        {
+            try
+            {
+                await work().ConfigureAwait(false);
+            }
+            catch (Exception defect) when (!ct.IsCancellationRequested)
+            {
+                await inputs.WriteAsync(new HandlerInput.Failed(defect), ct).ConfigureAwait(false);
+            }
+        },
+        ct);
+}
