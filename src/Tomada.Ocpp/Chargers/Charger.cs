@@ -49,7 +49,7 @@ internal sealed class Charger
             _parts, clock, _connectors, new TransactionStore(folder));
         _reservations = new ReservationOrders(_parts);
         _desk = new ReportHandler(_parts, _transactions, _connectors, _reservations);
-        _reservations.Cannot = () => _desk.Cannot("reservation");
+        _reservations.Cannot = () => _parts.Profile.Cannot("reservation");
         _parts.Starts.ConnectorOf = _connectors.ConnectorOf;
         _messages = new MessageFile(folder, options.Wall);
         _isTraced = options.IsTraced(config.Id);
@@ -61,6 +61,8 @@ internal sealed class Charger
     public LedgerClock? Clock => _ready.Task.IsCompletedSuccessfully ? _parts.Clock : null;
 
     private TimeProvider Wall => _parts.Wall;
+
+    private ChargerSeen Seen => _parts.Profile.Seen;
 
     /// <summary>Works until cancelled, with or without a connection.</summary>
     public async Task RunAsync(CancellationToken ct)
@@ -104,10 +106,10 @@ internal sealed class Charger
 
         _parts.Progress.Report(
             new ChargerEvent.Connected(Config.Id, version.Subprotocol, from));
-        _desk.Connected(version.Subprotocol);
+        _parts.Profile.Connected(version.Subprotocol);
         _reservations.Connected();
         NoteHeard();
-        Task greeting = new ChargerGreeting(_parts, _desk, line).RunAsync();
+        Task greeting = new ChargerGreeting(_parts, _reservations, line).RunAsync();
         await link.RunAsync(call => AnswerAsync(line, call), ct).ConfigureAwait(false);
         await greeting.ConfigureAwait(false);
         _parts.Progress.Report(new ChargerEvent.Gone(Config.Id));
@@ -135,8 +137,8 @@ internal sealed class Charger
                     Broker = _company.Broker,
                     AuthorityPem = _company.AuthorityPem,
                     Folder = _parts.Folder,
-                    Model = _desk.Seen.Model is { Length: > 0 } model ? model : "OCPP",
-                    Firmware = _desk.Seen.Firmware is { Length: > 0 } firmware ? firmware : "?",
+                    Model = Seen.Model is { Length: > 0 } model ? model : "OCPP",
+                    Firmware = Seen.Firmware is { Length: > 0 } firmware ? firmware : "?",
                     Wall = Wall,
                 },
                 Evses = [.. Config.Evses.Select(each => new StationEvse(each.Id, each.PowerMaxW))],
@@ -151,7 +153,7 @@ internal sealed class Charger
         await station.CutNetworkAsync().ConfigureAwait(false);
         _isThere = false;
         if (Interlocked.Read(ref _heardAt) == 0
-            && Wall.GetUtcNow() - _desk.Seen.HeardAt < _parts.Patience.QuietMax)
+            && Wall.GetUtcNow() - Seen.HeardAt < _parts.Patience.QuietMax)
         {
             // It was there when the gateway ended: what it has begun is not refused meanwhile.
             NoteHeard();
@@ -224,7 +226,7 @@ internal sealed class Charger
                 _parts.Tell("heartbeat", version => version.Trigger("Heartbeat"));
             }
 
-            _connectors.Look();
+            _connectors.Look(HasTransaction);
             _transactions.Look();
             _messages.Look();
             if (PersonOrders.Take(_parts.Folder) is { } order)
@@ -234,6 +236,9 @@ internal sealed class Charger
         }
         while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false));
     }
+
+    private bool HasTransaction(int connector) =>
+        _transactions.Has(each => each.IsOpen && each.Connector == connector);
 
     /// <summary>Does what a person told, unless somebody would lose his charge by it.</summary>
     private async Task ObeyAsync(PersonOrder order)
@@ -268,7 +273,7 @@ internal sealed class Charger
         if (isFromCharger)
         {
             NoteHeard();
-            _desk.Heard();
+            _parts.Profile.Heard();
         }
 
         Keep(isFromCharger, message);

@@ -4,24 +4,25 @@ namespace Tomada.Ocpp;
 /// Asks a charger that has connected for what it may not say by itself, and sets it up.
 /// </summary>
 /// <param name="parts">Of the charger.</param>
-/// <param name="desk">Told what it cannot do.</param>
+/// <param name="reservations">Sends its reservations.</param>
 /// <param name="line">Its connection.</param>
-internal sealed class ChargerGreeting(ChargerParts parts, ReportHandler desk, ChargerLine line)
+internal sealed class ChargerGreeting(
+    ChargerParts parts, ReservationOrders reservations, ChargerLine line)
 {
     /// <summary>Until it is set up, or has gone.</summary>
     public async Task RunAsync()
     {
-        Task boot = desk.Booted;
+        Task boot = parts.Profile.Booted;
         await Task.WhenAny(boot, Task.Delay(OcppLimits.BootAsked, parts.Wall, line.Link.Gone))
             .ConfigureAwait(false);
-        if (!desk.IsSetUp)
+        if (!parts.Profile.IsSetUp)
         {
-            desk.SetsUp();
+            parts.Profile.SetsUp();
         }
 
         if (!boot.IsCompleted)
         {
-            desk.AsksForBoot();
+            parts.Profile.AsksForBoot();
             await AskAsync("boot notification", line.Version.Trigger("BootNotification"))
                 .ConfigureAwait(false);
         }
@@ -33,8 +34,8 @@ internal sealed class ChargerGreeting(ChargerParts parts, ReportHandler desk, Ch
                 line.Version.Trigger("StatusNotification", connector)).ConfigureAwait(false);
         }
 
-        desk.MayReserve();
-        if (!desk.IsSetUp)
+        reservations.Look();
+        if (!parts.Profile.IsSetUp)
         {
             await SetUpAsync().ConfigureAwait(false);
         }
@@ -49,7 +50,7 @@ internal sealed class ChargerGreeting(ChargerParts parts, ReportHandler desk, Ch
             .ConfigureAwait(false);
         if (features.Payload is { } answer && !line.Version.HasReservations(answer))
         {
-            desk.Cannot("reservation");
+            parts.Profile.Cannot("reservation");
         }
 
         bool isAnswered = true;
@@ -62,7 +63,7 @@ internal sealed class ChargerGreeting(ChargerParts parts, ReportHandler desk, Ch
 
         if (isAnswered)
         {
-            desk.HasSetUp();
+            parts.Profile.HasSetUp();
         }
     }
 
@@ -71,7 +72,7 @@ internal sealed class ChargerGreeting(ChargerParts parts, ReportHandler desk, Ch
         CallEnd end = await CallAsync(what, order).ConfigureAwait(false);
         if (!end.IsAccepted && !line.Link.Gone.IsCancellationRequested)
         {
-            desk.Cannot(what);
+            parts.Profile.Cannot(what);
         }
 
         return end;

@@ -29,10 +29,15 @@ internal sealed class ChargerParts
         Patience = options.Patience;
         Progress = progress;
         Directory.CreateDirectory(folder);
+        Profile = new ChargerProfile(this);
         Starts = new StartOrders(this);
     }
 
-    public ChargerConfig Config { get; }
+    /// <summary>The current settings. Only free charging changes while the station runs.</summary>
+    public ChargerConfig Config { get; set; }
+
+    /// <summary>What the charging station has reported about itself.</summary>
+    public ChargerProfile Profile { get; }
 
     public string Folder { get; }
 

@@ -24,8 +24,10 @@ internal sealed record BootReport(string Model, string Firmware);
 /// <param name="State">Null for what this gateway does not know.</param>
 /// <param name="Error">What is broken.</param>
 /// <param name="At">Since when, by the charger's clock; null when it does not say.</param>
+/// <param name="ConnectorId">In OCPP 2.0.1, the connector within that EVSE. Null in 1.6.</param>
 internal sealed record StatusReport(
-    int Connector, ConnectorState? State, string? Error, DateTimeOffset? At);
+    int Connector, ConnectorState? State, string? Error, DateTimeOffset? At,
+    int? ConnectorId = null);
 
 /// <summary>One reading of a meter.</summary>
 /// <param name="At">By the charger's clock; null when it does not say.</param>

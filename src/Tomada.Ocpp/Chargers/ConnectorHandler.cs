@@ -1,79 +1,120 @@
-using Tomada.DeviceApi;
 using Tomada.Devices;
+using Key = (int Connector, int? ConnectorId);
 
 namespace Tomada.Ocpp;
 
-/// <summary>What a charger's connectors show, as its station says it of its EVSEs.</summary>
-/// <param name="parts">Of the charger.</param>
-/// <param name="clock">When something happened there.</param>
+/// <summary>Tracks the status of each connector, and derives the status of each EVSE.</summary>
+/// <param name="parts">The charging station's shared state.</param>
+/// <param name="clock">Converts the station's timestamps.</param>
 internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
 {
     private readonly Lock _gate = new();
-    private readonly Dictionary<int, Word> _words = [];
+    private readonly Lock _publishing = new();
+    private readonly SortedDictionary<Key, ConnectorStatusAt> _current = [];
 
-    // Told late: nobody knows yet whether something newer follows.
-    private readonly Dictionary<int, Word> _old = [];
+    // Statuses that were queued offline. They wait in case a newer one follows.
+    private readonly Dictionary<Key, ConnectorStatusAt> _queued = [];
     private readonly HashSet<int> _stuck = [];
+    private int[] _faultedInUse = [];
     private bool _isSilent = true;
 
-    /// <summary>
-    /// The newest word counts, whichever comes last; of another day's it is known after a while.
-    /// </summary>
-    public void Hear(StatusReport said)
+    /// <summary>Called with the connector number after a status applies, outside locks.</summary>
+    public Action<int> Changed { get; set; } = _ => { };
+
+    /// <summary>Every connector that has reported a status, in order.</summary>
+    public ConnectorStatusAt[] All
     {
-        if (said is not { State: { } state, Connector: >= 0 and <= OcppLimits.ConnectorMax })
+        get
         {
+            lock (_gate)
+            {
+                return [.. _current.Values];
+            }
+        }
+    }
+
+    /// <summary>Returns a connector's status, or null if it has reported none.</summary>
+    /// <param name="connector">The connector number in OCPP 1.6, the EVSE number in 2.0.1.</param>
+    /// <param name="connectorId">The connector within the EVSE. Null selects the occupied one, or
+    /// else the one that changed last.</param>
+    public ConnectorStatusAt? StatusOf(int connector, int? connectorId = null) => All
+        .Where(each => each.Connector == connector)
+        .Where(each => connectorId is null || (each.ConnectorId ?? connectorId) == connectorId)
+        .MaxBy(each => (each.IsOccupied, each.Since));
+
+    /// <summary>Returns true unless the station reports a car at the connector.</summary>
+    public bool IsFree(int connector, int? connectorId = null) =>
+        StatusOf(connector, connectorId) is not { IsOccupied: true };
+
+    /// <summary>Applies a status. The newest one wins, whatever the order of arrival.</summary>
+    public void Hear(StatusReport report)
+    {
+        if (report is not
+            {
+                State: { } state,
+                Connector: >= 0 and <= OcppLimits.ConnectorMax,
+                ConnectorId: null or (>= 0 and <= OcppLimits.ConnectorMax),
+            })
+        {
+            parts.Odd($"ignored a status of connector {report.Connector}: the status is unknown, "
+                + $"or a connector number is not between 0 and {OcppLimits.ConnectorMax}");
             return;
         }
 
-        DateTimeOffset now = parts.Wall.GetUtcNow();
-        Word word = new(state, said.Error, clock.When(said.At), now);
+        Key key = (report.Connector, report.Connector == 0 ? null : report.ConnectorId);
+        ConnectorStatusAt status = new(
+            key.Connector, key.ConnectorId, state, report.Error, clock.When(report.At),
+            parts.Wall.GetUtcNow());
         lock (_gate)
         {
-            if (clock.IsLate(word.At))
+            if (clock.IsLate(status.Since))
             {
-                if (_old.GetValueOrDefault(said.Connector) is not { } other || other.At <= word.At)
+                if (_queued.GetValueOrDefault(key) is not { } other || other.Since <= status.Since)
                 {
-                    _old[said.Connector] = word;
+                    _queued[key] = status;
                 }
 
                 return;
             }
 
-            Take(said.Connector, word);
+            Apply(status);
         }
 
         Say();
+        Changed(report.Connector);
     }
 
-    /// <summary>Looks whether an old word is the newest after all.</summary>
-    public void Look()
+    /// <summary>Applies queued statuses that are due, and finds faults in a transaction.</summary>
+    /// <param name="hasTransaction">Whether a transaction is open at a connector number. It is
+    /// called outside locks.</param>
+    public void Look(Func<int, bool> hasTransaction)
     {
         DateTimeOffset due = parts.Wall.GetUtcNow() - parts.Patience.OldStatusWaits;
+        ConnectorStatusAt[] ready;
         lock (_gate)
         {
-            KeyValuePair<int, Word>[] ready =
-                [.. _old.Where(each => each.Value.HeardAt <= due)];
-            if (ready.Length == 0)
-            {
-                return;
-            }
-
-            foreach ((int connector, Word word) in ready)
-            {
-                Take(connector, word);
-            }
+            ready = [.. _queued.Values.Where(each => each.HeardAt <= due)];
+            Array.ForEach(ready, Apply);
         }
 
+        int[] faultedInUse = [.. All.Where(each => each.IsFaulted)
+            .Select(each => each.Connector).Where(hasTransaction)];
+        if (ready.Length == 0 && faultedInUse.SequenceEqual(_faultedInUse))
+        {
+            return;
+        }
+
+        _faultedInUse = faultedInUse;
         Say();
+        Array.ForEach(ready, each => Changed(each.Connector));
     }
 
-    /// <summary>Power flows though it was told to stop, until it shows something else.</summary>
+    /// <summary>Shows a fault while a connector keeps charging after a request to stop.</summary>
     public void DoesNotStop(int connector)
     {
         lock (_gate)
         {
-            if (_words.GetValueOrDefault(connector)?.IsCharging != true || !_stuck.Add(connector))
+            if (StatusOf(connector)?.IsCharging != true || !_stuck.Add(connector))
             {
                 return;
             }
@@ -83,7 +124,7 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
         Say();
     }
 
-    /// <summary>Nobody can say that a charger works that is not heard.</summary>
+    /// <summary>Shows the EVSEs as switched off while the station sends nothing.</summary>
     public void SetSilent(bool isSilent)
     {
         lock (_gate)
@@ -99,43 +140,50 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
         Say();
     }
 
-    /// <summary>Tells the station, also one that was just started.</summary>
+    /// <summary>Passes the status of each EVSE to the station.</summary>
     public void Say()
     {
-        foreach (ChargerEvse evse in parts.Config.Evses)
+        // Without the lock, an older status could overtake a newer one.
+        lock (_publishing)
         {
-            parts.Station.Hear(evse.Id, WordOf(evse));
+            foreach (ChargerEvse evse in parts.Config.Evses)
+            {
+                parts.Station.Hear(evse.Id, ReportOf(evse));
+            }
         }
     }
 
-    /// <summary>Where a plug is in; else the first.</summary>
-    public int ConnectorOf(ChargerEvse evse)
-    {
-        lock (_gate)
+    /// <summary>Returns the connector with a waiting car, or else the first working one.</summary>
+    public int ConnectorOf(ChargerEvse evse) => evse.Connectors.MaxBy(
+        each => StatusOf(each)?.State switch
         {
-            return evse.Connectors.FirstOrDefault(
-                each => _words.GetValueOrDefault(each)?.State == ConnectorState.Preparing,
-                evse.Connectors[0]);
-        }
-    }
+            ConnectorState.Preparing => 2,
+            ConnectorState.Faulted or ConnectorState.Unavailable => 0,
+            _ => 1,
+        });
 
-    /// <summary>A word that is older than what is shown changes nothing.</summary>
-    private void Take(int connector, Word word)
+    private void Apply(ConnectorStatusAt status)
     {
-        _old.Remove(connector);
-        if (_words.GetValueOrDefault(connector) is { } before && before.At > word.At)
+        Key key = (status.Connector, status.ConnectorId);
+        _queued.Remove(key);
+        ConnectorStatusAt? before = _current.GetValueOrDefault(key);
+        if (before?.Since > status.Since)
         {
             return;
         }
 
-        _words[connector] = word;
-        if (!word.IsCharging)
+        _current[key] = status with
         {
-            _stuck.Remove(connector);
+            FaultedWithCar =
+                status.IsFaulted && before is { IsOccupied: true } or { FaultedWithCar: true },
+        };
+        if (!status.IsCharging)
+        {
+            _stuck.Remove(status.Connector);
         }
     }
 
-    private SocketReport WordOf(ChargerEvse evse)
+    private SocketReport ReportOf(ChargerEvse evse)
     {
         lock (_gate)
         {
@@ -144,37 +192,11 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
                 return new SocketReport("does not stop");
             }
 
-            Word? whole = _words.GetValueOrDefault(0);
-            Word?[] own = [.. evse.Connectors.Select(each => _words.GetValueOrDefault(each))];
-            Word? broken = whole?.State == ConnectorState.Faulted
-                ? whole
-                : own.All(each => each?.State == ConnectorState.Faulted) ? own[0] : null;
-            bool isOff = _isSilent || whole?.State == ConnectorState.Unavailable
-                || own.All(each =>
-                    each?.State is ConnectorState.Unavailable or ConnectorState.Faulted);
-            return new SocketReport(
-                broken is null ? null : broken.Error is { Length: > 0 } error ? error : "Faulted",
-                isOff && broken is null,
-                own.Select(each => Standing(each?.State)).Max());
+            ConnectorStatusAt?[] own = [.. evse.Connectors.SelectMany(number =>
+                _current.Values.Where(each => each.Connector == number).DefaultIfEmpty())];
+            SocketReport report = ConnectorStatusAt.Combine(
+                _current.GetValueOrDefault((0, null)), own, each => _faultedInUse.Contains(each));
+            return report with { IsOff = report.IsOff || (_isSilent && report.Fault is null) };
         }
-    }
-
-    /// <summary>
-    /// Who charges without a transaction stands there all the same: nobody else can.
-    /// </summary>
-    private static TransactionPhase Standing(ConnectorState? state) => state switch
-    {
-        ConnectorState.Preparing or ConnectorState.Charging or ConnectorState.SuspendedEV
-            or ConnectorState.SuspendedEVSE => TransactionPhase.EvConnected,
-        ConnectorState.Finishing => TransactionPhase.Finishing,
-        _ => TransactionPhase.Idle,
-    };
-
-    /// <summary>What a connector showed at a time, by the gateway's clock.</summary>
-    private sealed record Word(
-        ConnectorState State, string? Error, DateTimeOffset At, DateTimeOffset HeardAt)
-    {
-        public bool IsCharging => State is ConnectorState.Charging or ConnectorState.SuspendedEV
-            or ConnectorState.SuspendedEVSE;
     }
 }

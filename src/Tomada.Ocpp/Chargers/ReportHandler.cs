@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -9,52 +7,18 @@ internal sealed class ReportHandler(
     ChargerParts parts, TransactionHandler transactions, ConnectorHandler connectors,
     ReservationOrders reservations)
 {
-    private const int ModelMax = 200;
-    private readonly Lock _gate = new();
     private readonly HashSet<string> _noted = [];
-    private ChargerSeen _seen = ChargerSeen.Read(parts.Folder)
-        ?? new ChargerSeen(string.Empty, string.Empty, string.Empty, default, []);
-
-    private TaskCompletionSource _booted = NewSignal();
-    private volatile bool _isAsked;
 
     /// <summary>What the clock of a charger shall be.</summary>
     public DateTimeOffset Now => parts.Wall.GetUtcNow();
 
-    /// <summary>What it last said of itself.</summary>
-    public ChargerSeen Seen => _seen;
-
-    /// <summary>Ends when it says what it is.</summary>
-    public Task Booted => _booted.Task;
-
-    /// <summary>Whether this firmware has answered to every setting.</summary>
-    public bool IsSetUp => _seen.SetUpFor == FirmwareOf(_seen);
-
-    /// <summary>A connection begins.</summary>
-    public void Connected(string version)
-    {
-        _booted = NewSignal();
-        _isAsked = false;
-        Keep(seen => seen with { Version = version, HeardAt = Now });
-    }
-
-    /// <summary>It is asked what it is: that it says so then means nothing else.</summary>
-    public void AsksForBoot() => _isAsked = true;
-
-    /// <summary>What it is; a start that nobody asked for ends what ran.</summary>
+    /// <summary>Handles a BootNotification. One that was not requested means a reboot.</summary>
     public void Hear(BootReport word)
     {
-        string model = Cut(word.Model);
-        string firmware = Cut(word.Firmware);
-        Keep(seen => seen with { Model = model, Firmware = firmware, HeardAt = Now });
-        parts.Progress.Report(new ChargerEvent.Booted(parts.Config.Id, model, firmware));
-        if (!_isAsked)
+        if (parts.Profile.Boot(word))
         {
             transactions.Rebooted();
         }
-
-        _isAsked = false;
-        _booted.TrySetResult();
     }
 
     public void Hear(StatusReport word) => connectors.Hear(word);
@@ -64,9 +28,6 @@ internal sealed class ReportHandler(
     public Task<StartAnswer> StartAsync(StartReport word) => transactions.StartAsync(word);
 
     public void Stop(StopReport word) => transactions.Stop(word);
-
-    /// <summary>It can be told now whose time it is.</summary>
-    public void MayReserve() => reservations.Look();
 
     /// <summary>It keeps a reservation no longer.</summary>
     public void Dropped(int reservation) => reservations.Dropped(reservation);
@@ -96,30 +57,6 @@ internal sealed class ReportHandler(
         {
             parts.Progress.Report(new ChargerEvent.Noted(
                 parts.Config.Id, call.Action, call.Payload.GetRawText()));
-        }
-    }
-
-    /// <summary>A firmware is set up from the beginning.</summary>
-    public void SetsUp() => Keep(seen => seen with { Cannot = [], SetUpFor = null });
-
-    /// <summary>It has answered to every setting.</summary>
-    public void HasSetUp() => Keep(seen => seen with { SetUpFor = FirmwareOf(seen) });
-
-    /// <summary>It refuses something, or does not know it.</summary>
-    public void Cannot(string what)
-    {
-        if (!_seen.Cannot.Contains(what))
-        {
-            Keep(seen => seen with { Cannot = [.. seen.Cannot, what] });
-        }
-    }
-
-    /// <summary>Any message came; it is kept to the minute.</summary>
-    public void Heard()
-    {
-        if (Now - _seen.HeardAt > TimeSpan.FromMinutes(1))
-        {
-            Keep(seen => seen with { HeardAt = Now });
         }
     }
 
@@ -157,23 +94,4 @@ internal sealed class ReportHandler(
 
         return TagAnswer.No;
     }
-
-    private void Keep(Func<ChargerSeen, ChargerSeen> change)
-    {
-        lock (_gate)
-        {
-            _seen = change(_seen);
-            AtomicFile.WriteSynced(
-                Path.Combine(parts.Folder, ChargerSeen.FileName),
-                JsonSerializer.Serialize(_seen, ChargerJson.Default.ChargerSeen));
-        }
-    }
-
-    private static string FirmwareOf(ChargerSeen seen) =>
-        $"{seen.Version} {seen.Model} {seen.Firmware}";
-
-    private static string Cut(string text) => text.Length > ModelMax ? text[..ModelMax] : text;
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

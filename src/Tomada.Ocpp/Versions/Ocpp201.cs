@@ -32,7 +32,7 @@ internal sealed partial class Ocpp201 : IOcppVersion
             case "StatusNotification":
                 desk.Hear(new StatusReport(
                     said.Int("evseId") ?? 0, StateOf(said.Text("connectorStatus")), null,
-                    said.Time("timestamp")));
+                    said.Time("timestamp"), said.Int("connectorId")));
                 return [];
             case "Authorize":
                 TagAnswer answer = await desk.AuthorizeAsync(TagOf(said)).ConfigureAwait(false);
