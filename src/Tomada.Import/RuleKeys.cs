@@ -145,7 +145,7 @@ public static class RuleKeys
         ("tariff: depends on the current, which is unknown before charging",
             "tariff: it depends on the current, which nobody knows before the charge"),
         ("EVSE: no supported connector", "EVSE: no plug that a car here has"),
-        ("connector: unsupported standard or power", "connector: no plug that a car here has"),
+        ("connector: more than 1.5 MW", "connector: no plug that a car here has"),
         ("connector: refers to a missing tariff",
             "connector: a price list that it names is not there"),
         ("connector: tariff of type * is not for roaming",

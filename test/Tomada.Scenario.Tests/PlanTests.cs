@@ -21,8 +21,8 @@ public sealed class PlanTests(OutsideNetwork network)
                {"id": "1", "standard": "IEC_62196_T2_COMBO", "power_type": "DC",
                 "max_electric_power": 350000, "tariff_ids": ["day"]}]},
              {"uid": "odd", "status": "AVAILABLE", "connectors": [
-               {"id": "1", "standard": "TESLA_R", "power_type": "DC",
-                "max_electric_power": 150000, "tariff_ids": ["day"]}]},
+               {"id": "1", "standard": "MCS", "power_type": "DC",
+                "max_electric_power": 2000000, "tariff_ids": ["day"]}]},
              {"uid": "dear", "status": "AVAILABLE", "connectors": [
                {"id": "1", "standard": "IEC_62196_T2_COMBO", "power_type": "DC",
                 "max_electric_power": 250000}]}]},

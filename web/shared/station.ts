@@ -32,6 +32,9 @@ export const isOver = (until: string | null | undefined, ledgerMs: number): bool
 
 const plugs: Record<string, string> = {
   IEC_62196_T2: 'Type 2', IEC_62196_T2_COMBO: 'CCS 2', CHADEMO: 'CHAdeMO',
+  IEC_62196_T1: 'Type 1', IEC_62196_T1_COMBO: 'CCS 1', SAE_J3400: 'NACS', GBT_AC: 'GB/T AC',
+  GBT_DC: 'GB/T DC', CHAOJI: 'ChaoJi', IEC_62196_T3A: 'Type 3A', IEC_62196_T3C: 'Type 3C',
+  TESLA_S: 'Tesla', TESLA_R: 'Tesla Roadster', DOMESTIC_F: 'Schuko',
 };
 
 /** As drivers call a plug; one that is not known as OCPI has it. */

@@ -152,6 +152,7 @@ internal static class PublishedCommands
             $"{ConnectorStandards.OcpiName(each.Standard)} {each.MaxPowerW / 1_000m:0.#} kW")));
         string offered = offer?.Availability == Availability.Available
             ? $"offered until {Display.Time(offer.ValidUntil)}" : "not offered";
-        return $"{plugs}, tariff {evse.Tariff.Name}, {offered}";
+        string label = evse.Label is null ? "" : $"labelled {evse.Label}, ";
+        return $"{label}{plugs}, tariff {evse.Tariff.Name}, {offered}";
     }
 }

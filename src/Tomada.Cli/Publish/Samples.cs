@@ -104,8 +104,8 @@ internal static class Samples
           "location": "{{values.Company}}/posto-1",
           "stationKey": "{{values.Key}}",
           "connectors": [
-            // Standards: IEC_62196_T2_COMBO (CCS), IEC_62196_T2 (Type 2) or CHADEMO,
-            // with DC, AC_3_PHASE or AC_1_PHASE.
+            // Any OCPI connector type, such as IEC_62196_T2_COMBO (CCS2), IEC_62196_T2 (Type 2),
+            // CHADEMO, GBT_DC or SAE_J3400 (NACS), with DC, AC_3_PHASE or AC_1_PHASE.
             {
               "number": 1,
               "standard": "IEC_62196_T2_COMBO",

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Tomada.Ledger;
 
 namespace Tomada.Import.Ocpi;
 
@@ -22,28 +23,31 @@ internal static class ConnectorNormalizer
     /// <summary>32 A at 230 V are 7,360 W; more comes from three phases.</summary>
     private const decimal OnePhaseWMax = 7_500;
 
+    /// <summary>80 A at 277 V, the most AC that SAE J3400 carries, and some tolerance.</summary>
+    private const decimal SinglePhaseAcWMax = 23_000;
+
     private const decimal VoltageMin = 100;
     private const decimal VoltageMax = 1_500;
 
     /// <summary>No DC station has a lower maximum voltage, but many have 120 or 150 kW.</summary>
     private const decimal DcVoltageMin = 200;
 
+    /// <summary>Many feeds use this name for SAE_J3400.</summary>
+    internal const string Nacs = "NACS";
+
     private static readonly HashSet<string> s_dcOnly = new(StringComparer.Ordinal)
     {
-        "CHADEMO", "CHAOJI", "GBT_DC", "IEC_62196_T1_COMBO", "IEC_62196_T2_COMBO", "MCS", "NACS",
-        "SAE_J3400",
+        "CHADEMO", "CHAOJI", "GBT_DC", "IEC_62196_T1_COMBO", "IEC_62196_T2_COMBO", "MCS",
     };
 
-    private static readonly HashSet<string> s_others = new(StringComparer.Ordinal)
+    /// <summary>These carry AC or DC on the same pins.</summary>
+    private static readonly HashSet<string> s_acOrDc = new(StringComparer.Ordinal)
     {
-        "DOMESTIC_A", "DOMESTIC_B", "DOMESTIC_C", "DOMESTIC_D", "DOMESTIC_E", "DOMESTIC_F",
-        "DOMESTIC_G", "DOMESTIC_H", "DOMESTIC_I", "DOMESTIC_J", "DOMESTIC_K", "DOMESTIC_L",
-        "DOMESTIC_M", "DOMESTIC_N", "DOMESTIC_O", "GBT_AC", "IEC_60309_2_single_16",
-        "IEC_60309_2_three_16", "IEC_60309_2_three_32", "IEC_60309_2_three_64", "IEC_62196_T1",
-        "IEC_62196_T2", "IEC_62196_T3A", "IEC_62196_T3C", "NEMA_5_20", "NEMA_6_30", "NEMA_6_50",
-        "NEMA_10_30", "NEMA_10_50", "NEMA_14_30", "NEMA_14_50", "PANTOGRAPH_BOTTOM_UP",
-        "PANTOGRAPH_TOP_DOWN", "TESLA_R", "TESLA_S",
+        Nacs, "SAE_J3400", "TESLA_S", "PANTOGRAPH_BOTTOM_UP", "PANTOGRAPH_TOP_DOWN",
     };
+
+    private static readonly HashSet<string> s_standards =
+        new([.. ConnectorStandards.Names, Nacs], StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Corrects a connector. Returns null if it must be skipped.</summary>
     /// <param name="connector">Changed in place.</param>
@@ -54,10 +58,10 @@ internal static class ConnectorNormalizer
         JsonObject connector, int number, string updated, RecordLog log)
     {
         OcpiShape.Connector.Tidy(connector, log);
-        string? standard = Standard(connector.Text("standard"));
-        if (standard is null || !(s_dcOnly.Contains(standard) || s_others.Contains(standard)))
+        string? given = connector.Text("standard")?.Trim();
+        if (given is null || !s_standards.TryGetValue(given, out string? standard))
         {
-            log.Skip("connector skipped: unknown standard", standard);
+            log.Skip("connector skipped: unknown standard", given);
             return null;
         }
 
@@ -85,16 +89,6 @@ internal static class ConnectorNormalizer
         return connector;
     }
 
-    /// <summary>Returns OCPI's spelling of a standard.</summary>
-    private static string? Standard(string? text)
-    {
-        string? plain = text?.Trim();
-        return plain is null || s_dcOnly.Contains(plain) || s_others.Contains(plain)
-            ? plain
-            : s_dcOnly.Concat(s_others).FirstOrDefault(
-                each => each.Equals(plain, StringComparison.OrdinalIgnoreCase)) ?? plain;
-    }
-
     /// <summary>Wraps a single tariff ID in an array.</summary>
     private static void Tariffs(JsonObject connector, RecordLog log)
     {
@@ -112,13 +106,13 @@ internal static class ConnectorNormalizer
     private static string PowerType(JsonObject connector, string standard, RecordLog log)
     {
         string? given = connector.Text("power_type")?.Trim().ToUpperInvariant();
-        string type = s_dcOnly.Contains(standard) ? Dc
+        string type = s_dcOnly.Contains(standard) || IsTooStrongForAc(connector, standard) ? Dc
             : given is Ac1 or Ac3 or "AC_2_PHASE" or "AC_2_PHASE_SPLIT" or Dc ? given
             : AcTypeOf(connector, standard);
         if (type != given)
         {
             log.Correct(
-                type == Dc
+                s_dcOnly.Contains(standard)
                     ? "connector: power type of a DC-only standard set to DC"
                     : "connector: power type inferred from standard, power and voltage",
                 given);
@@ -126,6 +120,15 @@ internal static class ConnectorNormalizer
 
         connector["power_type"] = type;
         return type;
+    }
+
+    private static bool IsTooStrongForAc(JsonObject connector, string standard)
+    {
+        decimal power = connector.Number("max_electric_power") ?? 0;
+        decimal watts = power < PowerWMin ? power * 1_000 : power;
+        decimal voltage = connector.Number("max_voltage") ?? 0;
+        decimal computed = voltage * (connector.Number("max_amperage") ?? 0);
+        return s_acOrDc.Contains(standard) && (watts > 0 ? watts : computed) > SinglePhaseAcWMax;
     }
 
     /// <summary>

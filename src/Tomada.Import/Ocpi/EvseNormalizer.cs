@@ -69,11 +69,10 @@ internal static class EvseNormalizer
     {
         JsonArray connectors = [];
         HashSet<string> ids = new(StringComparer.OrdinalIgnoreCase);
+        int position = 0;
         foreach (JsonObject each in evse.TakeObjects("connectors", log))
         {
-            if (ConnectorNormalizer.Normalize(
-                each, connectors.Count + 1, changed, log)
-                is not { } valid)
+            if (ConnectorNormalizer.Normalize(each, ++position, changed, log) is not { } valid)
             {
                 continue;
             }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -8,9 +9,11 @@ using Tomada.Routing;
 namespace Tomada.Import.Ocpi;
 
 /// <summary>A connector and its tariffs.</summary>
+/// <param name="Number">Its number within the EVSE.</param>
 /// <param name="Plug">The connector.</param>
 /// <param name="Prices">Its tariffs, each with a validity period; empty if it has none.</param>
-public sealed record StationPlug(PlannerConnector Plug, ImmutableArray<PriceList> Prices)
+public sealed record StationPlug(
+    int Number, PlannerConnector Plug, ImmutableArray<PriceList> Prices)
 {
     /// <summary>
     /// Returns the tariff valid at a time, preferring REGULAR to one without a type.
@@ -19,9 +22,9 @@ public sealed record StationPlug(PlannerConnector Plug, ImmutableArray<PriceList
         .Where(each => each.HoldsAt(time)).MaxBy(each => each.Type is not null);
 }
 
-/// <summary>An EVSE read from a file.</summary>
+/// <summary>An EVSE read from a file. The label is the text that is printed on it.</summary>
 public sealed record StationEvse(
-    EvseId Id, ImmutableArray<StationPlug> Plugs, EvseStates States);
+    EvseId Id, ImmutableArray<StationPlug> Plugs, EvseStates States, string? Label);
 
 /// <summary>A location read from a file.</summary>
 public sealed record StationSite(
@@ -156,10 +159,11 @@ public sealed class StationList
     private StationEvse? ReadEvse(JsonObject evse, CompanyId company)
     {
         string? name = NameOf(evse.Text("uid"));
+        JsonObject[] connectors = [.. evse["connectors"]!.AsArray().OfType<JsonObject>()];
         ImmutableArray<StationPlug> plugs =
         [
-            .. evse["connectors"]!.AsArray().Select(each => ReadPlug(each!.AsObject(), company))
-                .OfType<StationPlug>(),
+            .. connectors.Zip(NumbersOf(connectors), (each, at) => ReadPlug(each, at, company))
+                .OfType<StationPlug>().OrderBy(each => each.Number),
         ];
         if (WhyNotEvse(company, name, plugs.Length) is { } reason)
         {
@@ -167,7 +171,25 @@ public sealed class StationList
             return null;
         }
 
-        return new StationEvse(new EvseId(company, name!), plugs, EvseStates.Of(evse));
+        string? label = evse.Text("physical_reference");
+        return new StationEvse(
+            new EvseId(company, name!), plugs, EvseStates.Of(evse),
+            string.IsNullOrWhiteSpace(label) ? evse.Text("evse_id") : label);
+    }
+
+    /// <summary>Returns the ids if they are all valid numbers, and otherwise the positions.
+    /// </summary>
+    private static IEnumerable<int> NumbersOf(JsonObject[] connectors)
+    {
+        int[] ids =
+        [
+            .. connectors.Select(each => int.TryParse(
+                each.Text("id"), CultureInfo.InvariantCulture, out int id) ? id : 0),
+        ];
+        return ids.All(id => id is >= 1 and <= LedgerLimits.ConnectorsMax)
+            && ids.Distinct().Count() == ids.Length
+                ? ids
+                : Enumerable.Range(1, ids.Length);
     }
 
     private string? WhyNotTariff(
@@ -221,26 +243,23 @@ public sealed class StationList
         return _evseNames.Add(new EvseId(company, name)) ? null : DuplicateId;
     }
 
-    private StationPlug? ReadPlug(JsonObject connector, CompanyId company)
+    private StationPlug? ReadPlug(JsonObject connector, int number, CompanyId company)
     {
-        PowerType type = connector.Text("power_type") switch
-        {
-            "DC" => PowerType.Dc,
-            "AC_3_PHASE" => PowerType.Ac3Phase,
-            _ => PowerType.Ac1Phase,
-        };
-        string? named = connector.Text("standard");
-        ConnectorStandard standard = Enum.GetValues<ConnectorStandard>()
-            .FirstOrDefault(each => ConnectorStandards.OcpiName(each) == named);
         decimal power = connector.Number("max_electric_power") ?? 0;
-        if (standard == default || power > RoutingLimits.PowerMaxW)
+        if (power > RoutingLimits.PowerMaxW)
         {
-            Count("connector: unsupported standard or power");
+            Count("connector: more than 1.5 MW");
             return null;
         }
 
-        return new StationPlug(
-            new PlannerConnector(standard, type, (int)power), PricesOf(connector, company));
+        string name = connector.Text("standard")!;
+        PlannerConnector plug = new(
+            name == ConnectorNormalizer.Nacs
+                ? ConnectorStandard.SaeJ3400
+                : ConnectorStandards.Find(name)!.Value,
+            ConnectorStandards.ParsePowerType(connector.Text("power_type")!),
+            (int)power);
+        return new StationPlug(number, plug, PricesOf(connector, company));
     }
 
     private ImmutableArray<PriceList> PricesOf(JsonObject connector, CompanyId company)

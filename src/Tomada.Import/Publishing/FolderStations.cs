@@ -16,9 +16,10 @@ namespace Tomada.Import.Publishing;
 /// </param>
 /// <param name="Tariff">The tariff of its most powerful connector.</param>
 /// <param name="IsOffered">Whether it can be offered for reservations.</param>
+/// <param name="Label">The text that is printed on it.</param>
 public sealed record FolderEvse(
     EvseId Id, LocationId Location, ImmutableArray<Connector> Connectors, TariffId Tariff,
-    bool IsOffered);
+    bool IsOffered, string? Label);
 
 /// <summary>
 /// The part of a station folder that a company can publish. Whatever the network's edition cannot
@@ -170,30 +171,28 @@ public sealed class FolderStations
 
     private FolderEvse? ReadEvse(StationEvse evse, LocationId site, bool isOpen)
     {
-        // The EVSE gets the tariff of its most powerful connector, which roaming drivers use.
-        (PlannerConnector Plug, TariffId Tariff)[] priced =
-        [
-            .. from plug in evse.Plugs
-               let tariff = TariffOf(plug)
-               where tariff is not null
-               select (plug.Plug, tariff.Value),
-        ];
+        StationPlug[] supported = [.. evse.Plugs.Where(IsSupported)];
+        if (supported.Length == 0)
+        {
+            _list.Count("EVSE: no supported connector");
+            return null;
+        }
+
+        StationPlug[] priced = [.. supported.Where(each => TariffOf(each) is not null)];
         if (priced.Length == 0)
         {
             _list.Count("EVSE: no tariff; set a default with --price");
             return null;
         }
 
-        TariffId usual = priced.MaxBy(each => each.Plug.PowerMaxW).Tariff;
+        // The EVSE gets the tariff of its most powerful connector, which roaming drivers use.
+        TariffId usual = TariffOf(priced.MaxBy(each => each.Plug.PowerMaxW)!)!.Value;
         ImmutableArray<Connector> plugs =
         [
-            .. priced.Where(each => each.Tariff == usual || _edition.HasPlugPrices)
-                .Take(LedgerLimits.ConnectorsMax)
-                .Select((each, i) => new Connector(
-                    i + 1, each.Plug.Standard, each.Plug.PowerType, each.Plug.PowerMaxW,
-                    each.Tariff == usual ? null : each.Tariff)),
+            .. priced.Where(each => TariffOf(each) == usual || _edition.HasPlugPrices)
+                .Select(each => ConnectorOf(each, usual)),
         ];
-        for (int i = plugs.Length; i < evse.Plugs.Length; i++)
+        for (int i = plugs.Length; i < supported.Length; i++)
         {
             _list.Count(i < priced.Length
                 ? $"connector: has its own tariff, which {_edition} does not support"
@@ -208,27 +207,52 @@ public sealed class FolderStations
                 : $"offer: {_edition} cannot store the location's opening hours");
         }
 
-        return new FolderEvse(
-            evse.Id,
-            site,
-            plugs,
-            usual,
-            isOpen && works);
+        string? label =
+            _edition.DescribesEvsesFully ? Plain(evse.Label, LedgerLimits.LabelMax) : null;
+        return new FolderEvse(evse.Id, site, plugs, usual, isOpen && works, label);
+    }
+
+    /// <summary>Counts a connector that the ledger cannot store.</summary>
+    private bool IsSupported(StationPlug plug)
+    {
+        if (plug.Number > LedgerLimits.ConnectorsMax)
+        {
+            _list.Count($"connector: more than {LedgerLimits.ConnectorsMax} at one EVSE");
+            return false;
+        }
+
+        if (!plug.Plug.Standard.IsOriginal() && !_edition.DescribesEvsesFully)
+        {
+            _list.Count($"connector: {_edition} supports only Type 2, CCS2 and CHAdeMO");
+            return false;
+        }
+
+        return true;
+    }
+
+    private Connector ConnectorOf(StationPlug plug, TariffId usual)
+    {
+        (ConnectorStandard standard, PowerType type, int powerW) = plug.Plug;
+        bool isKnown = type.IsOriginal() || _edition.DescribesEvsesFully;
+        TariffId? tariff = TariffOf(plug);
+        return new Connector(
+            plug.Number, standard, isKnown ? type : PowerType.Ac1Phase, powerW,
+            tariff == usual ? null : tariff);
     }
 
     private TariffId? TariffOf(StationPlug plug) => plug.PriceAt(_time.From)?.Id ?? _usual;
 
     /// <summary>Removes control characters and truncates to the ledger's limit.</summary>
-    private string? Plain(string? text)
+    private string? Plain(string? text, int bytesMax = LedgerLimits.TextMax)
     {
         StringBuilder plain = new();
         int bytes = 0;
         foreach (Rune rune in (text ?? "").EnumerateRunes())
         {
             bytes += rune.Utf8SequenceLength;
-            if (bytes > LedgerLimits.TextMax)
+            if (bytes > bytesMax)
             {
-                _list.Count($"text: truncated to {LedgerLimits.TextMax} bytes");
+                _list.Count($"text: truncated to {bytesMax} bytes");
                 break;
             }
 

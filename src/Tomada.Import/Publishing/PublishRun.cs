@@ -45,9 +45,16 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
         FolderStations stations, Func<FolderEvse, PublicKey> keyOf, TimeSpan? offer,
         CancellationToken stop)
     {
+        // A station folder has no meter keys, so those that were published stay.
+        Dictionary<EvseId, Digest?> meterKeys = [];
         foreach (Body each in await control.PublishedAsync(stop))
         {
             _onLedger.Add(KeyOf(each));
+            if (each is PutEvse evse)
+            {
+                meterKeys[evse.Evse] = evse.MeterKey;
+            }
+
             if (each is SetEvseAvailability existing)
             {
                 _offers[existing.Evse] = existing;
@@ -59,7 +66,8 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
         await SubmitAllAsync(stations.First, all, stop);
         await SubmitAllAsync(
             stations.Evses.Select(each => new PutEvse(
-                each.Id, each.Location, keyOf(each), each.Connectors, each.Tariff)),
+                each.Id, each.Location, keyOf(each), each.Connectors, each.Tariff, each.Label,
+                meterKeys.GetValueOrDefault(each.Id))),
             all,
             stop);
         if (offer is { } time)

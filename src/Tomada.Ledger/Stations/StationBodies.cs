@@ -4,22 +4,6 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
 
-/// <summary>OCPI 2.2.1 ConnectorType, the values that this network admits so far.</summary>
-public enum ConnectorStandard
-{
-    Iec62196T2 = 1,
-    Iec62196T2Combo = 2,
-    Chademo = 3,
-}
-
-/// <summary>OCPI 2.2.1 PowerType.</summary>
-public enum PowerType
-{
-    Ac1Phase = 1,
-    Ac3Phase = 2,
-    Dc = 3,
-}
-
 /// <summary>
 /// Whether an EVSE is offered to the network; the values of OCPI's Status that matter here.
 /// </summary>
@@ -112,6 +96,10 @@ public sealed record PutEvse(
         .Field(5, "tariff", x => x.Tariff, TariffId.Codec)
         .Optional(6, "label", x => x.Label, Codecs.Text(1, LedgerLimits.LabelMax))
         .OptionalValue(7, "meterKey", x => x.MeterKey, Digest.Codec);
+
+    /// <summary>Whether it needs <see cref="Edition.DescribesEvsesFully"/>.</summary>
+    internal bool IsFullyDescribed => Label is not null || MeterKey is not null
+        || Connectors.Any(each => !each.Standard.IsOriginal() || !each.PowerType.IsOriginal());
 }
 
 /// <summary>

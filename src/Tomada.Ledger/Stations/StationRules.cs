@@ -249,7 +249,8 @@ internal static class StationRules
 
     private static bool IsSame(PutEvse one, PutEvse other) =>
         one.Location == other.Location && one.StationKey == other.StationKey
-        && one.Tariff == other.Tariff && one.Connectors.SequenceEqual(other.Connectors);
+        && one.Tariff == other.Tariff && one.Connectors.SequenceEqual(other.Connectors)
+        && one.Label == other.Label && one.MeterKey == other.MeterKey;
 
     internal static Outcome NotOwn<TId>(string field, TId id)
         where TId : notnull =>

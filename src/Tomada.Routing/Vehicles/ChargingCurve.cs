@@ -67,8 +67,14 @@ internal sealed class ChargingCurve
 
     private static double Ac(int carPowerMaxW, PowerType type, int connectorPowerMaxW)
     {
-        // A three-phase on-board charger takes a third of its power from one phase.
-        int carW = type == PowerType.Ac1Phase ? carPowerMaxW / 3 : carPowerMaxW;
+        // A three-phase on-board charger takes a third of its power from each phase. To the car,
+        // split phase is one phase.
+        int carW = type switch
+        {
+            PowerType.Ac3Phase => carPowerMaxW,
+            PowerType.Ac2Phase => carPowerMaxW * 2 / 3,
+            _ => carPowerMaxW / 3,
+        };
         return Math.Min(carW, connectorPowerMaxW);
     }
 

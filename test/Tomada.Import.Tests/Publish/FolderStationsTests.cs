@@ -55,6 +55,58 @@ public sealed class FolderStationsTests : IDisposable
         });
     }
 
+    [Theory]
+    [InlineData("GBT_DC", "DC", 60_000, "GBT_DC DC")]
+    [InlineData("gbt_ac", "AC_3_PHASE", 22_000, "GBT_AC AC_3_PHASE")]
+    [InlineData("IEC_62196_T1", "AC_2_PHASE_SPLIT", 7_200, "IEC_62196_T1 AC_2_PHASE_SPLIT")]
+    [InlineData("IEC_62196_T1_COMBO", "DC", 150_000, "IEC_62196_T1_COMBO DC")]
+    [InlineData("NACS", "AC_1_PHASE", 11_500, "SAE_J3400 AC_1_PHASE")]
+    [InlineData("SAE_J3400", "AC_3_PHASE", 250_000, "SAE_J3400 DC")]
+    [InlineData("TESLA_S", "", 250, "TESLA_S DC")]
+    [InlineData("IEC_60309_2_three_32", "", 22_000, "IEC_60309_2_three_32 AC_3_PHASE")]
+    public void Edition_3_publishes_every_connector_type(
+        string standard, string type, int power, string expected)
+    {
+        WithConnectors(StationFolder.Plug("1", standard, type, power, "A"));
+        Connector published = Assert.Single(Read(new Edition(3)).Evses[0].Connectors);
+        Assert.Equal(
+            expected,
+            $"{ConnectorStandards.OcpiName(published.Standard)} "
+                + ConnectorStandards.OcpiName(published.PowerType));
+
+        FolderStations before = Read(new Edition(2));
+        Assert.Empty(before.Evses);
+        Assert.Equal(
+            3, before.LeftOut["connector: edition 2 supports only Type 2, CCS2 and CHAdeMO"]);
+    }
+
+    [Theory]
+    [InlineData("1", "2", 2, "2 CHADEMO")]
+    [InlineData("1", "2", 3, "1 GBT_DC, 2 CHADEMO")]
+    [InlineData("5", "03", 3, "3 CHADEMO, 5 GBT_DC")]
+    [InlineData("A", "B", 2, "2 CHADEMO")]
+    [InlineData("12", "1", 3, "1 GBT_DC, 2 CHADEMO")]
+    [InlineData("1", "01", 3, "1 GBT_DC, 2 CHADEMO")]
+    public void Connectors_keep_their_numbers(
+        string first, string second, int edition, string expected)
+    {
+        WithConnectors(
+            StationFolder.Plug(first, "GBT_DC", "DC", 60_000, "A"),
+            StationFolder.Plug(second, "CHADEMO", "DC", 50_000, "A"));
+        Assert.Equal(expected, string.Join(", ", Read(new Edition(edition)).Evses[0].Connectors
+            .Select(each => $"{each.Number} {ConnectorStandards.OcpiName(each.Standard)}")));
+    }
+
+    [Fact]
+    public void The_label_is_the_physical_reference_or_else_the_EVSE_ID()
+    {
+        _stations.EachEvse(evse => evse["evse_id"] = "BR*AAA*E7");
+        Assert.Equal("BR*AAA*E7", Read(new Edition(3)).Evses[0].Label);
+        _stations.EachEvse(evse => evse["physical_reference"] = " Vaga 3 ");
+        Assert.Equal("Vaga 3", Read(new Edition(3)).Evses[0].Label);
+        Assert.Null(Read(new Edition(2)).Evses[0].Label);
+    }
+
     [Fact]
     public void A_site_that_closes_is_published_and_not_offered()
     {
@@ -139,6 +191,10 @@ public sealed class FolderStationsTests : IDisposable
         Assert.All(
             Read().First.OfType<PutLocation>(), each => Assert.Equal(address, each.Address));
     }
+
+    private void WithConnectors(params string[] connectors) => _stations
+        .Priced(StationFolder.Tariff("A", 1))
+        .EachEvse(evse => evse["connectors"] = JsonNode.Parse($"[{string.Join(',', connectors)}]"));
 
     private FolderStations Read(Edition? edition = null)
     {

@@ -112,13 +112,7 @@ public static class PlanReading
                 : throw new FormatException(
                     $"{field}: '{each}'; expected {CompanyId.Allowed}"))];
 
-    private static ConnectorStandard Connector(string name)
-    {
-        ConnectorStandard[] all = Enum.GetValues<ConnectorStandard>();
-        int at = Array.FindIndex(all, each => ConnectorStandards.OcpiName(each) == name);
-        return at >= 0
-            ? all[at]
-            : throw new FormatException($"connectors: '{name}'; expected one of "
-                + string.Join(", ", all.Select(ConnectorStandards.OcpiName)));
-    }
+    private static ConnectorStandard Connector(string name) =>
+        ConnectorStandards.Find(name) ?? throw new FormatException(
+            $"connectors: '{name}'; expected an OCPI connector type, such as IEC_62196_T2_COMBO");
 }
