@@ -36,6 +36,7 @@ public abstract record Effect
         .Case(60, SessionStarted.Codec)
         .Case(61, CdrIssued.Codec)
         .Case(62, CdrPriced.Codec)
+        .Case(63, ChargeRevoked.Codec)
         .Case(80, CdrAccepted.Codec)
         .Case(81, Posted.Codec)
         .Case(82, PeriodClosed.Codec)

@@ -10,7 +10,7 @@ public static class CdrCheck
 {
     /// <summary>
     /// Whether the CDR, and the price beside it where an OCPI tariff made it, follow from the
-    /// session, the leg's promise and the pinned tariff.
+    /// pinned tariff, and from the session and its leg or from the report.
     /// </summary>
     public static bool Recomputes(LedgerState state, Cdr cdr) =>
         Recomputes(ClearingRows.Of(state), cdr);
@@ -34,34 +34,49 @@ public static class CdrCheck
 
     internal static bool Recomputes(ClearingRows rows, Cdr cdr)
     {
-        LegId leg = cdr.Session.Leg;
-        return rows.Sessions.TryGetValue(cdr.Session, out Session? session)
-            && rows.Trips.TryGetValue(leg.Trip, out Trip? trip)
-            && Again(rows, session, trip.Legs[leg.Number - 1].Request, cdr) is { } again
+        var priced = cdr.Voucher is null ? PriceSession(rows, cdr) : PriceReport(rows, cdr);
+        return priced is var (again, price)
             && again.Lines.AsSpan().SequenceEqual(cdr.Lines.AsSpan())
-            && again with { Lines = cdr.Lines } == cdr;
+            && InStateOf(again, cdr) with { Lines = cdr.Lines } == cdr
+            && (price is null || IsKept(rows, price));
     }
 
-    /// <summary>The CDR as the rules make it; null when its price is not what they make.</summary>
-    private static Cdr? Again(ClearingRows rows, Session session, LegRequest request, Cdr cdr)
+    private static bool IsKept(ClearingRows rows, CdrPrice price) =>
+        rows.Prices.TryGetValue(price.Session, out CdrPrice? kept)
+        && CdrPrice.Codec.Encode(kept).AsSpan().SequenceEqual(CdrPrice.Codec.Encode(price));
+
+    /// <summary>Prices an ad hoc session again. Returns null if a row is missing.</summary>
+    private static (Cdr, CdrPrice?)? PriceReport(ClearingRows rows, Cdr cdr)
     {
-        Cdr? again = null;
-        if (rows.Tariffs.TryGetValue(request.Tariff, out Tariff? simple))
+        TariffContent? tariff = TariffContent.Of(
+            rows.Tariffs.GetValueOrDefault(cdr.Tariff),
+            rows.OcpiTariffs.GetValueOrDefault(cdr.Tariff));
+        return tariff is not null && rows.Reports.TryGetValue(cdr.Session, out var reported)
+            ? ReportPricing.Compute(reported.Report, tariff, cdr.IssuedAt)
+            : null;
+    }
+
+    /// <summary>Prices a reserved session again. Returns null if a row is missing.</summary>
+    private static (Cdr, CdrPrice?)? PriceSession(ClearingRows rows, Cdr cdr)
+    {
+        LegId leg = cdr.Session.Leg;
+        if (!rows.Sessions.TryGetValue(cdr.Session, out Session? session)
+            || !rows.Trips.TryGetValue(leg.Trip, out Trip? trip))
         {
-            again = CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille);
-        }
-        else if (rows.OcpiTariffs.TryGetValue(request.Tariff, out OcpiTariff? tariff)
-            && rows.Readings.TryGetValue(cdr.Session, out SessionReadings? readings)
-            && rows.Prices.TryGetValue(cdr.Session, out CdrPrice? kept))
-        {
-            (Cdr made, CdrPrice price) = CdrRules.Compute(
-                session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille);
-            bool isSame = CdrPrice.Codec.Encode(kept).AsSpan()
-                .SequenceEqual(CdrPrice.Codec.Encode(price));
-            again = isSame ? made : null;
+            return null;
         }
 
-        return again is null ? null : InStateOf(again, cdr);
+        LegRequest request = trip.Legs[leg.Number - 1].Request;
+        if (rows.Tariffs.TryGetValue(request.Tariff, out Tariff? simple))
+        {
+            return (
+                CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille), null);
+        }
+
+        return rows.OcpiTariffs.TryGetValue(request.Tariff, out OcpiTariff? tariff)
+            && rows.Readings.TryGetValue(cdr.Session, out SessionReadings? readings)
+            ? CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille)
+            : null;
     }
 
     /// <summary>Returns a CDR with the fields that change after issue taken from another.</summary>

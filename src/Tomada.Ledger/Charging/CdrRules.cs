@@ -107,7 +107,8 @@ internal static class CdrRules
             issuedAt,
             AcknowledgedAt: null,
             SettledIn: null,
-            idlePermille);
+            idlePermille,
+            SignedData: session.SignedData);
     }
 
     /// <summary>Prices a completed session: the owner is owed in suspense.</summary>
@@ -131,21 +132,27 @@ internal static class CdrRules
                 session, request, state.Tariffs.Get(request.Tariff), state.Time, idlePermille);
         }
 
-        state.Cdrs.Put(session.Id, cdr);
+        Issue(state, cdr, price);
+    }
+
+    /// <summary>Stores a new CDR, starts its acceptance time and posts its amount.</summary>
+    public static void Issue(Working state, Cdr cdr, CdrPrice? price)
+    {
+        state.Cdrs.Put(cdr.Session, cdr);
         state.Emit(new CdrIssued(cdr));
         if (price is not null)
         {
-            state.Of(Tables.CdrPrices).Put(session.Id, price);
+            state.Of(Tables.CdrPrices).Put(cdr.Session, price);
             state.Emit(new CdrPriced(price));
         }
 
         if (state.Edition.StartsAcceptanceAtIssue)
         {
-            AcceptAt(state, session.Id, AcceptanceEnd(state));
+            AcceptAt(state, cdr.Session, AcceptanceEnd(state));
         }
         else
         {
-            state.Of(Tables.UndatedCdrs).Put(session.Id, true);
+            state.Of(Tables.UndatedCdrs).Put(cdr.Session, true);
         }
 
         Debts.Add(state, PeriodRules.ClaimOf(cdr));

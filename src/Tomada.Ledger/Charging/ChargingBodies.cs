@@ -102,9 +102,14 @@ public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) 
 /// <summary>
 /// The CPO reports the end of a session. The ledger computes the CDR in the same block.
 /// </summary>
-public sealed record EndSession(SessionEnd End, byte[] StationSignature) : Body
+/// <param name="End">The end of the session.</param>
+/// <param name="StationSignature">The charging station's signature of the end.</param>
+/// <param name="SignedData">A salted hash of the values that the meter signed.</param>
+public sealed record EndSession(
+    SessionEnd End, byte[] StationSignature, Digest? SignedData = null) : Body
 {
     public static new Codec<EndSession> Codec { get; } = RecordCodec<EndSession>.Versioned(1)
         .Field(1, "end", x => x.End, SessionEnd.Codec)
-        .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec);
+        .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec)
+        .OptionalValue(3, "signedData", x => x.SignedData, Digest.Codec);
 }

@@ -59,7 +59,9 @@ public static class EnergyCheck
             return null;
         }
 
-        Money admitted = CostWith(state, cdr, mostWh);
+        Money admitted = cdr.Voucher is null
+            ? CostWith(state, cdr, mostWh)
+            : ReportedCostWith(state, cdr, mostWh);
         return admitted.Amount < cdr.Total.Amount
             ? new DisputeCdr(
                 cdr.Session, DisputeReason.LessEnergy, EvidenceOf(cdr.Session), admitted)
@@ -80,6 +82,18 @@ public static class EnergyCheck
         { Standard: ConnectorStandard.Iec62196T2, PowerType: not PowerType.Dc } => AcPowerMaxW,
         _ => DcPowerMaxW,
     };
+
+    /// <summary>Prices an ad hoc session again with all its periods scaled down.</summary>
+    private static Money ReportedCostWith(LedgerState state, Cdr cdr, long energyWh)
+    {
+        ReportCharge report = state.Of(Tables.Reports)[cdr.Session].Report;
+        report = report with { Periods = [.. report.Periods.Select(Scale)] };
+        return ReportPricing.Compute(report, TariffContent.Find(state, cdr.Tariff)!, cdr.IssuedAt)
+            .Cdr.Total;
+
+        ReportedPeriod Scale(ReportedPeriod period) =>
+            period with { EnergyWh = period.EnergyWh * energyWh / cdr.EnergyWh };
+    }
 
     /// <summary>Prices the session again with all its readings scaled down.</summary>
     private static Money CostWith(LedgerState state, Cdr cdr, long energyWh)

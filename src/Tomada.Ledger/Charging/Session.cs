@@ -20,6 +20,7 @@ public enum SessionState
 /// <param name="LastAt">The time of the latest reading.</param>
 /// <param name="LastMeterWh">The latest meter reading, in Wh.</param>
 /// <param name="State">The state of the session.</param>
+/// <param name="SignedData">A salted hash of the values that the meter signed.</param>
 public sealed record Session(
     SessionId Id,
     CompanyId Home,
@@ -28,7 +29,8 @@ public sealed record Session(
     int LastSequence,
     Timestamp LastAt,
     long LastMeterWh,
-    SessionState State)
+    SessionState State,
+    Digest? SignedData = null)
 {
     public static Codec<Session> Codec { get; } = RecordCodec<Session>.Versioned(1)
         .Field(1, "id", x => x.Id, SessionId.Codec)
@@ -38,7 +40,8 @@ public sealed record Session(
         .Field(5, "lastSequence", x => x.LastSequence, Codecs.Int(0, 1_000_000))
         .Field(6, "lastAt", x => x.LastAt, Timestamp.Codec)
         .Field(7, "lastMeterWh", x => x.LastMeterWh, Codecs.Long(0, LedgerLimits.MeterWhMax))
-        .Field(8, "state", x => x.State, Codecs.Enum<SessionState>());
+        .Field(8, "state", x => x.State, Codecs.Enum<SessionState>())
+        .OptionalValue(9, "signedData", x => x.SignedData, Digest.Codec);
 
     public long EnergyWh => LastMeterWh - Start.MeterWh;
 }
@@ -104,6 +107,10 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// <param name="DueIn">The period that nets the CDR, which was open when it was accepted. Once that
 /// period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent
 /// in edition 1, and if that period was full.</param>
+/// <param name="SignedData">A salted hash of the values that the meter signed. The CPO sends the
+/// values to the eMSP outside the ledger.</param>
+/// <param name="Voucher">The id of the voucher that pays for an ad hoc session. Such a CDR has no
+/// trip, and its total is limited to the voucher's cap.</param>
 public sealed record Cdr(
     SessionId Session,
     CompanyId Home,
@@ -119,7 +126,9 @@ public sealed record Cdr(
     int? SettledIn,
     int? IdlePermille = null,
     Timestamp? AcceptedAt = null,
-    int? DueIn = null)
+    int? DueIn = null,
+    Digest? SignedData = null,
+    Digest? Voucher = null)
 {
     public static Codec<Cdr> Codec { get; } = RecordCodec<Cdr>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
@@ -137,7 +146,9 @@ public sealed record Cdr(
         .OptionalValue(12, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .OptionalValue(13, "idlePermille", x => x.IdlePermille, Codecs.Int(1, 10_000))
         .OptionalValue(14, "acceptedAt", x => x.AcceptedAt, Timestamp.Codec)
-        .OptionalValue(15, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax));
+        .OptionalValue(15, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax))
+        .OptionalValue(16, "signedData", x => x.SignedData, Digest.Codec)
+        .OptionalValue(17, "voucher", x => x.Voucher, Digest.Codec);
 
     /// <summary>Who is owed.</summary>
     public CompanyId Owner => Evse.Company;

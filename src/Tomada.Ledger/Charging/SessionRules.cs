@@ -119,6 +119,7 @@ internal static class SessionRules
             LastSequence = end.Sequence,
             LastAt = end.At,
             LastMeterWh = end.MeterWh,
+            SignedData = body.SignedData,
         });
         return Outcome.Applied;
     }
@@ -251,7 +252,7 @@ internal static class SessionRules
             : RefuseFuture(state, at);
     }
 
-    private static Outcome? RefuseFuture(Working state, Timestamp at)
+    public static Outcome? RefuseFuture(Working state, Timestamp at)
     {
         long aheadMaxMs = LedgerLimits.DeviceAheadMsMax * state.Clock.Factor;
         return at.UnixMs > state.Time.UnixMs + aheadMaxMs

@@ -75,4 +75,30 @@ public static class VoucherLimits
 
     /// <summary>The most charging and parking periods in one reported session.</summary>
     public const int PeriodsMax = 200;
+
+    /// <summary>The highest cap, in minor units. Sums of CDRs must not overflow.</summary>
+    public const long CapMax = LedgerLimits.CreditorLimitMax;
+
+    /// <summary>The longest reported session. It bounds the work of pricing.</summary>
+    public const long SessionMsMax = 30 * DayMs;
+
+    /// <summary>
+    /// How much later than the network's report time a voucher can expire, counted from its start.
+    /// It leaves room for a long session and for a voucher that is issued afterwards.
+    /// </summary>
+    public const long ExtraReportMs = 7 * DayMs;
+
+    /// <summary>
+    /// How long an eMSP's key still signs vouchers after it was replaced or the eMSP left. A CPO
+    /// whose node has not seen that block yet accepts such vouchers.
+    /// </summary>
+    public const long KeyGraceMs = DayMs;
+
+    /// <summary>
+    /// Maximum number of reported sessions of one CPO in the state. A further one is rejected until
+    /// older ones have left.
+    /// </summary>
+    public const int ReportsPerMemberMax = 2_000_000;
+
+    private const long DayMs = 24L * 60 * 60 * 1_000;
 }

@@ -17,6 +17,11 @@ internal static class ClearingInvariants
             CheckSession(rows, session);
         }
 
+        foreach (ReportedSession reported in rows.Reports.Values)
+        {
+            CheckReport(rows, reported);
+        }
+
         foreach (Cdr cdr in rows.Cdrs.Values)
         {
             CheckCdr(rows, cdr, before: null);
@@ -66,6 +71,11 @@ internal static class ClearingInvariants
         foreach (Session session in Changed(state.Sessions))
         {
             CheckSession(rows, session);
+        }
+
+        foreach (ReportedSession reported in Changed(state.Of(Tables.Reports)))
+        {
+            CheckReport(rows, reported);
         }
 
         ImmutableArray<Cdr> cdrs = Changed(state.Cdrs);
@@ -160,20 +170,47 @@ internal static class ClearingInvariants
             $"I6 only the newest session of {session.Evse} is active");
     }
 
+    private static void CheckReport(ClearingRows rows, ReportedSession reported)
+    {
+        SessionId id = reported.Report.Session;
+        Invariant.Require(rows.Cdrs.ContainsKey(id), $"I6 reported session {id} has its CDR");
+        Invariant.Require(
+            id.Attempt == 1
+                || rows.Reports.GetValueOrDefault(id with { Attempt = id.Attempt - 1 })
+                    is { RevokedAt: not null },
+            $"I6 session {id} is reported again only after a revocation");
+        Invariant.Require(
+            reported.RevokedAt is null
+                || !Books.Moves(rows.Cdrs[id])
+                || rows.Disputes.GetValueOrDefault(id)
+                    is { State: DisputeState.Credited, Admitted.Amount: 0 },
+            $"I8 revoked session {id} is credited in full");
+    }
+
+    /// <summary>Returns the most that the eMSP agreed to pay for a CDR.</summary>
+    private static Money CapOf(ClearingRows rows, Cdr cdr)
+    {
+        LegId leg = cdr.Session.Leg;
+        return cdr.Voucher is null
+            ? CdrRules.MostOf(rows.Trips[leg.Trip].Legs[leg.Number - 1].Request, cdr.IdlePermille)
+            : rows.Reports[cdr.Session].Report.Voucher.Voucher.Cap;
+    }
+
     private static void CheckCdr(ClearingRows rows, Cdr cdr, Cdr? before)
     {
         Invariant.Require(
-            rows.Sessions.ContainsKey(cdr.Session), $"I6 CDR {cdr.Session} has its session");
-        LegId leg = cdr.Session.Leg;
-        LegRequest request = rows.Trips[leg.Trip].Legs[leg.Number - 1].Request;
+            cdr.Voucher is null
+                ? rows.Sessions.ContainsKey(cdr.Session)
+                : rows.Reports.ContainsKey(cdr.Session),
+            $"I6 CDR {cdr.Session} has its session");
+
         // Pricing is costly, so a CDR that only moved to another state is not priced again.
         Invariant.Require(
             (before is not null && CdrCheck.InStateOf(before, cdr) == cdr)
                 || CdrCheck.Recomputes(rows, cdr),
             $"I7 CDR {cdr.Session} recomputes");
         Invariant.Require(
-            cdr.Total.Amount >= 0
-                && cdr.Total.Amount <= CdrRules.MostOf(request, cdr.IdlePermille).Amount,
+            cdr.Total.Amount >= 0 && cdr.Total.Amount <= CapOf(rows, cdr).Amount,
             $"I7 CDR {cdr.Session} honours the price cap");
         bool isAccepted = cdr.State is CdrState.Accepted or CdrState.Settled;
         Invariant.Require(

@@ -61,19 +61,26 @@ public static class CreditRules
 
     /// <summary>Why the home company gets no credit for the legs; null when it does.</summary>
     internal static Outcome? Refuse(
-        Working state, CompanyId home, ImmutableArray<LegRequest> legs)
+        Working state, CompanyId home, ImmutableArray<LegRequest> legs) =>
+        Refuse(state, home, legs.Select(leg => Debts.OfHold(home, leg)).ToArray());
+
+    /// <summary>Returns why the debtor gets no credit for one more claim, or null.</summary>
+    internal static Outcome? Refuse(Working state, Claim claim) =>
+        Refuse(state, claim.Debtor, new[] { claim });
+
+    private static Outcome? Refuse(Working state, CompanyId home, Claim[] claims)
     {
-        if (PaymentWindow.Refuse(state, home, legs) is { } late)
+        if (PaymentWindow.Refuse(state, home, claims) is { } late)
         {
             return late;
         }
 
-        foreach (IGrouping<Currency, LegRequest> inCurrency
-            in legs.GroupBy(leg => leg.PriceCap.Currency))
+        foreach (IGrouping<Currency, Claim> inCurrency
+            in claims.GroupBy(claim => claim.Amount.Currency))
         {
             long byRules = 0;
             bool isByRules = false;
-            foreach ((DebtId debt, long asked) in Asked(home, inCurrency))
+            foreach ((DebtId debt, long asked) in Asked(inCurrency))
             {
                 if (state.Edition.ExemptsOwnHolds && debt.Between.Creditor == home)
                 {
@@ -105,22 +112,29 @@ public static class CreditRules
             }
         }
 
-        return state.Edition.BoundsDebts ? DebtBounds.Refuse(state, Asked(home, legs)) : null;
+        return state.Edition.BoundsDebts ? DebtBounds.Refuse(state, Asked(claims)) : null;
     }
 
     /// <summary>Tells creditor and debtor when the trip's holds have come near a limit.</summary>
     internal static void TellIfNear(Working state, Trip trip)
     {
         foreach ((DebtId debt, long asked) in Asked(
-            trip.Home, trip.Legs.Select(leg => leg.Request)))
+            trip.Legs.Select(leg => Debts.OfHold(trip.Home, leg.Request))))
         {
-            if (Find(state, debt) is { } limit
-                && Debts.SumOf(state, debt) is var owed
-                && IsNear(owed, limit) && !IsNear(owed - asked, limit))
-            {
-                state.Emit(new CreditNearLimit(
-                    debt.Between.Creditor, debt.Between.Debtor, owed, limit));
-            }
+            TellIfNear(state, debt, asked);
+        }
+    }
+
+    /// <summary>Warns both companies if the amount just added brings a debt near its limit.
+    /// </summary>
+    internal static void TellIfNear(Working state, DebtId debt, long added)
+    {
+        if (Find(state, debt) is { } limit
+            && Debts.SumOf(state, debt) is var owed
+            && IsNear(owed, limit) && !IsNear(owed - added, limit))
+        {
+            state.Emit(new CreditNearLimit(
+                debt.Between.Creditor, debt.Between.Debtor, owed, limit));
         }
     }
 
@@ -148,9 +162,7 @@ public static class CreditRules
             : null;
     }
 
-    private static IEnumerable<(DebtId Debt, long Asked)> Asked(
-        CompanyId home, IEnumerable<LegRequest> legs) => legs
-        .Select(leg => Debts.OfHold(home, leg))
+    private static IEnumerable<(DebtId Debt, long Asked)> Asked(IEnumerable<Claim> claims) => claims
         .GroupBy(Debts.IdOf, claim => claim.Amount.Amount)
         .Select(debt => (debt.Key, debt.Sum()));
 

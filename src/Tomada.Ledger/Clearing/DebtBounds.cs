@@ -4,8 +4,8 @@ namespace Tomada.Ledger;
 
 /// <summary>
 /// Keeps every sum of money from overflowing, whatever the credit limits and tariffs are. Every
-/// CDR, penalty and fee is bounded by a hold, so it is enough to check holds. They are the only
-/// step that can still be rejected.
+/// penalty, fee and CDR of a trip is bounded by a hold, so it is enough to check holds and the
+/// reports of ad hoc sessions. They are the only steps that can still be rejected.
 /// </summary>
 internal static class DebtBounds
 {

@@ -116,6 +116,8 @@ public sealed record DisputeVote(CompanyId Company, bool Upholds) : IVote
 /// <param name="Votes">The votes, ordered by company.</param>
 /// <param name="EndedAt">The block time at which the dispute ended.</param>
 /// <param name="SettledIn">The period that netted the credit.</param>
+/// <param name="Revoked">True if the CPO revoked the CDR, which credits all of it. If the eMSP had
+/// no open dispute, the reason is OTHER_SIDE and the evidence is all zeros.</param>
 public sealed record Dispute(
     ChargeId Session,
     CompanyId Debtor,
@@ -130,7 +132,8 @@ public sealed record Dispute(
     Digest? Answer,
     ImmutableArray<DisputeVote> Votes,
     Timestamp? EndedAt,
-    int? SettledIn)
+    int? SettledIn,
+    bool? Revoked = null)
 {
     public static Codec<Dispute> Codec { get; } = RecordCodec<Dispute>.Versioned(1)
         .Field(1, "session", x => x.Session, ChargeId.Codec)
@@ -147,7 +150,8 @@ public sealed record Dispute(
         .Field(
             12, "votes", x => x.Votes, Codecs.List(DisputeVote.Codec, 0, LedgerLimits.MembersMax))
         .OptionalValue(13, "endedAt", x => x.EndedAt, Timestamp.Codec)
-        .OptionalValue(14, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax));
+        .OptionalValue(14, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax))
+        .OptionalValue(15, "revoked", x => x.Revoked, Codecs.Bool);
 
     /// <summary>Whether it has not ended.</summary>
     public bool IsOpen => State is DisputeState.AwaitsOwner or DisputeState.AwaitsVotes;

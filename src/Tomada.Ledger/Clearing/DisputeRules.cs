@@ -113,6 +113,33 @@ internal static class DisputeRules
         return Outcome.Applied;
     }
 
+    /// <summary>
+    /// Credits a whole CDR for its CPO. A revocation allows a new report, so the CPO cannot use it
+    /// to escape a vote or a credit.
+    /// </summary>
+    public static Outcome Revoke(Working state, Cdr cdr)
+    {
+        Money nothing = cdr.Total with { Amount = 0 };
+        state.Of(Tables.Disputes).TryGet(cdr.Session, out Dispute? dispute);
+        if (dispute is null or { State: DisputeState.Withdrawn or DisputeState.Upheld })
+        {
+            dispute = new Dispute(
+                cdr.Session, cdr.Home, cdr.Owner, DisputeReason.OtherSide, Evidence: default,
+                cdr.Total, nothing, DisputeState.AwaitsOwner, state.Time, cdr.SettledIn, null, [],
+                null, null);
+            Charge.Suspend(state, cdr.Session);
+            Count(state, PartiesOf(dispute), 1);
+        }
+        else if ((Find(state, cdr.Session, out _)
+            ?? RefuseState(dispute, DisputeState.AwaitsOwner)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        End(state, dispute with { Admitted = nothing, Revoked = true }, DisputeState.Credited);
+        return Outcome.Applied;
+    }
+
     /// <summary>The deadline of a dispute has passed.</summary>
     public static void Decide(Working state, ChargeId session)
     {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -92,11 +91,10 @@ internal static class PaymentWindow
     }
 
     /// <summary>Why a company gets no holds at others; null when it has paid in time.</summary>
-    public static Outcome? Refuse(
-        Working state, CompanyId home, ImmutableArray<LegRequest> legs) =>
+    public static Outcome? Refuse(Working state, CompanyId home, Claim[] claims) =>
         state.Rules.PaymentMs is not null
             && state.Of(Tables.LatePayments).TryGet(home, out int late)
-            && legs.Any(leg => leg.Evse.Company != home)
+            && claims.Any(claim => claim.Creditor != home)
                 ? Outcome.Refused(ReasonCode.PaymentsLate, home, late)
                 : null;
 

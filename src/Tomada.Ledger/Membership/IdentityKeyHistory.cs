@@ -14,6 +14,45 @@ public static class IdentityKeyHistory
     internal static ImmutableArray<PublicKey> Of(Working state, CompanyId company) =>
         Of(state.Genesis, state.MemberHistory.Rows, company);
 
+    /// <summary>Lists the keys that a company had as a member at or after a time, oldest first.
+    /// </summary>
+    internal static IEnumerable<PublicKey> Since(Working state, CompanyId company, long unixMs)
+    {
+        PublicKey? key = state.Genesis.Draft.Founders
+            .FirstOrDefault(each => each.Member.Company == company)?.Member.IdentityKey;
+        foreach (ConcludedChange each in state.MemberHistory.Rows.Values)
+        {
+            PublicKey? next = KeyAfter(each.Change, company, key);
+            if (key is { } ended && next != key && each.At.UnixMs >= unixMs)
+            {
+                yield return ended;
+            }
+
+            key = next;
+        }
+
+        if (key is { } current)
+        {
+            yield return current;
+        }
+    }
+
+    private static PublicKey? KeyAfter(MemberChange change, CompanyId company, PublicKey? before)
+    {
+        if (change.Joining is { Member: var joined } && joined.Company == company)
+        {
+            return joined.IdentityKey;
+        }
+
+        if (change is MemberChange.Rotate { Key: KeyChange.IdentityKey rotated } rotate
+            && rotate.Company == company)
+        {
+            return rotated.Key;
+        }
+
+        return change.Leaving == company ? null : before;
+    }
+
     private static ImmutableArray<PublicKey> Of(
         Genesis genesis,
         ImmutableSortedDictionary<long, ConcludedChange> history,

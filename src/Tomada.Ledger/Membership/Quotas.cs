@@ -29,6 +29,8 @@ internal static class Quotas
             PutOcpiTariff each when !state.TariffHashes.Contains(each.Id) =>
                 Check(Has().Tariffs, LedgerLimits.TariffsPerMemberMax, "tariffs"),
             ProposeTrip => Check(Has().Legs, LedgerLimits.LegsPerMemberMax, "trip legs"),
+            ReportCharge =>
+                Check(Has().Reports, VoucherLimits.ReportsPerMemberMax, "reported sessions"),
             RotateKey => Check(KeyChanges(state, sender), KeyChangesMax(state), "key changes"),
             _ => null,
         };

@@ -40,6 +40,8 @@ namespace Tomada.Ledger;
 /// If absent, a member must close each period.</param>
 /// <param name="PaymentMs">The time from the end of a period until its payments must be confirmed.
 /// After that, an unreported payment is overdue. If absent, the ledger sets no deadline.</param>
+/// <param name="ReportMs">How long a CPO can report an ad hoc session after its voucher was issued.
+/// If absent, it is 30 days. It needs edition 3.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -55,10 +57,17 @@ public sealed record Rules(
     int? IdleCapPermille = null,
     int? Edition = null,
     long? PeriodMs = null,
-    long? PaymentMs = null)
+    long? PaymentMs = null,
+    long? ReportMs = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
+
+    /// <summary>The highest allowed value of <see cref="ReportMs"/>.</summary>
+    public const long ReportMostMs = 90 * DayMs;
+
+    /// <summary><see cref="ReportMs"/>, or its default.</summary>
+    public long ReportTimeMs => ReportMs ?? (30 * DayMs);
 
     /// <summary>The longest reservation window, extensions included.</summary>
     public long WindowMaxMs =>
@@ -83,7 +92,8 @@ public sealed record Rules(
         .OptionalValue(12, "idleCapPermille", x => x.IdleCapPermille, Codecs.Int(1, 10_000))
         .OptionalValue(13, "edition", x => x.Edition, Codecs.Int(2, Ledger.Edition.Most))
         .OptionalValue(14, "periodMs", x => x.PeriodMs, Codecs.Long(MinuteMs, 366 * DayMs))
-        .OptionalValue(15, "paymentMs", x => x.PaymentMs, Codecs.Long(MinuteMs, 90 * DayMs));
+        .OptionalValue(15, "paymentMs", x => x.PaymentMs, Codecs.Long(MinuteMs, 90 * DayMs))
+        .OptionalValue(16, "reportMs", x => x.ReportMs, Codecs.Long(DayMs, ReportMostMs));
 
     /// <summary>The rules of a new network.</summary>
     public static Rules Default { get; } = new(

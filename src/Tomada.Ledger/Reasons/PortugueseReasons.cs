@@ -231,6 +231,7 @@ internal static class PortugueseReasons
     public static FrozenDictionary<ReasonCode, string> Texts { get; } =
         new[] { s_membership, s_evidence, s_stations, s_proposals, s_legs, s_charging, s_clearing }
             .Append(s_safeguards)
+            .Append(VoucherReasons.Portuguese)
             .SelectMany(group => group)
             .ToFrozenDictionary(each => each.Item1, each => each.Item2);
 }

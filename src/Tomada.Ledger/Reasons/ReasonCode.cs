@@ -246,6 +246,32 @@ public enum ReasonCode
     /// <summary>Readings go forward in time.</summary>
     NotLater = 178,
 
+    // Vouchers.
+    /// <summary>The eMSP did not sign the voucher with a key of that time.</summary>
+    VoucherNotSigned = 185,
+    /// <summary>The voucher is for another location, tariff or currency.</summary>
+    VoucherDiffers = 186,
+    /// <summary>A cap is never negative, and its sums must not overflow.</summary>
+    VoucherCapOutOfRange = 187,
+    /// <summary>The time to report or revoke the session is over.</summary>
+    VoucherExpired = 188,
+    /// <summary>A voucher pays for one session.</summary>
+    VoucherUsed = 189,
+    /// <summary>A company's own drivers at its own EVSEs stay off the ledger.</summary>
+    OwnVoucher = 190,
+    /// <summary>The voucher limits when the session starts.</summary>
+    StartOutsideVoucher = 191,
+    /// <summary>The rules need the tariff itself to price the session.</summary>
+    TariffContentMissing = 192,
+    /// <summary>A reported period is charging, or parking without energy.</summary>
+    PeriodActivityWrong = 193,
+    /// <summary>The work of pricing grows with the length of a session.</summary>
+    SessionTooLong = 194,
+    /// <summary>Only the CDR of an ad hoc session can be revoked.</summary>
+    NoReport = 195,
+    /// <summary>A CDR is revoked once.</summary>
+    RevokedBefore = 196,
+
     // Clearing.
     /// <summary>The session has no CDR, or it left the ledger long ago.</summary>
     NoCdr = 200,

@@ -32,16 +32,33 @@ public sealed record RetiredTrip(
             6, "disputes", x => x.Disputes, Codecs.List(Dispute.Codec, 1, LegId.NumberMax));
 }
 
+/// <summary>An ad hoc session with its CDR, as it left the state.</summary>
+/// <param name="Reported">The report.</param>
+/// <param name="Cdr">Its CDR.</param>
+/// <param name="Price">The price breakdown, under an OCPI tariff.</param>
+/// <param name="Dispute">The dispute or revocation, if there was one.</param>
+public sealed record RetiredReport(
+    ReportedSession Reported, Cdr Cdr, CdrPrice? Price, Dispute? Dispute)
+{
+    public static Codec<RetiredReport> Codec { get; } = RecordCodec<RetiredReport>.Versioned(1)
+        .Field(1, "reported", x => x.Reported, ReportedSession.Codec)
+        .Field(2, "cdr", x => x.Cdr, Cdr.Codec)
+        .Optional(3, "price", x => x.Price, CdrPrice.Codec)
+        .Optional(4, "dispute", x => x.Dispute, Dispute.Codec);
+}
+
 /// <summary>What a block let go of, as it was.</summary>
 /// <param name="Trips">With their sessions, CDRs and broken legs.</param>
 /// <param name="Periods">Final ones.</param>
 /// <param name="Tariffs">Contents of price lists that nothing names any more.</param>
 /// <param name="OcpiTariffs">The same in OCPI's full form.</param>
+/// <param name="Reports">Ad hoc sessions.</param>
 public sealed record RetiredRows(
     ImmutableArray<RetiredTrip> Trips,
     ImmutableArray<Period> Periods,
     ImmutableArray<Tariff> Tariffs,
-    ImmutableArray<OcpiTariff> OcpiTariffs)
+    ImmutableArray<OcpiTariff> OcpiTariffs,
+    ImmutableArray<RetiredReport> Reports)
 {
-    public static RetiredRows None { get; } = new([], [], [], []);
+    public static RetiredRows None { get; } = new([], [], [], [], []);
 }

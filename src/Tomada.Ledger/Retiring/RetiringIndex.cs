@@ -25,6 +25,7 @@ internal static class RetiringIndex
 
         KeepDisputed(state);
         UpdateTrips(state);
+        RetiringReports.UpdateQueues(state);
         UpdatePeriods(state, periods);
         UpdateLegs(state);
         UpdateTariffs(state);
@@ -145,6 +146,12 @@ internal static class RetiringIndex
         {
             Pin(state, row.IsNow ? row.Now : null, 1);
             Pin(state, row.Was ? row.Before : null, -1);
+        }
+
+        foreach (RowChange<SessionId, ReportedSession> row in state.Of(Tables.Reports).Changes)
+        {
+            Pin(state, row.Now?.Report.Tariff, 1);
+            Pin(state, row.Before?.Report.Tariff, -1);
         }
 
         // A content that was published and replaced in this block never had a pin.

@@ -16,13 +16,16 @@ internal readonly record struct LastEvent(long UnixMs, int Period)
 internal sealed record RetiringRows(
     ImmutableSortedDictionary<SessionId, Cdr> Cdrs,
     ImmutableSortedDictionary<LegId, BrokenLeg> BrokenLegs,
-    ImmutableSortedDictionary<ChargeId, Dispute> Disputes)
+    ImmutableSortedDictionary<ChargeId, Dispute> Disputes,
+    ImmutableSortedDictionary<SessionId, ReportedSession> Reports)
 {
     public static RetiringRows Of(Working state) => new(
-        state.Cdrs.Rows, state.Of(Tables.BrokenLegs).Rows, state.Of(Tables.Disputes).Rows);
+        state.Cdrs.Rows, state.Of(Tables.BrokenLegs).Rows, state.Of(Tables.Disputes).Rows,
+        state.Of(Tables.Reports).Rows);
 
-    public static RetiringRows Of(StateRows rows) =>
-        new(rows.Of(Tables.Cdrs), rows.Of(Tables.BrokenLegs), rows.Of(Tables.Disputes));
+    public static RetiringRows Of(StateRows rows) => new(
+        rows.Of(Tables.Cdrs), rows.Of(Tables.BrokenLegs), rows.Of(Tables.Disputes),
+        rows.Of(Tables.Reports));
 
     /// <summary>Of a CDR; null while it waits for anything but its period's end.</summary>
     public LastEvent? LastOf(Cdr cdr) => LastOf(

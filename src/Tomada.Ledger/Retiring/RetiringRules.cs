@@ -14,8 +14,9 @@ internal static class RetiringRules
     /// <summary>Lets go of what is due; the rest waits for the next blocks.</summary>
     public static RetiredRows Run(Working state, BlockParts parts)
     {
-        ImmutableArray<RetiredTrip>.Builder trips = ImmutableArray.CreateBuilder<RetiredTrip>();
-        ImmutableArray<Period>.Builder periods = ImmutableArray.CreateBuilder<Period>();
+        List<RetiredTrip> trips = [];
+        List<Period> periods = [];
+        List<RetiredReport> reports = [];
         (int, Retirement)[] due = [.. RetiringQueues.Due(state).Take(LedgerLimits.RetiringMax)];
         foreach ((int queue, Retirement each) in due)
         {
@@ -32,14 +33,18 @@ internal static class RetiringRules
             }
 
             RetiringQueues.Remove(state, queue, each);
-            if (each.Period == 0)
-            {
-                trips.Add(Retire(state, state.Trips.Get(each.Trip)));
-            }
-            else
+            if (each.Period != 0)
             {
                 periods.Add(state.Periods.Get(each.Period));
                 state.Periods.Remove(each.Period);
+            }
+            else if (state.Trips.TryGet(each.Trip, out Trip? trip))
+            {
+                trips.Add(Retire(state, trip));
+            }
+            else
+            {
+                reports.AddRange(RetiringReports.Retire(state, each.Trip));
             }
 
             parts.End();
@@ -56,10 +61,9 @@ internal static class RetiringRules
             parts.End();
         }
 
-        return trips.Count + periods.Count + loose.Length == 0
+        return trips.Count + reports.Count + periods.Count + loose.Length == 0
             ? RetiredRows.None
-            : new RetiredRows(
-                trips.DrainToImmutable(), periods.DrainToImmutable(), tariffs, ocpiTariffs);
+            : new RetiredRows([.. trips], [.. periods], tariffs, ocpiTariffs, [.. reports]);
     }
 
     /// <summary>

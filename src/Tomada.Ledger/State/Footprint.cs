@@ -12,13 +12,15 @@ namespace Tomada.Ledger;
 /// <param name="Published">Its EVSEs that are not withdrawn.</param>
 /// <param name="OpenTrips">Trips that have not ended, as their eMSP or as one of their CPOs.
 /// </param>
+/// <param name="Reports">The ad hoc sessions that it reported as their CPO.</param>
 public sealed record Footprint(
     int Locations,
     int Tariffs,
     int Evses,
     int Legs,
     ImmutableSortedSet<EvseId> Published,
-    ImmutableSortedSet<TripId> OpenTrips)
+    ImmutableSortedSet<TripId> OpenTrips,
+    int Reports = 0)
 {
     public static Codec<Footprint> Codec { get; } = RecordCodec<Footprint>.Versioned(1)
         .Field(1, "locations", x => x.Locations, Codecs.Int(0, int.MaxValue))
@@ -26,11 +28,12 @@ public sealed record Footprint(
         .Field(3, "evses", x => x.Evses, Codecs.Int(0, int.MaxValue))
         .Field(4, "legs", x => x.Legs, Codecs.Int(0, int.MaxValue))
         .Field(5, "published", x => x.Published, SetOf(EvseId.Codec))
-        .Field(6, "openTrips", x => x.OpenTrips, SetOf(TripId.Codec));
+        .Field(6, "openTrips", x => x.OpenTrips, SetOf(TripId.Codec))
+        .Field(7, "reports", x => x.Reports, Codecs.Int(0, int.MaxValue));
 
     internal static Footprint None { get; } = new(0, 0, 0, 0, [], []);
 
-    internal bool IsNone => Locations + Tariffs + Evses + Legs + OpenTrips.Count == 0;
+    internal bool IsNone => Locations + Tariffs + Evses + Legs + Reports + OpenTrips.Count == 0;
 
     private static Codec<ImmutableSortedSet<T>> SetOf<T>(Codec<T> item) =>
         Codecs.List(item, 0, int.MaxValue)
@@ -53,6 +56,7 @@ internal static class Footprints
         Update(state.TariffHashes, (id, _, sign) => sums.Add(id, sign));
         Update(state.Evses, (_, evse, sign) => sums.Add(evse, sign), evse => evse.IsWithdrawn);
         Update(state.Trips, (_, trip, sign) => sums.Add(trip, sign), StageOf);
+        Update(state.Of(Tables.Reports), (_, reported, sign) => sums.Add(reported, sign));
         foreach ((CompanyId company, Footprint footprint) in sums.Changed)
         {
             if (footprint.IsNone)
@@ -87,6 +91,11 @@ internal static class Footprints
         foreach (Trip trip in rows.Of(Tables.Trips).Values)
         {
             sums.Add(trip, 1);
+        }
+
+        foreach (ReportedSession reported in rows.Of(Tables.Reports).Values)
+        {
+            sums.Add(reported, 1);
         }
 
         return sums.Changed;
@@ -135,6 +144,9 @@ internal static class Footprints
 
         public void Add(TariffId id, int sign) =>
             Change(id.Company, sum => sum with { Tariffs = sum.Tariffs + sign });
+
+        public void Add(ReportedSession reported, int sign) =>
+            Change(reported.Report.Evse.Company, sum => sum with { Reports = sum.Reports + sign });
 
         public void Add(Evse evse, int sign)
         {

@@ -87,7 +87,7 @@ internal static class Indexes
             .Select(period => (period.Number, At: RetiringRules.PeriodLeaves(period)))
             .Where(each => each.At is not null)
             .Select(each => (0, new Retirement(each.At!.Value, each.Number, default)));
-        return trips.Concat(periods)
+        return trips.Concat(RetiringReports.All(needed)).Concat(periods)
             .GroupBy(queued => queued.Period, queued => queued.Each)
             .Select(queue => KeyValuePair.Create(queue.Key, queue.ToImmutableSortedSet()));
     }
@@ -102,6 +102,7 @@ internal static class Indexes
     public static IEnumerable<KeyValuePair<Digest, int>> TariffPins(StateRows rows) =>
         rows.Of(Tables.Trips).Values
             .SelectMany(trip => trip.Legs.Select(leg => leg.Request.Tariff))
+            .Concat(rows.Of(Tables.Reports).Values.Select(reported => reported.Report.Tariff))
             .Concat(rows.Of(Tables.TariffHashes).Values)
             .CountBy(hash => hash);
 

@@ -130,7 +130,7 @@ public static class Tables
     public static Table<SessionId, Session> Sessions { get; } =
         Proven("session", SessionId.Codec, Session.Codec);
 
-    /// <summary>Of <see cref="Trips"/>.</summary>
+    /// <summary>Of <see cref="Trips"/> and <see cref="Reports"/>.</summary>
     public static Table<SessionId, Cdr> Cdrs { get; } = Proven("cdr", SessionId.Codec, Cdr.Codec);
 
     /// <summary>
@@ -239,6 +239,13 @@ public static class Tables
     public static Table<TimerWork, Parking> Parked { get; } =
         Proven("parked", TimerWork.Codec, Parking.Codec);
 
+    /// <summary>
+    /// Ad hoc sessions, each with its CDR, until their money is settled and their voucher has
+    /// expired. At most <see cref="VoucherLimits.ReportsPerMemberMax"/> of each CPO.
+    /// </summary>
+    public static Table<SessionId, ReportedSession> Reports { get; } = Proven(
+        "report", SessionId.Codec, ReportedSession.Codec, row => row.Report.Periods.Length / 4);
+
     // Indexes, each with how it follows from the rows above.
 
     /// <summary>The trips that wait for an EVSE, who is next first; no row is empty.</summary>
@@ -333,7 +340,7 @@ public static class Tables
         Indexes.PeriodClaims);
 
     /// <summary>
-    /// How many legs and present price lists name a tariff's content; none is zero.
+    /// How many legs, reports and present price lists name a tariff's content; none is zero.
     /// </summary>
     public static Table<Digest, int> TariffPins { get; } =
         Index("tariff-pins", Digest.Codec, Codecs.Int(1, int.MaxValue), Indexes.TariffPins);

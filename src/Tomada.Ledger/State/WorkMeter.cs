@@ -44,6 +44,9 @@ internal sealed class WorkMeter
             // These bodies are many small records, which cost more than their bytes suggest.
             PutOcpiTariff put => put.Tariff.Elements.Length * OcpiElementSteps,
             PutTariff put => put.Tariff.Elements.Sum(each => each.Components.Length) / 2,
+            ReportCharge report => (report.Periods.Length / 2)
+                + (report.Content?.Ocpi?.Elements.Length * OcpiElementSteps ?? 0)
+                + (report.Content?.Simple?.Elements.Sum(each => each.Components.Length) / 2 ?? 0),
             _ => 0,
         };
 

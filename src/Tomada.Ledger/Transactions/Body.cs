@@ -37,6 +37,8 @@ public abstract record Body
         .Case(60, StartSession.Codec)
         .Case(61, ReportMeter.Codec)
         .Case(62, EndSession.Codec)
+        .Case(63, ReportCharge.Codec)
+        .Case(64, RevokeCharge.Codec)
         .Case(81, AcknowledgeCdr.Codec)
         .Case(82, AcceptCdr.Codec)
         .Case(87, ClosePeriod.Codec)

@@ -34,6 +34,8 @@ internal static class Dispatch
         StartSession each => SessionRules.Apply(state, context, each),
         ReportMeter each => SessionRules.Apply(state, context, each),
         EndSession each => SessionRules.Apply(state, context, each),
+        ReportCharge each => ReportRules.Apply(state, context, each),
+        RevokeCharge each => ReportRules.Apply(state, context, each),
         AcknowledgeCdr each => CdrRules.Apply(state, context, each),
         AcceptCdr each => CdrRules.Apply(state, context, each),
         ClosePeriod each => PeriodRules.Apply(state, context, each),

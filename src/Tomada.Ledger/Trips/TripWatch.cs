@@ -66,6 +66,11 @@ public sealed class TripWatch(TripId trip)
                 return "session";
             case EndSession body when body.End.Session.Leg.Trip == trip:
                 return "cdr";
+            case ReportCharge body when body.Session.Leg.Trip == trip:
+                _companies.UnionWith([body.Voucher.Voucher.Home, body.Evse.Company]);
+                return "cdr";
+            case RevokeCharge body when body.Session.Leg.Trip == trip:
+                return "dispute";
             case AcknowledgeCdr body when body.Session.Leg.Trip == trip:
                 return "acceptance";
             case AcceptCdr body when body.Session.Leg.Trip == trip:

@@ -1,0 +1,86 @@
+using System.Collections.Frozen;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// Rejections of vouchers and reports. Each has a sentence for exports, which never changes, its
+/// Portuguese translation, and a message for people.
+/// </summary>
+internal static class VoucherReasons
+{
+    private static readonly Texts[] s_all =
+    [
+        new(ReasonCode.VoucherNotSigned, OutcomeCode.NotAllowed,
+            "voucher: it is not signed by a key that {home} had at {at}",
+            "voucher: não foi assinado por uma chave que {home} tinha em {at}",
+            "The voucher is not signed by a key that {home} had as a member at {at}. Ask that "
+            + "company for a new voucher."),
+        new(ReasonCode.VoucherDiffers, OutcomeCode.OutOfRules,
+            "{field}: the voucher does not cover {value}",
+            "{field}: o voucher não cobre {value}",
+            "The voucher does not cover the {field} {value}. Use the voucher that was issued "
+            + "for this session."),
+        new(ReasonCode.VoucherCapOutOfRange, OutcomeCode.OutOfRules,
+            "voucher: the cap {cap} is not between 0 and {most}",
+            "voucher: o teto {cap} não está entre 0 e {most}",
+            "The voucher's cap, {cap}, is not between 0 and {most}. Ask the eMSP for a "
+            + "voucher with a valid cap."),
+        new(ReasonCode.VoucherExpired, OutcomeCode.WrongState,
+            "voucher: it expired at {deadline}",
+            "voucher: expirou em {deadline}",
+            "The voucher expired at {deadline}, so its session can no longer be reported or "
+            + "revoked. Settle it with the eMSP outside the ledger."),
+        new(ReasonCode.VoucherUsed, OutcomeCode.AlreadyExists,
+            "voucher: it was reported as attempt {attempt}",
+            "voucher: já foi informado como tentativa {attempt}",
+            "The voucher was already reported as attempt {attempt}. To correct the CDR, "
+            + "revoke it first. A voucher has at most 9 attempts."),
+        new(ReasonCode.OwnVoucher, OutcomeCode.NotAllowed,
+            "voucher: {company} issued it to itself",
+            "voucher: {company} o emitiu para si mesma",
+            "{company} is both the eMSP and the CPO of this session. Do not report it: the "
+            + "company's own node records it."),
+        new(ReasonCode.StartOutsideVoucher, OutcomeCode.OutOfRules,
+            "periods: the start {at} is outside the voucher's {window}",
+            "periods: o início {at} está fora do prazo do voucher, {window}",
+            "The session starts at {at}, but the voucher allows a start only within {window}. "
+            + "Ask the eMSP for a voucher for that time."),
+        new(ReasonCode.TariffContentMissing, OutcomeCode.NotFound,
+            "content: the tariff with the hash {hash} is missing",
+            "content: falta a tarifa com o hash {hash}",
+            "The tariff with the hash {hash} is not in the state, or the report contains a "
+            + "different one. Send the report again with that tariff's content."),
+        new(ReasonCode.PeriodActivityWrong, OutcomeCode.OutOfRules,
+            "periods: period {number} is neither charging nor parking without energy",
+            "periods: o período {number} não é recarga nem permanência sem energia",
+            "Period {number} of the report is invalid. Report it as charging, or as parking "
+            + "with 0 Wh."),
+        new(ReasonCode.SessionTooLong, OutcomeCode.OutOfRules,
+            "end: {end} is after {latest}",
+            "end: {end} é depois de {latest}",
+            "The session ends at {end}, and the latest allowed end is {latest}. Check the "
+            + "charging station's clock, or report an earlier end."),
+        new(ReasonCode.NoReport, OutcomeCode.NotFound,
+            "session: no voucher was reported for it",
+            "session: nenhum voucher foi informado para ela",
+            "The ledger's current state has no ad hoc session with this ID, and only those "
+            + "can be revoked. Check with 'tomada company cdrs'."),
+        new(ReasonCode.RevokedBefore, OutcomeCode.WrongState,
+            "session: it was revoked at {at}",
+            "session: foi revogada em {at}",
+            "The CDR was already revoked at {at}. To bill the session, report it with the "
+            + "next attempt number."),
+    ];
+
+    public static FrozenDictionary<ReasonCode, ReasonForm> Forms { get; } = s_all
+        .ToFrozenDictionary(each => each.Code, each => new ReasonForm(each.Outcome, each.English));
+
+    public static (ReasonCode, string)[] Portuguese =>
+        [.. s_all.Select(each => (each.Code, each.Portuguese))];
+
+    public static (ReasonCode Code, string Text)[] Messages =>
+        [.. s_all.Select(each => (each.Code, each.Message))];
+
+    private sealed record Texts(
+        ReasonCode Code, OutcomeCode Outcome, string English, string Portuguese, string Message);
+}
