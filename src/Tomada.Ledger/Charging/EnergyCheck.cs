@@ -36,6 +36,13 @@ public static class EnergyCheck
     public static int PowerOf(PutEvse evse) =>
         evse.Connectors.Max(connector => Math.Min(connector.MaxPowerW, CeilingOf(connector)));
 
+    /// <summary>
+    /// Returns the power of a published EVSE, in W. The EVSE of an ad hoc session may have left the
+    /// state, and then only the physical limit applies.
+    /// </summary>
+    public static int PowerOf(LedgerState state, EvseId evse) =>
+        state.Evses.TryGetValue(evse, out Evse? known) ? PowerOf(known.Published) : DcPowerMaxW;
+
     /// <summary>Returns the most energy that is plausible, tolerances included, in Wh.</summary>
     public static long MostWh(int powerW, TimeWindow period, int clockFactor)
     {
@@ -50,7 +57,7 @@ public static class EnergyCheck
     /// </summary>
     /// <param name="state">The ledger, which contains the CDR.</param>
     /// <param name="cdr">The CDR to check.</param>
-    /// <param name="powerW">From <see cref="PowerOf"/>.</param>
+    /// <param name="powerW">From <see cref="PowerOf(PutEvse)"/>.</param>
     public static DisputeCdr? DisputeOf(LedgerState state, Cdr cdr, int powerW)
     {
         long mostWh = MostWh(powerW, cdr.Period, state.Clock.Factor);
@@ -79,7 +86,8 @@ public static class EnergyCheck
     private static int CeilingOf(Connector connector) => connector switch
     {
         { Standard: ConnectorStandard.Chademo } => ChademoPowerMaxW,
-        { Standard: ConnectorStandard.Iec62196T2, PowerType: not PowerType.Dc } => AcPowerMaxW,
+        { Standard: not ConnectorStandard.Iec62196T2Combo, PowerType: not PowerType.Dc } =>
+            AcPowerMaxW,
         _ => DcPowerMaxW,
     };
 

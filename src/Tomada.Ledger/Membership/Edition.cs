@@ -179,7 +179,7 @@ public readonly record struct Edition(int Number)
         ReportCharge or RevokeCharge => HasVouchers,
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
-        PutEvse evse when IsDescribedFully(evse) => DescribesEvsesFully,
+        PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,
         _ when Number >= 2 => true,
         SetRules { Rules.Edition: { } asked } => asked == Number + 1,
         SetRules { Rules: { PeriodMs: not null } or { PaymentMs: not null } } => false,
@@ -196,10 +196,4 @@ public readonly record struct Edition(int Number)
     };
 
     public override string ToString() => $"edition {Number}";
-
-    private static bool IsDescribedFully(PutEvse evse) =>
-        evse.Label is not null
-        || evse.MeterKey is not null
-        || evse.Connectors.Any(
-            each => each.Standard > ConnectorStandard.Chademo || each.PowerType > PowerType.Dc);
 }

@@ -80,7 +80,7 @@ internal sealed partial class ClearingHandler(
     {
         int powerW = _powerW.TryGetValue(cdr.Session, out int atStart)
             ? atStart
-            : EnergyCheck.PowerOf(state.Evses[cdr.Evse].Published);
+            : EnergyCheck.PowerOf(state, cdr.Evse);
 
         // Edition 1 has no disputes, and a CDR without an acknowledgement would never be paid.
         if (EnergyCheck.DisputeOf(state, cdr, powerW) is { } dispute
