@@ -1,87 +1,155 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Tomada.DeviceApi;
 
 namespace Tomada.Ocpp;
 
-/// <summary>
-/// Sampled values as both versions of OCPP have them: a list of times, each with a list of values.
-/// </summary>
+/// <summary>Reads the sampled values of OCPP 1.6 and 2.0.1.</summary>
 internal static class MeterValues
 {
     private const string Register = "Energy.Active.Import.Register";
+    private const string Begin = "Transaction.Begin";
+    private const string End = "Transaction.End";
 
-    // A meter of a whole country; more is no reading, and could not be multiplied.
+    // No meter shows more, and the limits keep every later product within a decimal.
     private const decimal ValueMax = 1e15m;
+    private const int MultiplierMax = 9;
 
-    /// <summary>One reading for each time, the oldest first.</summary>
-    public static ImmutableArray<MeterReport> Read(JsonElement parent, string name) =>
+    /// <summary>Returns one sample for each time, the oldest first.</summary>
+    /// <param name="parent">The message.</param>
+    /// <param name="name">Its list of meter values: meterValue or transactionData.</param>
+    public static ImmutableArray<MeterSample> Parse(JsonElement parent, string name) =>
     [
-        .. parent.Items(name).Select(Read).OrderBy(each => each.At ?? DateTimeOffset.MaxValue),
+        .. parent.Items(name)
+            .Select((entry, index) => (Entry: entry, At: entry.Time("timestamp"), Index: index))
+            .GroupBy(each => (each.At, Alone: each.At is null ? each.Index : 0))
+            .Select(entries => Join(
+                entries.Key.At, [.. entries.SelectMany(each => each.Entry.Items("sampledValue"))]))
+            .OrderBy(each => each.At ?? DateTimeOffset.MaxValue),
     ];
 
-    private static MeterReport Read(JsonElement at)
+    /// <summary>Returns meterStart or meterStop, or null if it is no register value.</summary>
+    public static RegisterValue? ParseRegister(JsonElement parent, string name) =>
+        parent.Number(name) is >= 0 and < ValueMax and var wh ? new RegisterValue(wh) : null;
+
+    /// <summary>Returns one reading for each time, the oldest first.</summary>
+    public static ImmutableArray<MeterReport> Read(JsonElement parent, string name) =>
+    [
+        .. Parse(parent, name).Select(each => new MeterReport(
+            each.At, (long?)(each.Register ?? each.Begin)?.Wh, each.PowerW, each.VoltageMv,
+            each.SocPermille)),
+    ];
+
+    private static MeterSample Join(DateTimeOffset? at, JsonElement[] sampled)
     {
-        Sample[] samples = [.. at.Items("sampledValue").Select(ReadSample).OfType<Sample>()];
-        return new MeterReport(
-            at.Time("timestamp"),
-            Whole(Value(samples, Register)),
-            Small(Value(samples, "Power.Active.Import")),
-            Small(Average(samples, "Voltage") * 1_000),
-            Small(Average(samples, "SoC") * 10));
+        Value[] values = [.. sampled.Select(ReadValue).OfType<Value>()];
+        Value[] registers = [.. values.Where(each => each.Measurand == Register)];
+        Value[] usable = [.. AtOutlet(registers.Where(each => each.IsEnergy))];
+        Value[] present = [.. usable
+            .Where(each => each.Context != Begin)
+            .GroupBy(each => RankOf(each.Context))
+            .MinBy(group => group.Key)?.AsEnumerable() ?? []];
+        SignedValue[] signed = [.. sampled.Select(SignedData.Read).OfType<SignedValue>()];
+        return new MeterSample(at, RegisterOf(present))
+        {
+            Begin = RegisterOf([.. usable.Where(each => each.Context == Begin)]),
+            IsEnd = present.Any(each => each.Context == End),
+            PowerW = Small(
+                Total([.. AtOutlet(values.Where(each => each.Measurand == "Power.Active.Import"))])),
+            VoltageMv = Small(Average(AtOutlet(values.Where(IsLineVoltage))) * 1_000),
+            SocPermille = Average(values.Where(each => each.Measurand == "SoC"))
+                is >= 0 and <= 100 and var percent ? (int)(percent * 10) : null,
+            SignedValues = [.. signed.Where(Fits)],
+            Unusable = WhyUnusable(registers, usable, signed),
+        };
     }
 
-    private static Sample? ReadSample(JsonElement each)
+    private static Value? ReadValue(JsonElement sampled)
     {
-        if (each.Number("value") is not (> -ValueMax and < ValueMax and var value))
+        if (sampled.Text("format") == "SignedData" || sampled.Field("value") is null)
         {
             return null;
         }
 
         // OCPP 2.0.1 has the unit in an object of its own, with a power of ten.
-        string? unit = each.Text("unit") ?? each.Field("unitOfMeasure")?.Text("unit");
-        int power = each.Field("unitOfMeasure")?.Int("multiplier") ?? 0;
-        for (; power > 0 && power < 10; power--)
+        JsonElement? measure = sampled.Field("unitOfMeasure");
+        string? unit = (sampled.Text("unit") ?? measure?.Text("unit"))?.Trim().ToUpperInvariant();
+        decimal multiplier = measure?.Number("multiplier") ?? 0;
+        decimal? number = null;
+        int exponent = 0;
+        if (sampled.Number("value") is > -ValueMax and < ValueMax and var value
+            && Math.Abs(multiplier) <= MultiplierMax)
         {
-            value *= 10;
+            exponent = (int)multiplier + (unit is "KWH" or "KW" ? 3 : 0);
+            decimal scale = (decimal)Math.Pow(10, Math.Abs(exponent));
+            number = exponent < 0 ? value / scale : value * scale;
         }
 
-        for (; power is < 0 and > -10; power++)
+        return new Value(
+            sampled.Text("measurand") ?? Register, sampled.Text("phase"),
+            sampled.Text("location") ?? "Outlet", sampled.Text("context"), unit,
+            number is > -ValueMax and < ValueMax ? number : null, IsKilo: exponent >= 3);
+    }
+
+    /// <summary>Keeps what was measured at the outlet, or else in the cable.</summary>
+    private static IEnumerable<Value> AtOutlet(IEnumerable<Value> values) =>
+        values.Where(each => each.Location is "Outlet" or "Cable" && each.Number is not null)
+            .GroupBy(each => each.Location == "Cable")
+            .MinBy(group => group.Key)?.AsEnumerable() ?? [];
+
+    private static int RankOf(string? context) => context switch
+    {
+        End => 0,
+        null or "Sample.Periodic" => 1,
+        "Interruption.Begin" => 3,
+        _ => 2,
+    };
+
+    private static RegisterValue? RegisterOf(Value[] values) =>
+        Total(values) is { } wh ? new RegisterValue(wh, values.Any(each => each.IsKilo)) : null;
+
+    /// <summary>Returns the value without a phase, or else the sum of the three lines.</summary>
+    private static decimal? Total(Value[] values)
+    {
+        decimal? whole = values.LastOrDefault(each => each.Phase is null)?.Number;
+        decimal[] lines = [.. values
+            .Where(each => each.Phase is "L1" or "L2" or "L3" or "L1-N" or "L2-N" or "L3-N")
+            .GroupBy(each => each.Phase![1], (_, line) => line.Last().Number!.Value)];
+        return whole is null or 0 && lines.Length > 0 ? lines.Sum() : whole;
+    }
+
+    private static string? WhyUnusable(Value[] registers, Value[] usable, SignedValue[] signed)
+    {
+        if (!signed.All(Fits))
         {
-            value /= 10;
+            return $"dropped a signed value of more than {DeviceLimits.SignedValueMax} characters";
         }
 
-        return new Sample(
-            each.Text("measurand") ?? Register,
-            each.Text("phase"),
-            each.Text("context") is not ("Transaction.Begin" or "Interruption.Begin"),
-            unit is "kWh" or "kW" ? value * 1_000 : value);
+        if (registers.Length == 0 || Total(usable) is not null)
+        {
+            return null;
+        }
+
+        return registers.Any(each => each.Location is "Outlet" or "Cable")
+            ? "set aside an energy reading with an invalid value, unit, multiplier or phase"
+            : "set aside an energy reading whose location is not the outlet";
     }
 
-    /// <summary>
-    /// Without a phase if there is such a value, else the sum of the phases; what the transaction
-    /// began with counts only when there is nothing else.
-    /// </summary>
-    private static decimal? Value(Sample[] samples, string measurand)
-    {
-        Sample[] all = [.. samples.Where(each => each.Measurand == measurand)];
-        Sample[] now = [.. all.Where(each => each.IsNow)];
-        Sample[] used = now.Length > 0 ? now : all;
-        Sample? whole = used.LastOrDefault(each => each.Phase is null);
-        return whole?.Value ?? (used.Length > 0 ? used.Sum(each => each.Value) : null);
-    }
+    private static bool Fits(SignedValue value) => value.Data.Length <= DeviceLimits.SignedValueMax;
 
-    private static decimal? Average(Sample[] samples, string measurand)
-    {
-        decimal[] values =
-            [.. samples.Where(each => each.Measurand == measurand).Select(each => each.Value)];
-        return values.Length > 0 ? values.Average() : null;
-    }
+    private static bool IsLineVoltage(Value value) =>
+        value is { Measurand: "Voltage", Phase: not "N" };
 
-    private static long? Whole(decimal? value) =>
-        value is >= 0 and < long.MaxValue ? (long)value : null;
+    private static decimal? Average(IEnumerable<Value> values) =>
+        values.Average(each => each.Number);
 
     private static int? Small(decimal? value) =>
         value is >= 0 and < int.MaxValue ? (int)value : null;
 
-    private sealed record Sample(string Measurand, string? Phase, bool IsNow, decimal Value);
+    private sealed record Value(
+        string Measurand, string? Phase, string Location, string? Context, string? Unit,
+        decimal? Number, bool IsKilo)
+    {
+        public bool IsEnergy => Unit is null or "" or "WH" or "KWH" && Number >= 0;
+    }
 }
