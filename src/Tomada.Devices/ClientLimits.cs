@@ -47,6 +47,52 @@ public static class ClientLimits
     public const int BusyRetriesMax = 5;
 
     /// <summary>
+    /// Ad hoc sessions that wait to be reported. When the queue is full, the station drops the
+    /// oldest session that nobody pays for. If there is none, it starts no new session.
+    /// </summary>
+    public const int AdHocQueueMax = 5_000;
+
+    /// <summary>
+    /// Reported ad hoc sessions that a station keeps per EVSE, to recognize a transaction that the
+    /// gateway offers again.
+    /// </summary>
+    public const int AdHocKeptMax = 16;
+
+    /// <summary>
+    /// Accepted cards that wait for their session at one station. The oldest is dropped, and is
+    /// authorized again if its session starts.
+    /// </summary>
+    public const int AcceptedCardsMax = 128;
+
+    /// <summary>
+    /// Bytes of signed meter values in one MQTT message. Values between the first and the last are
+    /// dropped first.
+    /// </summary>
+    public const int SignedBytesMax = 48_000;
+
+    /// <summary>How long a station waits for the node to accept a card. It then rejects the card.
+    /// </summary>
+    public static TimeSpan AuthorizeTimeout { get; } = TimeSpan.FromMilliseconds(2_800);
+
+    /// <summary>How long a station waits for the reply to a report before it retries.</summary>
+    public static TimeSpan ReportTimeout { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// How long a station retries the card of a session that has already started, in ledger time.
+    /// It then erases the card id and reports the session without a payer.
+    /// </summary>
+    public static TimeSpan CardKeptMax { get; } = TimeSpan.FromDays(20);
+
+    /// <summary>
+    /// How much earlier than its authorization a charging station can date the start of a session.
+    /// An earlier start is authorized on its own.
+    /// </summary>
+    public static TimeSpan StartEarlyMax { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a card waits for the end of the previous session at its EVSE.</summary>
+    public static TimeSpan EndWait { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
     /// Minimum free time that a station needs to authorize ad hoc charging, in ledger time.
     /// </summary>
     public static TimeSpan WalkInMin { get; } = TimeSpan.FromMinutes(10);

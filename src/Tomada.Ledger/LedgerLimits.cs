@@ -96,6 +96,19 @@ public static class LedgerLimits
     /// <summary>How long a CPO must wait for a driver before it can free the EVSE.</summary>
     public const long NoShowMs = 15L * 60 * 1_000;
 
+    /// <summary>
+    /// Failed attempts that leave a reservation for another session. The next session uses it up.
+    /// </summary>
+    public const int FailedAttemptsMax = 3;
+
+    /// <summary>A session is a failed attempt only if it delivers less than this, in Wh.</summary>
+    public const long FailedAttemptWh = 100;
+
+    /// <summary>
+    /// The longest failed attempt. A longer session is billed, so that parking is not free.
+    /// </summary>
+    public const long FailedAttemptMsMax = 600_000;
+
     /// <summary>How long a former member's EVSEs stay published, in case it returns.</summary>
     public const long FormerEvsesStayMs = 30L * 24 * 60 * 60 * 1_000;
 

@@ -30,9 +30,10 @@ public sealed record HoldCommand(LegId Leg, EvseId Evse, TimeWindow Window, long
 /// clock.</param>
 /// <param name="SecretHash">The hash of the secret that starts the session.</param>
 /// <param name="EnergyWh">Where the session ends at the latest.</param>
+/// <param name="Retries">True if the ledger accepts another session after a failed attempt.</param>
 public sealed record ReserveCommand(
-    LegId Leg, EvseId Evse, TimeWindow Window, long LeadMs, Digest SecretHash, long EnergyWh)
-    : IDeviceBody<ReserveCommand>
+    LegId Leg, EvseId Evse, TimeWindow Window, long LeadMs, Digest SecretHash, long EnergyWh,
+    bool? Retries = null) : IDeviceBody<ReserveCommand>
 {
     public static JsonTypeInfo<ReserveCommand> Json => DeviceJson.Default.ReserveCommand;
 

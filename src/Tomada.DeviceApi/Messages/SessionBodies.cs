@@ -45,6 +45,8 @@ public enum SessionEndReason
 /// <param name="Doubt">Of an end, if the energy is in doubt. meterWh then covers only the energy
 /// that is certain. It is not signed.</param>
 /// <param name="SignedValues">Of an end: what the meter itself signed.</param>
+/// <param name="FailedAttempt">Of an end: true if the session failed right after its start, and the
+/// station keeps the reservation for another attempt. It is not signed.</param>
 public sealed record SessionBody(
     SessionEvent Event,
     int TxSeq,
@@ -57,7 +59,8 @@ public sealed record SessionBody(
     [property: JsonConverter(typeof(SecretConverter))] byte[]? Secret = null,
     SessionEndReason? Reason = null,
     EnergyDoubt? Doubt = null,
-    ImmutableArray<SignedValue>? SignedValues = null) : IDeviceBody<SessionBody>
+    ImmutableArray<SignedValue>? SignedValues = null,
+    bool? FailedAttempt = null) : IDeviceBody<SessionBody>
 {
     public static JsonTypeInfo<SessionBody> Json => DeviceJson.Default.SessionBody;
 

@@ -1,3 +1,5 @@
+using Tomada.DeviceApi;
+
 namespace Tomada.Devices;
 
 /// <summary>
@@ -31,4 +33,10 @@ public interface IPlugSource : IAsyncDisposable
     /// </summary>
     /// <param name="secret">What was shown for it.</param>
     bool GoesOn(byte[] secret);
+
+    /// <summary>
+    /// Whether a plug will offer this transaction again after a restart. Otherwise its session ends
+    /// at its last saved reading.
+    /// </summary>
+    bool GoesOn(MessageId transaction) => false;
 }

@@ -71,6 +71,8 @@ public sealed class DeviceLink : IAsyncDisposable
     /// <summary>Waits until the node has said which network it belongs to.</summary>
     public Task WaitForNetworkAsync(CancellationToken ct) => _founded.Task.WaitAsync(ct);
 
+    internal Task WaitForConnectionAsync(CancellationToken ct) => _connected.Task.WaitAsync(ct);
+
     /// <summary>Stays connected until cancelled, then says goodbye.</summary>
     public async Task RunAsync(CancellationToken ct)
     {

@@ -6,101 +6,60 @@ using Tomada.Primitives;
 
 namespace Tomada.Devices;
 
-/// <summary>
-/// What a station does to a running session: from a time on no more than so much power, and why.
-/// </summary>
-/// <param name="At">Ledger time.</param>
-/// <param name="PowerMaxW">0 while the station holds power back; null ends the session.</param>
-/// <param name="Why">For people.</param>
-/// <param name="Reason">Of the session's end, when it ends it.</param>
+/// <summary>Limits the power of a running session, or ends its charging.</summary>
+/// <param name="At">The ledger time from which it applies.</param>
+/// <param name="PowerMaxW">0 suspends charging. Null stops it.</param>
+/// <param name="Why">For the driver.</param>
+/// <param name="Reason">The reason for the end, if it stops charging.</param>
 internal sealed record PowerOrder(
     Timestamp At, int? PowerMaxW, string Why, SessionEndReason Reason = SessionEndReason.Fault)
 {
-    /// <summary>What the driver has now instead of what he had reserved; power stays.</summary>
+    /// <summary>The new end and energy of an extended reservation.</summary>
     public (Timestamp Until, long EnergyWh)? Longer { get; init; }
 }
 
-/// <summary>One car's turn at a socket: the session from its start to its end.</summary>
-internal sealed class ChargingTurn
+/// <summary>
+/// Follows one reserved session until the car is unplugged. A simulated car's lines are checked
+/// here. A gateway has already checked its own, and only its Unplug line ends the session.
+/// </summary>
+internal sealed class ChargingTurn(
+    SocketParts parts, IPlug plug, Reservation reservation, SignedSession session,
+    StationSocket socket)
 {
-    private readonly SocketParts _parts;
-    private readonly IPlug _plug;
-    private Reservation _turn;
-    private readonly long _startWh;
-    private readonly Action<TransactionPhase, Timestamp> _show;
     private readonly Channel<PowerOrder> _orders =
         Channel.CreateBounded<PowerOrder>(ClientLimits.PowerOrdersMax);
-    private PowerOrder? _unheard;
+    private Reservation _reservation = reservation;
+    private PowerOrder? _overflow;
     private (Timestamp At, Task Ends)? _windowEnd;
     private bool _isHeldBack;
-    private bool _isStaying;
-    private Timestamp _sampled;
-    private SessionBody _last;
-    private long _deliveredWh;
+    private bool _isParked;
+    private CableLine? _unplug;
 
-    /// <summary>
-    /// Starts the session, or goes on with one that was cut off: it is in the journal when this
-    /// returns.
+    // This reason remains if the process is stopped.
+    private SessionEndReason _reason = SessionEndReason.Fault;
+
+    private bool IsComplete => session.EnergyWh >= _reservation.EnergyWh;
+
+    private Timestamp Until => _reservation.Window.Until;
+
+    private LedgerClock Clock => parts.Link.Clock;
+
+    /// <summary>Limits or stops the session. An order that does not fit the queue stops it.
     /// </summary>
-    /// <param name="parts">The socket.</param>
-    /// <param name="plug">To the car.</param>
-    /// <param name="turn">Whose turn it is.</param>
-    /// <param name="secret">What the car showed for it.</param>
-    /// <param name="at">When it plugged in.</param>
-    /// <param name="show">Told where the transaction stands.</param>
-    public ChargingTurn(
-        SocketParts parts,
-        IPlug plug,
-        Reservation turn,
-        byte[] secret,
-        Timestamp at,
-        Action<TransactionPhase, Timestamp> show)
-    {
-        _show = show;
-        _parts = parts;
-        _plug = plug;
-        _turn = turn;
-        if (parts.CutOff(turn.Leg) is { } cutOff)
-        {
-            _startWh = cutOff.Messages[0].MeterWh;
-            _last = cutOff.Last;
-            _deliveredWh = _last.MeterWh - _startWh;
-            EndAt = _last.At;
-            return;
-        }
-
-        _startWh = parts.Meter.Read();
-        _last = parts.Signer.Start(
-            parts.Journal.NextOf(turn.Leg), parts.Evse.Id, secret, at, _startWh);
-        EndAt = at;
-        parts.Journal.Append(_last);
-    }
-
-    /// <summary>When the last of what was metered had flowed.</summary>
-    public Timestamp EndAt { get; private set; }
-
-    // What the end says unless something else is learned: this process was stopped.
-    private SessionEndReason Reason { get; set; } = SessionEndReason.Fault;
-
-    private bool IsComplete => _deliveredWh >= _turn.EnergyWh;
-
-    private LedgerClock Clock => _parts.Link.Clock;
-
-    /// <summary>Limits or ends the session; one more than may wait ends it.</summary>
     public void Order(PowerOrder order)
     {
         if (!_orders.Writer.TryWrite(order))
         {
-            _unheard = order with { PowerMaxW = null };
+            _overflow = order with { PowerMaxW = null };
         }
     }
 
-    /// <summary>The driver has more of it now; said again it changes nothing.</summary>
+    /// <summary>Applies an extension of the reservation. A duplicate changes nothing.</summary>
     public void Extend(Timestamp until, long energyWh)
     {
-        if ((until, energyWh) != (_turn.Window.Until, _turn.EnergyWh))
+        if ((until, energyWh) != (Until, _reservation.EnergyWh))
         {
-            Order(new PowerOrder(Clock.Now, _parts.Evse.PowerMaxW, "the stop was extended")
+            Order(new PowerOrder(Clock.Now, parts.Evse.PowerMaxW, "the stop was extended")
             {
                 Longer = (until, energyWh),
             });
@@ -108,74 +67,64 @@ internal sealed class ChargingTurn
     }
 
     /// <summary>
-    /// Until the session has ended; the end is in the journal when this returns, unless the power
-    /// was cut: then the next start writes it.
+    /// The end is in the journal when this returns, unless the power was cut. The next start then
+    /// continues or ends the session.
     /// </summary>
     public async Task RunAsync(CancellationToken ct)
     {
-        // Whoever hears of it may give orders at once: by now the socket passes them on.
-        _parts.Progress.Report(new StationEvent.SessionStarted(
-            _parts.Name, _last.Session, _parts.Evse.Id, _last.At));
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        parts.Progress.Report(new StationEvent.SessionStarted(
+            parts.Name, session.Id, parts.Evse.Id, session.EndAt));
         try
         {
-            await _plug.SendAsync(
+            await plug.SendAsync(
                 new CableLine(
                     CableKind.Started,
-                    MaxPowerW: _parts.Evse.PowerMaxW,
-                    Session: _last.Session.ToString(),
-                    EnergyWh: _turn.EnergyWh,
-                    AtMs: _last.At.UnixMs),
+                    Secret: session.IsGateway ? Convert.ToHexStringLower(session.Secret) : null,
+                    MaxPowerW: parts.Evse.PowerMaxW,
+                    Session: session.Id.ToString(),
+                    EnergyWh: _reservation.EnergyWh,
+                    AtMs: session.EndAt.UnixMs),
                 ct).ConfigureAwait(false);
-            await FollowAsync(ct).ConfigureAwait(false);
+            await FollowAsync(stop.Token).ConfigureAwait(false);
         }
-        catch (Exception broken) when (broken is IOException or SocketException)
+        catch (Exception broken)
+            when (!session.IsGateway && broken is IOException or SocketException)
         {
-            Reason = SessionEndReason.Driver;
+            _reason = SessionEndReason.Driver;
         }
         finally
         {
-            if (!_parts.Power.IsCut)
+            await stop.CancelAsync().ConfigureAwait(false);
+            if (!parts.Power.IsCut)
             {
-                Close();
+                session.Close(_reason, _reservation, _unplug);
             }
         }
     }
 
-    /// <summary>Tells the car what was metered: the station has the last word.</summary>
-    public Task SayEndAsync(CancellationToken ct) => _plug.SendAsync(
-        new CableLine(CableKind.Ended, EnergyWh: _deliveredWh, AtMs: EndAt.UnixMs), ct);
-
-    /// <summary>
-    /// Until the plug is out, the window ends or the promised energy has flowed.
-    /// </summary>
+    /// <summary>Reads until the car is unplugged or charging is stopped.</summary>
     private async Task FollowAsync(CancellationToken ct)
     {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task<CableLine?> read = _plug.ReadAsync(stop.Token);
-        Task<bool> ordered = _orders.Reader.WaitToReadAsync(stop.Token).AsTask();
+        Task<CableLine?> read = plug.ReadAsync(ct);
+        Task<bool> ordered = _orders.Reader.WaitToReadAsync(ct).AsTask();
         while (true)
         {
-            await Task.WhenAny(read, WindowEndAsync(stop.Token), ordered).ConfigureAwait(false);
+            await Task.WhenAny(read, WindowEndAsync(ct), ordered).ConfigureAwait(false);
             ct.ThrowIfCancellationRequested();
-            if (await ObeyAsync(stop.Token).ConfigureAwait(false) is { } off)
+            PowerOrder? off = await ObeyAsync(ct).ConfigureAwait(false);
+            if (off is null && !read.IsCompleted && WindowEndAsync(ct).IsCompleted)
             {
-                await SwitchOffAsync(read, off, off.Reason, stop.Token).ConfigureAwait(false);
-                break;
+                off = new(Until, null, "the reservation has ended", SessionEndReason.WindowEnded);
             }
 
-            if (ordered.IsCompleted)
+            if (off is not null)
             {
-                ordered = _orders.Reader.WaitToReadAsync(stop.Token).AsTask();
+                await SwitchOffAsync(read, off, ct).ConfigureAwait(false);
+                return;
             }
 
-            if (!read.IsCompleted && WindowEndAsync(stop.Token).IsCompleted)
-            {
-                PowerOrder end = new(_turn.Window.Until, null, "the reservation has ended");
-                await SwitchOffAsync(
-                    read, end, SessionEndReason.WindowEnded, stop.Token).ConfigureAwait(false);
-                break;
-            }
-
+            ordered = ordered.IsCompleted ? _orders.Reader.WaitToReadAsync(ct).AsTask() : ordered;
             if (!read.IsCompleted)
             {
                 continue;
@@ -184,38 +133,46 @@ internal sealed class ChargingTurn
             CableLine? line = await read.ConfigureAwait(false);
             if (!Take(line))
             {
-                Reason = line is null ? SessionEndReason.Driver : SessionEndReason.Fault;
-                break;
+                _reason = line is null ? SessionEndReason.Driver : SessionEndReason.Fault;
+                return;
             }
 
             if (line!.Kind == CableKind.Unplug)
             {
-                Reason = IsComplete ? SessionEndReason.Complete
-                    : EndAt == _turn.Window.Until ? SessionEndReason.WindowEnded
-                    : line.Reason ?? SessionEndReason.Driver;
-                break;
+                _reason = ReasonOf(line, SessionEndReason.WindowEnded);
+                return;
             }
 
             Report(line);
-            read = _plug.ReadAsync(stop.Token);
+            read = plug.ReadAsync(ct);
         }
-
-        await stop.CancelAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Ends with the window, which may have got longer since it was asked for last.
-    /// </summary>
+    /// <summary>A car that left within its window was not stopped by the window's end.</summary>
+    private SessionEndReason ReasonOf(CableLine unplug, SessionEndReason stoppedFor)
+    {
+        if (IsComplete)
+        {
+            return SessionEndReason.Complete;
+        }
+
+        return stoppedFor == SessionEndReason.WindowEnded && session.EndAt < Until
+            ? unplug.Reason ?? SessionEndReason.Driver
+            : stoppedFor;
+    }
+
+    /// <summary>Completes at the end of the window, which an extension can move.</summary>
     private Task WindowEndAsync(CancellationToken ct)
     {
-        if (_windowEnd is not { } last || last.At != _turn.Window.Until)
+        if (_windowEnd is not { } last || last.At != Until)
         {
-            _windowEnd = (_turn.Window.Until, Clock.WaitUntilAsync(_turn.Window.Until, ct));
+            _windowEnd = (Until, Clock.WaitUntilAsync(Until, ct));
         }
 
         return _windowEnd.Value.Ends;
     }
 
-    /// <summary>Passes limits on to the car; the order that ends the session, if any.</summary>
+    /// <summary>Passes limits on to the car. Returns the order to stop, if there is one.</summary>
     private async Task<PowerOrder?> ObeyAsync(CancellationToken ct)
     {
         while (_orders.Reader.TryRead(out PowerOrder? order))
@@ -225,175 +182,164 @@ internal sealed class ChargingTurn
                 return order;
             }
 
-            if (order.Longer is { } longer)
+            CableLine limit = new(CableKind.Limit, AtMs: order.At.UnixMs, Why: order.Why);
+            if (order.Longer is (var until, var energyWh))
             {
-                await ExtendAsync(order, longer.Until, longer.EnergyWh, ct).ConfigureAwait(false);
-                continue;
+                _reservation = _reservation with
+                {
+                    Window = _reservation.Window with { Until = until },
+                    EnergyWh = energyWh,
+                };
+                limit = limit with { EnergyWh = energyWh, UntilMs = until.UnixMs };
+            }
+            else
+            {
+                _isHeldBack = powerW == 0;
+                socket.Show(
+                    _isHeldBack ? TransactionPhase.SuspendedEvse : TransactionPhase.Charging,
+                    order.At);
             }
 
-            _isHeldBack = powerW == 0;
-            _show(
-                _isHeldBack ? TransactionPhase.SuspendedEvse : TransactionPhase.Charging,
-                order.At);
-            await _plug.SendAsync(
-                new CableLine(
-                    CableKind.Limit, MaxPowerW: powerW, AtMs: order.At.UnixMs, Why: order.Why),
+            await plug.SendAsync(limit with { MaxPowerW = _isHeldBack ? 0 : powerW }, ct)
+                .ConfigureAwait(false);
+        }
+
+        return _overflow;
+    }
+
+    private async Task SwitchOffAsync(Task<CableLine?> read, PowerOrder off, CancellationToken ct)
+    {
+        _reason = off.Reason;
+        if (!_isParked)
+        {
+            await plug.SendAsync(
+                new CableLine(CableKind.Stop, AtMs: off.At.UnixMs, Why: off.Why),
                 ct).ConfigureAwait(false);
         }
 
-        return _unheard;
-    }
-
-    private async Task ExtendAsync(
-        PowerOrder order, Timestamp until, long energyWh, CancellationToken ct)
-    {
-        _turn = _turn with
-        {
-            Window = _turn.Window with { Until = until },
-            EnergyWh = energyWh,
-        };
-        await _plug.SendAsync(
-            new CableLine(
-                CableKind.Limit, MaxPowerW: _isHeldBack ? 0 : order.PowerMaxW,
-                EnergyWh: energyWh, AtMs: order.At.UnixMs, Why: order.Why, UntilMs: until.UnixMs),
-            ct).ConfigureAwait(false);
+        await (session.IsGateway ? AwaitUnplugAsync(read, ct) : AwaitLastLineAsync(read, off, ct))
+            .ConfigureAwait(false);
     }
 
     /// <summary>
-    /// Power is off since a time, and flowed until then. How much, the car's last word says; what
-    /// it said before may be old, or nothing, where the clock is fast and processes wait. A car
-    /// that stays after its window parks, and its session lasts until the plug is out.
+    /// Waits without a timeout. A charging station that was offline sends its readings when it is
+    /// back, and a car that stays connected pays for parking.
     /// </summary>
-    private async Task SwitchOffAsync(
-        Task<CableLine?> read, PowerOrder off, SessionEndReason reason, CancellationToken ct)
+    private async Task AwaitUnplugAsync(Task<CableLine?> read, CancellationToken ct)
     {
-        Reason = reason;
-        await _plug.SendAsync(
-            new CableLine(CableKind.Stop, AtMs: off.At.UnixMs, Why: off.Why),
-            ct).ConfigureAwait(false);
-        ParkIfThere(reason, off.At);
-        Task late = _isStaying
-            ? Task.Delay(Timeout.InfiniteTimeSpan, Clock.Wall, ct)
-            : Task.Delay(_parts.Options.LastWordMax, Clock.Wall, ct);
-        while (await Task.WhenAny(read, late).ConfigureAwait(false) == read)
+        for (CableLine? line = await read.ConfigureAwait(false); Take(line);
+            line = await plug.ReadAsync(ct).ConfigureAwait(false))
         {
-            CableLine? line = await read.ConfigureAwait(false);
-            if (!Take(line) || line!.Kind == CableKind.Unplug)
+            if (line!.Kind == CableKind.Unplug)
             {
-                Reason = IsComplete ? SessionEndReason.Complete : Reason;
+                _reason = ReasonOf(line, _reason);
                 return;
             }
 
-            ParkIfThere(reason, off.At);
-            late = _isStaying ? Task.Delay(Timeout.InfiniteTimeSpan, Clock.Wall, ct) : late;
-            read = _plug.ReadAsync(ct);
+            Meter(line);
         }
-
-        ct.ThrowIfCancellationRequested();
-        EndAt = off.At;
     }
 
-    /// <summary>A car that still speaks at the window's end has not left.</summary>
-    private void ParkIfThere(SessionEndReason reason, Timestamp off)
+    /// <summary>
+    /// Waits for a simulated car's energy at the time of the stop. Its earlier lines may be old if
+    /// the clock is fast. A car that stays after its window parks until it is unplugged.
+    /// </summary>
+    private async Task AwaitLastLineAsync(
+        Task<CableLine?> read, PowerOrder off, CancellationToken ct)
     {
-        if (reason == SessionEndReason.WindowEnded && EndAt == off && !_isStaying)
+        Task never = Task.Delay(Timeout.InfiniteTimeSpan, Clock.Wall, ct);
+        Task late = Task.Delay(parts.Options.LastWordMax, Clock.Wall, ct);
+        while (true)
         {
-            // A reading of its own tells charging from parking, which may have another price; the
-            // car may have said this very one before the window's end was noticed.
-            _isStaying = true;
-            if (EndAt > _last.At)
+            if (off.Reason == SessionEndReason.WindowEnded && session.EndAt == off.At)
             {
-                Sign();
+                Park();
             }
 
-            _show(TransactionPhase.Finishing, off);
+            if (await Task.WhenAny(read, _isParked ? never : late).ConfigureAwait(false) != read)
+            {
+                ct.ThrowIfCancellationRequested();
+                session.Add(off.At, session.EnergyWh);
+                return;
+            }
+
+            CableLine? line = await read.ConfigureAwait(false);
+            if (!Take(line) || line!.Kind == CableKind.Unplug)
+            {
+                _reason = IsComplete ? SessionEndReason.Complete : _reason;
+                return;
+            }
+
+            read = plug.ReadAsync(ct);
         }
     }
 
-    /// <summary>Meters what flowed; false for what this socket cannot have delivered.</summary>
+    /// <summary>Signs the reading that separates charging from parking, for their prices.</summary>
+    private void Park()
+    {
+        if (!_isParked)
+        {
+            _isParked = true;
+            session.Sign();
+            bool mayRetry = session.WouldFail(_reservation);
+            socket.Change(m => m.Park(mayRetry), session.EndAt);
+        }
+    }
+
+    /// <summary>Takes a reading. Returns false if the session cannot continue.</summary>
     private bool Take(CableLine? line)
     {
+        Timestamp now = Clock.Now;
+        if (session.IsGateway && line is not null)
+        {
+            // A gateway repeats old readings after a restart. Only its final energy can be lower.
+            _unplug = line.Kind == CableKind.Unplug ? line : null;
+            long wh = line.EnergyWh ?? session.EnergyWh;
+            session.Add(
+                PlugTimes.Of(line, session.EndAt, now),
+                _unplug is null ? Math.Max(wh, session.EnergyWh) : wh);
+            return true;
+        }
+
         if (line is not { Kind: CableKind.Draw or CableKind.Unplug, EnergyWh: { } energyWh }
-            || energyWh < _deliveredWh || energyWh > LedgerLimits.EnergyWhMax
-            || (_isStaying && energyWh > _deliveredWh)
-            || line.PowerW > _parts.Evse.PowerMaxW)
+            || energyWh < session.EnergyWh || energyWh > LedgerLimits.EnergyWhMax
+            || (_isParked && energyWh > session.EnergyWh)
+            || line.PowerW > parts.Evse.PowerMaxW)
         {
             return false;
         }
 
-        Timestamp now = Clock.Now;
-        Timestamp until = _turn.Window.Until;
-        _deliveredWh = energyWh;
-        EndAt = PlugTimes.Within(
-            line.AtMs is { } ms ? new Timestamp(ms) : now, EndAt,
-            now < until || _isStaying ? now : until);
+        Timestamp latest = now < Until || _isParked ? now : Until;
+        session.Add(PlugTimes.Of(line, session.EndAt, latest), energyWh);
         return true;
     }
 
     private void Report(CableLine line)
     {
-        if (_deliveredWh > _turn.EnergyWh)
+        if (session.EnergyWh > _reservation.EnergyWh)
         {
-            // A real meter is read now and then: what flowed too much by then has flowed.
+            // A real meter is read only at intervals, so the excess has flowed and is billed.
             Order(new PowerOrder(
-                EndAt, null, "the reserved energy was delivered", SessionEndReason.Complete));
+                session.EndAt, null, "the reserved energy was delivered",
+                SessionEndReason.Complete));
         }
 
-        int powerW = line.PowerW ?? 0;
-        if (!_isHeldBack)
+        if (!_isHeldBack && !line.IsParked)
         {
-            _show(
-                powerW == 0 ? TransactionPhase.SuspendedEv : TransactionPhase.Charging, EndAt);
+            socket.Show(
+                line.PowerW is > 0 ? TransactionPhase.Charging : TransactionPhase.SuspendedEv,
+                session.EndAt);
         }
 
-        TimeSpan floor = ClientLimits.MeterPauseMin * Clock.Factor;
-        if (EndAt.Since(_sampled) >= floor)
-        {
-            _sampled = EndAt;
-            Sample(line, powerW);
-        }
-
-        TimeSpan interval = _parts.Options.MeterInterval;
-        if (EndAt.Since(_last.At) < (interval > floor ? interval : floor))
-        {
-            return;
-        }
-
-        Sign();
-        _parts.Progress.Report(
-            new StationEvent.Metered(_parts.Name, _last.Session, _deliveredWh, powerW));
+        Meter(line);
     }
 
-    private void Sign()
+    private void Meter(CableLine line)
     {
-        _last = _parts.Signer.Update(_last, EndAt, _startWh + _deliveredWh);
-        _parts.Meter.Write(_last.MeterWh);
-        _parts.Journal.Append(_last);
-    }
-
-    /// <summary>Loss is allowed: nobody waits for it.</summary>
-    private void Sample(CableLine line, int powerW)
-    {
-        MeterBody sample = new(
-            _startWh + _deliveredWh,
-            powerW,
-            _last.Session,
-            line.VoltageMv,
-            line.VoltageMv is { } mv ? PackVoltage.CurrentMa(powerW, mv) : null,
-            line.SocPermille);
-        _parts.Progress.Report(
-            new StationEvent.Sampled(_parts.Name, _parts.Evse.Id, sample, EndAt));
-        _ = _parts.Link.SendNowAsync(
-            new UpTopic.Meter(_parts.Evse.Id.Name), sample, CancellationToken.None);
-    }
-
-    private void Close()
-    {
-        _last = _parts.Signer.End(_last, EndAt, _startWh + _deliveredWh, Reason);
-        EndAt = _last.At;
-        _parts.Meter.Write(_last.MeterWh);
-        _parts.Journal.Append(_last);
-        _parts.Progress.Report(new StationEvent.SessionEnded(
-            _parts.Name, _last.Session, _deliveredWh, Reason, _last.At));
+        session.Report(line);
+        if (line.IsParked)
+        {
+            Park();
+        }
     }
 }

@@ -12,6 +12,9 @@ namespace Tomada.Devices;
 internal sealed record Reservation(
     LegId Leg, TimeWindow Window, long LeadMs, long EnergyWh, Digest? SecretHash)
 {
+    /// <summary>Whether a failed attempt leaves the reservation for another one.</summary>
+    public bool Retries { get; init; }
+
     public bool IsConfirmed => SecretHash is not null;
 
     public Timestamp ShownFrom => new(Window.From.UnixMs - LeadMs);
@@ -48,6 +51,7 @@ internal sealed class EvseMachine
     private string? _fault;
     private bool _isOff;
     private bool _hasWalkIn;
+    private bool _mayRetry;
     private LegId? _charging;
     private TransactionPhase _phase = TransactionPhase.Idle;
 
@@ -70,8 +74,16 @@ internal sealed class EvseMachine
         }
     }
 
-    /// <summary>Whether the session of a leg runs.</summary>
-    public bool IsCharging => _charging is not null;
+    /// <summary>Whether a reserved session runs, other than a failed attempt that is over.
+    /// </summary>
+    public bool IsTurnTaken => _charging is not null && !_mayRetry;
+
+    /// <summary>
+    /// Whether a session is charging. A parked session does not count, because its gateway ends it
+    /// before it starts the next one.
+    /// </summary>
+    public bool IsInUse =>
+        (_charging is not null || _hasWalkIn) && _phase != TransactionPhase.Finishing;
 
     /// <summary>The windows that belong to somebody, by leg.</summary>
     public IEnumerable<Reservation> AllConfirmed =>
@@ -140,7 +152,7 @@ internal sealed class EvseMachine
         Reservation? mine = _reservations.Values.FirstOrDefault(each => each.SecretHash == hash);
         why = mine is null
             ? "the code matches no reservation of this EVSE"
-            : (isPast ? null : WhyNotNow) ?? WhyOutside(mine.Window, now);
+            : (isPast ? null : WhyNotNow ?? WhyUsed(mine)) ?? WhyOutside(mine.Window, now);
         return why is null ? mine : null;
     }
 
@@ -175,20 +187,11 @@ internal sealed class EvseMachine
         return mine;
     }
 
-    /// <summary>
-    /// Lets somebody without a reservation charge, or says why not: whoever has reserved goes
-    /// first, whatever the company says.
-    /// </summary>
-    public string? AdmitWalkIn(Timestamp now)
+    /// <summary>An ad hoc session starts, or continues after a restart.</summary>
+    public void StartAdHoc()
     {
-        string? why = WhyNoWalkIn(now);
-        if (why is null)
-        {
-            SetPhase(TransactionPhase.Charging);
-            _hasWalkIn = true;
-        }
-
-        return why;
+        _hasWalkIn = true;
+        _phase = TransactionPhase.Charging;
     }
 
     /// <summary>Why nobody without a reservation can charge now; null when they can.</summary>
@@ -199,26 +202,44 @@ internal sealed class EvseMachine
 
     /// <summary>When a walk-in must have left; null while nothing is reserved.</summary>
     public Timestamp? LeaveBy(Timestamp now) => _reservations.Values
-        .Where(each => each.Window.Until > now).Select(each => (Timestamp?)each.ShownFrom).Min();
+        .Where(each => each.Window.Until > now && WhyUsed(each) is null)
+        .Select(each => (Timestamp?)each.ShownFrom).Min();
 
-    /// <summary>Where the running transaction stands.</summary>
+    /// <summary>Sets the phase of the running session. A parked session stays parked.</summary>
     public void SetPhase(TransactionPhase phase)
     {
+        if (_phase == TransactionPhase.Finishing)
+        {
+            return;
+        }
+
         Invariant.Require(
             phase == _phase || StatusTable.Allows(_phase, phase), $"{phase} follows {_phase}");
         _phase = phase;
     }
 
-    /// <summary>The session of the leg is over: its turn has been had.</summary>
-    public void EndTurn(LegId leg)
+    /// <summary>The reserved session has stopped charging, but its car is connected.</summary>
+    /// <param name="mayRetry">Whether it was a failed attempt.</param>
+    public void Park(bool mayRetry)
     {
-        _charging = null;
-        _phase = TransactionPhase.Idle;
-        _reservations.Remove(leg);
+        SetPhase(TransactionPhase.Finishing);
+        _mayRetry = mayRetry;
     }
 
-    /// <summary>The walk-in has left.</summary>
-    public void EndWalkIn()
+    /// <summary>The leg's session is over. Only a failed attempt leaves its reservation.</summary>
+    public void EndTurn(LegId leg, bool isFailedAttempt = false)
+    {
+        _charging = null;
+        _mayRetry = false;
+        _phase = TransactionPhase.Idle;
+        if (!isFailedAttempt)
+        {
+            _reservations.Remove(leg);
+        }
+    }
+
+    /// <summary>The car of the ad hoc session has left.</summary>
+    public void EndAdHoc()
     {
         _hasWalkIn = false;
         _phase = TransactionPhase.Idle;
@@ -238,11 +259,14 @@ internal sealed class EvseMachine
 
     private string? WhyNotNow => Fault ?? this switch
     {
-        { _charging: not null } => "a session is already running",
-        { _hasWalkIn: true } => "another car is plugged in",
+        { IsInUse: true, _charging: not null } => "a session is already running",
+        { IsInUse: true } => "another car is plugged in",
         { IsOff: true } => "the EVSE is switched off",
         _ => null,
     };
+
+    private string? WhyUsed(Reservation reservation) =>
+        reservation.Leg == _charging && !_mayRetry ? "the reservation has been used" : null;
 
     private static string? WhyOutside(TimeWindow window, Timestamp now)
     {
@@ -288,7 +312,10 @@ internal sealed class EvseMachine
     }
 
     private static Reservation Confirmed(ReserveCommand command) => new(
-        command.Leg, command.Window, command.LeadMs, command.EnergyWh, command.SecretHash);
+        command.Leg, command.Window, command.LeadMs, command.EnergyWh, command.SecretHash)
+    {
+        Retries = command.Retries == true,
+    };
 
     private ReplyCode Put(Reservation reservation)
     {

@@ -10,6 +10,9 @@ namespace Tomada.Devices;
 /// <param name="SentUpTo">The highest txSeq that the company is known to have; -1 for none.</param>
 public sealed record KeptSession(ImmutableArray<SessionBody> Messages, int SentUpTo)
 {
+    /// <summary>The gateway's transaction. The file names it in a line of its own.</summary>
+    internal MessageId? Transaction { get; init; }
+
     internal SessionBody Last => Messages[^1];
 
     internal const string FolderName = "sessions";
@@ -35,6 +38,7 @@ public sealed record KeptSession(ImmutableArray<SessionBody> Messages, int SentU
     {
         ImmutableArray<SessionBody>.Builder messages = ImmutableArray.CreateBuilder<SessionBody>();
         int sentUpTo = -1;
+        MessageId? transaction = null;
         using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using StreamReader lines = new(file);
         while (lines.ReadLine() is { } line)
@@ -43,13 +47,17 @@ public sealed record KeptSession(ImmutableArray<SessionBody> Messages, int SentU
             {
                 sentUpTo = Math.Max(sentUpTo, sent);
             }
+            else if (Guid.TryParseExact(line, "D", out Guid id))
+            {
+                transaction = new MessageId(id);
+            }
             else if (TryParse(line) is { } message && message.TxSeq == messages.Count)
             {
                 messages.Add(message);
             }
         }
 
-        return new KeptSession(messages.ToImmutable(), sentUpTo);
+        return new KeptSession(messages.ToImmutable(), sentUpTo) { Transaction = transaction };
     }
 
     /// <summary>Null for a line that a power cut left unfinished.</summary>

@@ -9,6 +9,22 @@ internal static class PlugTimes
     public static Timestamp Within(Timestamp at, Timestamp low, Timestamp high) =>
         at > high ? high : at < low ? low : at;
 
+    /// <summary>Returns a line's time, within bounds. A line without one has the upper bound.
+    /// </summary>
+    public static Timestamp Of(CableLine line, Timestamp low, Timestamp high) =>
+        Within(line.AtMs is { } ms ? new Timestamp(ms) : high, low, high);
+
+    public static Timestamp Later(Timestamp one, Timestamp other) => one > other ? one : other;
+
+    /// <summary>Returns the earlier of two deadlines. Null is no deadline.</summary>
+    public static Timestamp? Earlier(Timestamp? one, Timestamp? other) =>
+        one is null || other < one ? other : one;
+
+    /// <summary>Whether a start follows an event, allowing for the error of the charger's clock.
+    /// </summary>
+    public static bool Follows(Timestamp start, Timestamp before, LedgerClock clock) =>
+        start >= before.Plus(-ClientLimits.StartEarlyMax * clock.Factor);
+
     /// <summary>
     /// When a plug came: not in the future, not longer ago than it may say, and not before the
     /// socket was free.

@@ -36,7 +36,8 @@ internal sealed class ReservationFile(string folder, EvseId evse)
 
     private string Line(Reservation each) => JsonSerializer.Serialize(
         new ReserveCommand(
-            each.Leg, evse, each.Window, each.LeadMs, each.SecretHash!.Value, each.EnergyWh),
+            each.Leg, evse, each.Window, each.LeadMs, each.SecretHash!.Value, each.EnergyWh,
+            each.Retries ? true : null),
         ReserveCommand.Json);
 
     private static ReserveCommand? TryParse(string line)

@@ -116,28 +116,41 @@ internal sealed class SessionJournal
         }
     }
 
+    /// <summary>Finds the reserved session of a gateway's transaction.</summary>
+    public KeptSession? Find(MessageId transaction)
+    {
+        lock (_gate)
+        {
+            return _sessions.Values.FirstOrDefault(each => each.Transaction == transaction);
+        }
+    }
+
     /// <summary>
-    /// Whether a session of the leg has begun. However it ended, the ledger takes no second one:
-    /// nobody would pay for it.
+    /// Whether the leg has a session other than a failed attempt. The ledger accepts no further
+    /// one, so nobody would pay for it.
     /// </summary>
     public bool HasHadItsTurn(LegId leg)
     {
         lock (_gate)
         {
-            return _sessions.Keys.Any(each => each.Leg == leg);
+            return _sessions.Values.Any(
+                each => each.Last.Session.Leg == leg && each.Last.FailedAttempt != true);
         }
     }
 
     /// <summary>Keeps a message on disk, then queues it.</summary>
-    public void Append(SessionBody body)
+    /// <param name="body">The next message of its session.</param>
+    /// <param name="transaction">With a start: the gateway's transaction, if it has one.</param>
+    public void Append(SessionBody body, MessageId? transaction = null)
     {
         lock (_gate)
         {
-            KeptSession before =
-                _sessions.GetValueOrDefault(body.Session) ?? new KeptSession([], -1);
+            KeptSession before = _sessions.GetValueOrDefault(body.Session)
+                ?? new KeptSession([], -1) { Transaction = transaction };
             int next = before.Messages.Length;
             Invariant.Require(body.TxSeq == next, $"session message {next} follows");
-            AppendLine(PathOf(body.Session), JsonSerializer.Serialize(body, SessionBody.Json));
+            string line = JsonSerializer.Serialize(body, SessionBody.Json);
+            AppendLine(PathOf(body.Session), transaction is null ? line : $"{transaction}\n{line}");
             _sessions[body.Session] = before with { Messages = before.Messages.Add(body) };
             _unsent.Writer.TryWrite(body);
         }

@@ -20,8 +20,14 @@ internal sealed record SocketParts(
     SessionSigner Signer,
     SessionJournal Journal,
     IProgress<StationEvent> Progress,
-    PowerSupply Power)
+    PowerSupply Power,
+    AdHocJournal AdHoc,
+    AcceptedCards Cards)
 {
+    public NodeRequests Node { get; } = new(Link);
+
+    public InvitationFile Invitation { get; } = new(Options.Link.Folder, Evse.Id, Power);
+
     public IPlugSource Plugs { get; } =
         Options.Plugs?.Invoke(Evse.Id) ?? new CableSocket(Options.CableFolder, Evse.Id);
 
@@ -35,5 +41,8 @@ internal sealed record SocketParts(
     /// A leg's session that the last end of this process cut off, when a plug goes on with it.
     /// </summary>
     public KeptSession? CutOff(LegId leg) =>
-        Journal.OpenOf(leg) is { } open && Plugs.GoesOn(open.Messages[0].Secret!) ? open : null;
+        Journal.OpenOf(leg) is { } open && GoesOn(open) ? open : null;
+
+    private bool GoesOn(KeptSession open) => Plugs.GoesOn(open.Messages[0].Secret!)
+        || (open.Transaction is { } transaction && Plugs.GoesOn(transaction));
 }

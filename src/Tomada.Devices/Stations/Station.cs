@@ -16,6 +16,9 @@ public sealed class Station : IAsyncDisposable
     private readonly StationKey _key;
     private readonly SessionSigner _signer;
     private readonly SessionJournal _journal;
+    private readonly AdHocJournal _adHoc;
+    private readonly AcceptedCards _cards;
+    private readonly NodeRequests _node;
     private readonly ImmutableSortedDictionary<EvseId, StationSocket> _sockets;
     private readonly PowerSupply _power = new();
     private readonly SemaphoreSlim _bootDue = new(0);
@@ -27,6 +30,9 @@ public sealed class Station : IAsyncDisposable
         _link = new DeviceLink(options.Link);
         _key = StationKey.LoadOrCreate(options.Link.Folder);
         _journal = new SessionJournal(options.Link.Folder, options.SessionsKept);
+        _adHoc = new AdHocJournal(options.Link.Folder, _power);
+        _cards = new AcceptedCards(_link.Clock);
+        _node = new NodeRequests(_link);
         KeptNode node = new(options.Link.Folder);
         if (node.Load() is { } said)
         {
@@ -37,8 +43,8 @@ public sealed class Station : IAsyncDisposable
         _signer = new SessionSigner(_key, _link);
         _sockets = options.Evses.ToImmutableSortedDictionary(
             evse => evse.Id,
-            evse => new StationSocket(
-                new SocketParts(evse, options, _link, _signer, _journal, progress, _power)));
+            evse => new StationSocket(new SocketParts(
+                evse, options, _link, _signer, _journal, progress, _power, _adHoc, _cards)));
         _link.OnConnected = SayStatesAsync;
         _link.OnOffline = why => progress.Report(new StationEvent.Offline(Name, why));
     }
@@ -73,14 +79,43 @@ public sealed class Station : IAsyncDisposable
     public Task WaitWhileHeldAsync(EvseId evse, CancellationToken ct) =>
         HoldWait.RunAsync(_sockets[evse].NextWhileHeld, _link.Clock.Wall, ct);
 
-    /// <summary>
-    /// Whether somebody without a reservation may charge; who may is let in when he plugs in.
-    /// </summary>
+    /// <summary>Returns whether an EVSE is free for ad hoc charging, within 3 s.</summary>
     public Task<WalkInAnswer> AskWalkInAsync(EvseId evse, CancellationToken ct) =>
-        _sockets[evse].AskAsync(ct);
+        _sockets[evse].AskAsync(ClientLimits.AuthorizeTimeout, ct);
 
-    /// <summary>Whether the company has everything that was signed here.</summary>
-    public bool IsDelivered => _journal.Unsent.Count == 0;
+    /// <summary>
+    /// Asks the node whether a card may charge, within 3 s. The station remembers the result for
+    /// the next plug with that card.
+    /// </summary>
+    /// <param name="card">The id that the reader reported.</param>
+    /// <param name="evse">The EVSE, if it is known.</param>
+    /// <param name="ct">Cancels the request.</param>
+    public async Task<CardAnswer> AuthorizeAsync(string card, EvseId? evse, CancellationToken ct)
+    {
+        Timestamp deadline = Clock.WallNow.Plus(ClientLimits.AuthorizeTimeout);
+        CardDecision decision =
+            await _node.AuthorizeAsync(new AuthorizeRequest(card, evse), ct).ConfigureAwait(false);
+        if (decision.Accepted is not { } reply)
+        {
+            return new CardAnswer(decision.Why);
+        }
+
+        AcceptedCard accepted = new(card, reply, Clock.Now, evse);
+        EvseId? at = reply.Evse ?? evse ?? (_sockets.Count == 1 ? _sockets.Keys.Single() : null);
+        CardAnswer answer = at is { } id && _sockets.TryGetValue(id, out StationSocket? socket)
+            ? await CheckAsync(socket, reply, deadline.Since(Clock.WallNow), ct)
+                .ConfigureAwait(false)
+            : new CardAnswer(at is null ? null : $"this station has no EVSE {at}");
+        if (answer.Why is null)
+        {
+            _cards.Add(accepted);
+        }
+
+        return answer;
+    }
+
+    /// <summary>Whether the node has every signed message and every ad hoc report.</summary>
+    public bool IsDelivered => _journal.Unsent.Count == 0 && _adHoc.IsDelivered;
 
     /// <summary>Holds power back from a running session, or lets it flow again.</summary>
     public void HoldBack(EvseId evse, bool isHeld) => _sockets[evse].HoldBack(isHeld);
@@ -104,6 +139,7 @@ public sealed class Station : IAsyncDisposable
     /// <summary>Works until cancelled. Losing the broker stops nothing but the reports.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
+        CloseOpenAdHocSessions();
         Task[] work =
         [
             _link.RunAsync(ct),
@@ -111,6 +147,7 @@ public sealed class Station : IAsyncDisposable
             Quietly(ObeyAsync(ct)),
             Quietly(CloseOpenSessionsAsync(ct)),
             Quietly(SendSessionsAsync(ct)),
+            Quietly(new AdHocReporter(_adHoc, _node, Warn).RunAsync(ct)),
             .. _sockets.Values.Select(socket => Quietly(socket.RunAsync(ct))),
         ];
 
@@ -169,7 +206,8 @@ public sealed class Station : IAsyncDisposable
         while (true)
         {
             await _bootDue.WaitAsync(ct).ConfigureAwait(false);
-            BootRequest boot = new(_options.Link.Model, _options.Link.Firmware, [.. _sockets.Keys]);
+            BootRequest boot = new(
+                _options.Link.Model, _options.Link.Firmware, [.. _sockets.Keys], AdHoc: true);
             await _link.RequestAsync(RequestOp.Boot, boot, ct).ConfigureAwait(false);
         }
     }
@@ -205,14 +243,10 @@ public sealed class Station : IAsyncDisposable
             case CommandOp.Release when envelope.TryRead(out ReleaseCommand? release, out why):
                 return At(envelope.Id, release.Evse, socket => Released(release.Leg, socket));
             case CommandOp.Start when envelope.TryRead(out StartCommand? start, out why):
-                return At(envelope.Id, start.Evse, socket => Done(() =>
-                {
-                    socket.Invite(start.LeaveBy);
-                    _progress.Report(
-                        new StationEvent.Invited(Name, start.Evse, start.LeaveBy));
-                }));
+                return At(envelope.Id, start.Evse, socket => Done(() => Invite(start, socket)));
             case CommandOp.Stop when envelope.TryRead(out StopCommand? stop, out why):
-                return At(envelope.Id, stop.Evse, socket => Done(() => socket.Stop(stop.Why)));
+                return At(envelope.Id, stop.Evse, socket => Done(
+                    () => socket.Stop(stop.Why, stop.Authorization)));
             case CommandOp.Availability when envelope.TryRead(
                 out AvailabilityCommand? available, out why):
                 return At(envelope.Id, available.Evse, socket => Done(() =>
@@ -252,6 +286,58 @@ public sealed class Station : IAsyncDisposable
     {
         act();
         return ReplyCode.Ok;
+    }
+
+    private void Invite(StartCommand start, StationSocket socket)
+    {
+        if (start.Authorization is { } used && _adHoc.Find(used) is not null)
+        {
+            // This is a duplicate of the command that started that session.
+            return;
+        }
+
+        socket.Invite(start);
+        _progress.Report(new StationEvent.Invited(Name, start.Evse, start.LeaveBy)
+        {
+            Secret = start.Secret,
+            Connector = start.Connector,
+        });
+    }
+
+    /// <summary>Checks that an accepted card can start a session at the EVSE now.</summary>
+    private async Task<CardAnswer> CheckAsync(
+        StationSocket socket, AuthorizeReply reply, TimeSpan timeout, CancellationToken ct)
+    {
+        if (reply.Secret is not { } secret)
+        {
+            WalkInAnswer free = await socket.AskAsync(timeout, ct).ConfigureAwait(false);
+            return new CardAnswer(free.Why, free.LeaveBy);
+        }
+
+        await socket.WaitForEndAsync(timeout, ct).ConfigureAwait(false);
+        return socket.WhyNot(secret, Clock.Now, isPast: false) is { } why
+            ? new CardAnswer(why)
+            : new CardAnswer(null, Evse: socket.Id, Secret: secret);
+    }
+
+    private void Warn(string text) => _progress.Report(new StationEvent.Warned(Name, text));
+
+    /// <summary>Ends the ad hoc sessions that a crash interrupted and no gateway continues.
+    /// </summary>
+    private void CloseOpenAdHocSessions()
+    {
+        foreach (string path in _adHoc.Unreadable)
+        {
+            Warn($"Cannot read the ad hoc session in {path}. Repair the file and restart.");
+        }
+
+        foreach (AdHocRecord open in _adHoc.Open)
+        {
+            if (!_sockets.Values.Any(socket => socket.GoesOn(open)))
+            {
+                _adHoc.Update(open.Id, record => record.End(SessionEndReason.Fault));
+            }
+        }
     }
 
     private ReplyCode Held(HoldCommand hold, ReplyCode code)

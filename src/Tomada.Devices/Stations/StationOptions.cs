@@ -83,6 +83,10 @@ public abstract record StationEvent(string Station)
         public int? Connector { get; init; }
     }
 
+    /// <summary>An ad hoc session cannot be reported. The text is for the operator's log.
+    /// </summary>
+    public sealed record Warned(string Station, string Text) : StationEvent(Station);
+
     /// <summary>Something simulated goes wrong.</summary>
     public sealed record TroubleBegan(string Station, TroubleKind Kind, TimeSpan Lasts)
         : StationEvent(Station);

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -17,17 +16,17 @@ internal sealed class StationSocket(SocketParts parts)
         leg => parts.CutOff(leg) is not null);
     private TaskCompletionSource _changed = Signal.New();
     private readonly ShownViews _views = new();
-    private volatile ChargingTurn? _turn;
-    private volatile WalkInTurn? _walkIn;
-    private readonly WalkInAsking _asking = new(parts.Link, parts.Evse.Id);
     private volatile bool _isPast;
-    private Timestamp _freeFrom = parts.Journal.FreeFrom(parts.Evse.Id);
+    private PlugHandler? _handler;
 
     public EvseId Id => parts.Evse.Id;
 
     private DeviceLink Link => parts.Link;
 
     private LedgerClock Clock => parts.Link.Clock;
+
+    private PlugHandler Handler =>
+        LazyInitializer.EnsureInitialized(ref _handler, () => new PlugHandler(parts, this));
 
     public ReplyCode Hold(HoldCommand command) => Change(m => m.Hold(command, Clock.Now));
 
@@ -43,7 +42,7 @@ internal sealed class StationSocket(SocketParts parts)
             m.Charges(command.Leg)));
         if (charges && code == ReplyCode.Ok)
         {
-            _turn?.Extend(command.Window.Until, command.EnergyWh);
+            Handler.Reserved?.Extend(command.Window.Until, command.EnergyWh);
         }
 
         return code;
@@ -63,22 +62,41 @@ internal sealed class StationSocket(SocketParts parts)
     /// <summary>The company switches the EVSE off, or on again; what runs goes on.</summary>
     public void Switch(bool isOff) => Change(m => m.Switch(isOff));
 
-    /// <summary>Ends what charges here.</summary>
-    public void Stop(string why)
+    /// <summary>Stops the running session, or only the one with the given authorization.</summary>
+    public void Stop(string why, Digest? authorization = null)
     {
-        _turn?.Order(new PowerOrder(Clock.Now, null, why, SessionEndReason.Driver));
-        _walkIn?.Stop(why);
+        if (authorization is not { } only)
+        {
+            Handler.Stop(why, SessionEndReason.Driver);
+            return;
+        }
+
+        parts.Cards.Cancel(only);
+        parts.Invitation.RemoveIf(each => each.Command.Authorization == only);
+        if (parts.AdHoc.Find(only) is { } session)
+        {
+            parts.AdHoc.Stop(session.Id, why);
+        }
     }
 
-    /// <summary>Who plugs in next without a reservation may charge.</summary>
-    public void Invite(Timestamp? leaveBy) => _asking.Invite(leaveBy);
+    /// <summary>Keeps a remote start for the next car that has no card or plug code.</summary>
+    public void Invite(StartCommand command) =>
+        parts.Invitation.Save(new Invitation(Clock.Now, command));
 
-    /// <summary>What the charger itself says; a fault ends a running session.</summary>
+    /// <summary>
+    /// Takes the status that the charging station reports. A gateway's transaction can outlast a
+    /// fault, so the fault does not end it.
+    /// </summary>
     public void Hear(SocketReport word)
     {
         Change(m => m.Hear(word));
-        EndFor(word.Fault);
+        EndFor(Handler.IsGateway ? null : word.Fault);
     }
+
+    /// <summary>Whether the gateway continues an ad hoc session that a restart interrupted.
+    /// </summary>
+    public bool GoesOn(AdHocRecord open) =>
+        open.Report.Evse == Id && parts.Plugs.GoesOn(open.Id);
 
     /// <summary>Whether a plug goes on with a session that was cut off.</summary>
     public bool GoesOn(SessionBody open) =>
@@ -89,7 +107,7 @@ internal sealed class StationSocket(SocketParts parts)
     {
         lock (_gate)
         {
-            return !_machine.IsCharging && _machine.TurnAt(Clock.Now) is { } turn
+            return !_machine.IsTurnTaken && _machine.TurnAt(Clock.Now) is { } turn
                 ? new EvseTurn(turn.Leg, turn.Window)
                 : null;
         }
@@ -105,34 +123,47 @@ internal sealed class StationSocket(SocketParts parts)
         }
     }
 
-    /// <summary>
-    /// Whether somebody without a reservation may charge; who may is let in when he plugs in.
-    /// </summary>
-    public async Task<WalkInAnswer> AskAsync(CancellationToken ct)
+    /// <summary>Asks this station, and then the node, whether the EVSE is free.</summary>
+    public async Task<WalkInAnswer> AskAsync(TimeSpan timeout, CancellationToken ct)
     {
-        Timestamp now = Clock.Now;
-        string? why;
-        lock (_gate)
-        {
-            why = _machine.WhyNoWalkIn(now);
-        }
-
-        if (why is not null)
+        Timestamp deadline = Clock.WallNow.Plus(timeout);
+        await WaitForEndAsync(timeout, ct).ConfigureAwait(false);
+        if (WhyNoWalkIn() is { } why)
         {
             return new WalkInAnswer(why, null);
         }
 
-        WalkInAnswer answer = await _asking.AskAsync(now, ct).ConfigureAwait(false);
-        if (answer.Why is null)
+        WalkInAnswer answer = await parts.Node.AskAsync(Id, deadline.Since(Clock.WallNow), ct)
+            .ConfigureAwait(false);
+        lock (_gate)
         {
-            Invite(answer.LeaveBy);
+            // The node and the station can each know of a reservation that the other does not.
+            return new WalkInAnswer(
+                answer.Why ?? _machine.WhyNoWalkIn(Clock.Now),
+                PlugTimes.Earlier(answer.LeaveBy, _machine.LeaveBy(Clock.Now)));
         }
+    }
 
-        return answer;
+    /// <summary>
+    /// Waits a moment while a session is charging. The gateway may have passed on its end just
+    /// before the next card was presented.
+    /// </summary>
+    public async Task WaitForEndAsync(TimeSpan timeout, CancellationToken ct)
+    {
+        Task? late = null;
+        while (timeout > TimeSpan.Zero && NextWhile(m => m.IsInUse) is { } changed)
+        {
+            late ??= Task.Delay(
+                timeout < ClientLimits.EndWait ? timeout : ClientLimits.EndWait, Clock.Wall, ct);
+            if (await Task.WhenAny(changed, late).ConfigureAwait(false) == late)
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>Holds power back from a running session, or lets it flow again.</summary>
-    public void HoldBack(bool isHeld) => _turn?.Order(new PowerOrder(
+    public void HoldBack(bool isHeld) => Handler.Reserved?.Order(new PowerOrder(
         Clock.Now, isHeld ? 0 : parts.Evse.PowerMaxW, isHeld ? "charging suspended" : "resumed"));
 
     /// <summary>Says the state again, as after a new connection.</summary>
@@ -143,7 +174,7 @@ internal sealed class StationSocket(SocketParts parts)
     public Task RunAsync(CancellationToken ct) => Task.WhenAll(ShowAsync(ct), ServeAsync(ct));
 
     /// <summary>What was shown before and what is after are both shown, however late.</summary>
-    private T Change<T>(Func<EvseMachine, T> change, Timestamp? at = null)
+    public T Change<T>(Func<EvseMachine, T> change, Timestamp? at = null)
     {
         TaskCompletionSource changed;
         T result;
@@ -162,7 +193,7 @@ internal sealed class StationSocket(SocketParts parts)
         return result;
     }
 
-    private void Change(Action<EvseMachine> change, Timestamp? at = null) => Change(
+    public void Change(Action<EvseMachine> change, Timestamp? at = null) => Change(
         m =>
         {
             change(m);
@@ -174,12 +205,11 @@ internal sealed class StationSocket(SocketParts parts)
     {
         if (fault is not null)
         {
-            _turn?.Order(new PowerOrder(Clock.Now, null, fault));
-            _walkIn?.Stop(fault);
+            Handler.Stop(fault, SessionEndReason.Fault);
         }
     }
 
-    private void Show(TransactionPhase phase, Timestamp at) =>
+    public void Show(TransactionPhase phase, Timestamp at) =>
         Change(m => m.SetPhase(phase), at);
 
     /// <summary>What the company is told to be reserved is on disk first.</summary>
@@ -265,7 +295,7 @@ internal sealed class StationSocket(SocketParts parts)
         {
             await using IPlug plug = await plugs.NextAsync(ct).ConfigureAwait(false);
             _isPast = plug.IsPast;
-            await ServeCarAsync(plug, ct).ConfigureAwait(false);
+            await Handler.ServeAsync(plug, ct).ConfigureAwait(false);
             if (_isPast)
             {
                 _isPast = false;
@@ -274,126 +304,22 @@ internal sealed class StationSocket(SocketParts parts)
         }
     }
 
-    private async Task ServeCarAsync(IPlug plug, CancellationToken ct)
-    {
-        try
-        {
-            CableLine? said = await plug.ReadAsync(ct).ConfigureAwait(false);
-            if (said is { Kind: CableKind.Plug, Secret: null })
-            {
-                // Nobody waits for him: his time is now, however late he says that he came.
-                await ServeWalkInAsync(plug, Clock.Now, ct).ConfigureAwait(false);
-                return;
-            }
+    /// <summary>Completes at the next change. Null unless the present time is on hold.</summary>
+    public Task? NextWhileHeld() => NextWhile(m => m.IsHeld(Clock.Now));
 
-            byte[]? secret = said is { Kind: CableKind.Plug }
-                && Digest.TryParse(said.Secret, out Digest shown) ? shown.ToArray() : null;
-            if (secret is null)
-            {
-                await RefuseAsync(
-                    plug, "secret: must be 64 hexadecimal digits", ct).ConfigureAwait(false);
-                return;
-            }
-
-            if (parts.Journal.IsFull && !plug.IsPast)
-            {
-                await RefuseAsync(
-                    plug,
-                    $"{ClientLimits.SessionQueueMax} session messages are still undelivered",
-                    ct).ConfigureAwait(false);
-                return;
-            }
-
-            await Link.WaitForNetworkAsync(ct).ConfigureAwait(false);
-            await HoldWait.RunAsync(NextWhileHeld, Clock.Wall, ct).ConfigureAwait(false);
-            string? why = null;
-            Timestamp at = PlugTimes.Came(said!, Clock, parts.Options.PlugLateMax, _freeFrom);
-            Reservation? reservation = Change(
-                m => m.Resume(secret) ?? m.Admit(secret, at, out why, plug.IsPast), at);
-            if (reservation is null)
-            {
-                await RefuseAsync(plug, why!, ct).ConfigureAwait(false);
-                return;
-            }
-
-            await ChargeAsync(plug, reservation, secret, at, ct).ConfigureAwait(false);
-        }
-        catch (Exception broken) when (broken is IOException or SocketException)
-        {
-            // The plug was pulled while a line was written; a running session has been ended.
-            parts.Progress.Report(
-                new StationEvent.PlugRefused(parts.Name, parts.Evse.Id, broken.Message));
-        }
-    }
-
-    /// <summary>Ends when it changes; null when nobody asks for the present time.</summary>
-    public Task? NextWhileHeld()
+    private Task? NextWhile(Func<EvseMachine, bool> holds)
     {
         lock (_gate)
         {
-            return _machine.IsHeld(Clock.Now) ? _changed.Task : null;
+            return holds(_machine) ? _changed.Task : null;
         }
     }
 
-    private async Task RefuseAsync(IPlug plug, string why, CancellationToken ct)
+    private string? WhyNoWalkIn()
     {
-        parts.Progress.Report(new StationEvent.PlugRefused(parts.Name, parts.Evse.Id, why));
-        await plug.SendAsync(new CableLine(CableKind.Refused, Why: why), ct).ConfigureAwait(false);
-    }
-
-    private async Task ChargeAsync(
-        IPlug plug, Reservation reservation, byte[] secret, Timestamp at, CancellationToken ct)
-    {
-        ChargingTurn turn = new(parts, plug, reservation, secret, at, Show);
-        _turn = turn;
-        (string? fault, Reservation newest) =
-            Change(m => (m.View(at).Error, m.Of(reservation.Leg)), at);
-        turn.Extend(newest.Window.Until, newest.EnergyWh);
-        if (fault is not null && !plug.IsPast)
+        lock (_gate)
         {
-            // It failed since the car was let in, when there was no turn to tell.
-            turn.Order(new PowerOrder(Clock.Now, null, fault));
-        }
-
-        try
-        {
-            await turn.RunAsync(ct).ConfigureAwait(false);
-        }
-        finally
-        {
-            _turn = null;
-            _freeFrom = turn.EndAt;
-            Change(m => m.EndTurn(reservation.Leg));
-        }
-
-        await turn.SayEndAsync(ct).ConfigureAwait(false);
-    }
-
-    private async Task ServeWalkInAsync(IPlug plug, Timestamp at, CancellationToken ct)
-    {
-        (string? why, Timestamp? leaveBy) =
-            await _asking.AskAsync(at, ct).ConfigureAwait(false);
-        why ??= Change(m => m.AdmitWalkIn(at), at);
-        if (why is not null)
-        {
-            await RefuseAsync(plug, why, ct).ConfigureAwait(false);
-            return;
-        }
-
-        // The company may know of a reservation that this station was not told of, or it of one.
-        Timestamp? own = Change(m => m.LeaveBy(at));
-        WalkInTurn turn = new(
-            parts, plug, at, own is null || leaveBy < own ? leaveBy : own, Show);
-        _walkIn = turn;
-        try
-        {
-            await turn.RunAsync(ct).ConfigureAwait(false);
-        }
-        finally
-        {
-            _walkIn = null;
-            _freeFrom = turn.EndAt;
-            Change(m => m.EndWalkIn());
+            return _machine.WhyNoWalkIn(Clock.Now);
         }
     }
 }

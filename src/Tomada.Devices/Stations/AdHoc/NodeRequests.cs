@@ -1,0 +1,101 @@
+using Tomada.DeviceApi;
+using Tomada.Primitives;
+
+namespace Tomada.Devices;
+
+/// <summary>Whether an EVSE is free for ad hoc charging.</summary>
+/// <param name="Why">Why it is not; null if it is.</param>
+/// <param name="LeaveBy">When it must be free again; null while nothing is reserved.</param>
+public sealed record WalkInAnswer(string? Why, Timestamp? LeaveBy);
+
+/// <summary>The node's response to a card.</summary>
+/// <param name="Accepted">Present if the card may charge.</param>
+/// <param name="Why">Why it may not.</param>
+/// <param name="IsFinal">False if asking again can give another result.</param>
+/// <param name="IsAnswered">False if the node did not respond.</param>
+internal sealed record CardDecision(
+    AuthorizeReply? Accepted, string? Why = null, bool IsFinal = true, bool IsAnswered = true);
+
+/// <summary>The requests that a station sends for ad hoc charging, each with a timeout.</summary>
+internal sealed class NodeRequests(DeviceLink link)
+{
+    public LedgerClock Clock => link.Clock;
+
+    public Task WaitForConnectionAsync(CancellationToken ct) => link.WaitForConnectionAsync(ct);
+
+    /// <summary>Returns null if there is no reply in time.</summary>
+    public Task<Reply?> SendAsync<T>(RequestOp op, T body, TimeSpan timeout, CancellationToken ct)
+        where T : class, IDeviceBody<T> => SendAsync(op, body, timeout, _ => false, ct);
+
+    public async Task<CardDecision> AuthorizeAsync(AuthorizeRequest request, CancellationToken ct)
+    {
+        if (AuthorizeRequest.Rules.WhyNot(request) is { } invalid)
+        {
+            return new CardDecision(null, invalid);
+        }
+
+        Reply? reply = await SendAsync(
+            RequestOp.Authorize, request, ClientLimits.AuthorizeTimeout,
+            code => code == ReplyCode.NotFound, ct).ConfigureAwait(false);
+        if (reply is null)
+        {
+            return new CardDecision(
+                null, "the node did not respond", IsFinal: false, IsAnswered: false);
+        }
+
+        if (reply.Ok && reply.TryRead(out AuthorizeReply? accepted, out _)
+            && accepted is { Authorization: not null } or { Secret: not null })
+        {
+            return new CardDecision(accepted);
+        }
+
+        return new CardDecision(
+            null,
+            reply.Why ?? $"the node returned {reply.Code}",
+            IsFinal: reply.Code is ReplyCode.Unauthorized or ReplyCode.Invalid);
+    }
+
+    /// <summary>Asks whether an EVSE is free. Without a reply, the station's own state decides.
+    /// </summary>
+    public async Task<WalkInAnswer> AskAsync(EvseId evse, TimeSpan timeout, CancellationToken ct)
+    {
+        // The station's latest status, or its boot request, may still be on its way to the node.
+        Reply? reply = link.IsConnected && timeout > TimeSpan.Zero
+            ? await SendAsync(
+                RequestOp.Start, new StartRequest(evse), timeout,
+                code => code is ReplyCode.NotFound or ReplyCode.Occupied or ReplyCode.Unavailable,
+                ct).ConfigureAwait(false)
+            : null;
+        return reply switch
+        {
+            null => new(null, null),
+            { Ok: false } => new(reply.Why ?? reply.Code.ToString(), null),
+            _ => new(null, reply.TryRead(out StartReply? start, out _) ? start.LeaveBy : null),
+        };
+    }
+
+    private async Task<Reply?> SendAsync<T>(
+        RequestOp op, T body, TimeSpan timeout, Func<ReplyCode, bool> mayPass, CancellationToken ct)
+        where T : class, IDeviceBody<T>
+    {
+        using CancellationTokenSource limited = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limited.CancelAfter(timeout);
+        Reply? reply = null;
+        try
+        {
+            reply = await link.RequestAsync(op, body, limited.Token).ConfigureAwait(false);
+            for (int i = 0; i < ClientLimits.UnknownRetriesMax && mayPass(reply.Code); i++)
+            {
+                await Task.Delay(ClientLimits.UnknownRetry, Clock.Wall, limited.Token)
+                    .ConfigureAwait(false);
+                reply = await link.RequestAsync(op, body, limited.Token).ConfigureAwait(false);
+            }
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            // The last reply stands, if there was one.
+        }
+
+        return reply;
+    }
+}
