@@ -41,6 +41,9 @@ internal enum FrameKind : byte
 
     /// <summary>That the sender is there, and clocks: see <see cref="Pulse"/>.</summary>
     Alive = 4,
+
+    /// <summary>A request or reply; only between members, from edition 3.</summary>
+    Call = 5,
 }
 
 /// <summary>The network this node belongs to and its newest state.</summary>

@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Discovery;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Transport;
@@ -54,10 +55,12 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         _discovery = new PeerDiscovery(
             config.Advertise, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
             _stopping.Token);
+        PeerCalls calls = new(config.Company, _links, wall, log, _stopping.Token);
+        Calls = calls;
         _runner = new LinkRunner(
             _links,
             new HandshakeExchange(Self, keys, invitation, _links, _refusals),
-            _discovery, _incoming, _founding.Writer, wall, log, _stopping.Token);
+            _discovery, _incoming, _founding.Writer, calls, wall, log, _stopping.Token);
         _connector = new PeerConnector(
             config.Company, keys, _links, _runner.RunAsync, wall, log, _stopping.Token);
         _discovery.Found = peer => Run(_connector.KeepConnectedAsync(peer));
@@ -87,6 +90,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
 
     /// <summary>This company's signed record.</summary>
     public SignedMember Self { get; }
+
+    /// <summary>Requests and replies between members, outside the ledger.</summary>
+    internal IPeerCalls Calls { get; }
 
     /// <summary>Founding messages that arrived; one reader.</summary>
     internal ChannelReader<FoundingFrame> Founding => _founding.Reader;

@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Grpc.Core;
 using Tomada.Consensus;
 using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Discovery;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
@@ -17,6 +18,7 @@ namespace Tomada.Node.Peers.Links;
 /// <param name="discovery">Sends and receives announcements.</param>
 /// <param name="incoming">Takes frames for the node's loop.</param>
 /// <param name="founding">Takes founding messages.</param>
+/// <param name="calls">Takes requests and replies.</param>
 /// <param name="wall">The wall clock.</param>
 /// <param name="log">Receives connects and disconnects.</param>
 /// <param name="stopping">Signals that the node is stopping.</param>
@@ -26,6 +28,7 @@ internal sealed partial class LinkRunner(
     PeerDiscovery discovery,
     IncomingQueues incoming,
     ChannelWriter<FoundingFrame> founding,
+    PeerCalls calls,
     TimeProvider wall,
     ILogger log,
     CancellationToken stopping)
@@ -81,6 +84,7 @@ internal sealed partial class LinkRunner(
         finally
         {
             links.Remove(link);
+            link.Awaited.End();
             LogEnded(log, link.Company);
             links.TellReachable();
             await link.CloseAsync().ConfigureAwait(false);
@@ -121,6 +125,9 @@ internal sealed partial class LinkRunner(
             case FrameKind.Replication:
                 // The peer entered the network just before this node did. It will resend.
                 PeerMetrics.FrameRefused("not-a-member");
+                return true;
+            case FrameKind.Call:
+                calls.Receive(link, frame);
                 return true;
             default:
                 PeerMetrics.FrameRefused("kind");

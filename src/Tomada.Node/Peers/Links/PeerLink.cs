@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 
@@ -21,6 +22,8 @@ internal sealed class PeerLink(
     public DateTimeOffset Since { get; } = wall.GetUtcNow();
 
     public SendQueue Queue { get; } = new();
+
+    public AwaitedCalls Awaited { get; } = new();
 
     /// <summary>What this side says to show that it is there, and what it hears so.</summary>
     public Pulse Pulse { get; } = new(wall);

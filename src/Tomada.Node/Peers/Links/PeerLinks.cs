@@ -125,15 +125,28 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         }
     }
 
+    /// <summary>Returns the live link to a company, if there is one.</summary>
+    public PeerLink? LinkOf(CompanyId company)
+    {
+        lock (_gate)
+        {
+            return _links.GetValueOrDefault(company);
+        }
+    }
+
+    /// <summary>
+    /// Returns whether calls may pass over a link. Both sides must be members, the peer with its
+    /// current key. An older version would close the link on a call, so it never gets one.
+    /// </summary>
+    public bool MayCall(PeerLink link) => _joined?.State() is { Edition.HasVouchers: true } state
+        && link.Program.Edition.HasVouchers
+        && state.Members.ContainsKey(self)
+        && IsMemberOf(state, link.Member.Member);
+
     /// <summary>Queues frames for a company; false when it has no live stream.</summary>
     public bool TrySend(CompanyId to, byte[][] frames)
     {
-        PeerLink? link;
-        lock (_gate)
-        {
-            link = _links.GetValueOrDefault(to);
-        }
-
+        PeerLink? link = LinkOf(to);
         link?.Queue.Enqueue(frames);
         return link is not null;
     }

@@ -1,16 +1,20 @@
 using System.Buffers.Binary;
 using System.Threading.Channels;
+using Tomada.Node.Peers.Calls;
 
 namespace Tomada.Node.Peers.Links;
 
 /// <summary>
-/// Frames that wait for one peer. When full the oldest go: they are votes that will be sent again,
-/// and a peer that far behind needs the newest first.
+/// Frames that wait for one peer. Consensus frames leave first, then small calls, then large ones.
+/// Each has its own limits, so none displaces another. A full consensus queue drops its oldest
+/// frames, because votes are resent and a slow peer needs the newest. A full call queue rejects.
 /// </summary>
 internal sealed class SendQueue
 {
     private readonly Lock _gate = new();
-    private readonly Queue<ReadOnlyMemory<byte>> _frames = [];
+    private readonly Lane _consensus = new();
+    private readonly Lane _smallCalls = new();
+    private readonly Lane _largeCalls = new();
 
     // Who queues a frame for an idle link writes it: that never blocks, and wakes no thread.
     private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(
@@ -20,8 +24,6 @@ internal sealed class SendQueue
             FullMode = BoundedChannelFullMode.DropWrite,
         });
 
-    private long _bytes;
-
     public void Enqueue(params ReadOnlySpan<byte[]> frames)
     {
         int dropped = 0;
@@ -29,13 +31,13 @@ internal sealed class SendQueue
         {
             foreach (byte[] frame in frames)
             {
-                _frames.Enqueue(frame);
-                _bytes += frame.Length;
+                _consensus.Add(frame);
             }
 
-            while (_frames.Count > PeerLimits.SendFramesMax || _bytes > PeerLimits.SendBytesMax)
+            while (_consensus.Count > PeerLimits.SendFramesMax
+                || _consensus.Bytes > PeerLimits.SendBytesMax)
             {
-                _bytes -= _frames.Dequeue().Length;
+                _consensus.Take();
                 dropped++;
             }
         }
@@ -46,6 +48,26 @@ internal sealed class SendQueue
         }
 
         _signal.Writer.TryWrite(true);
+    }
+
+    /// <summary>Queues a request or a reply. Returns false if its queue is full.</summary>
+    public bool TryEnqueueCall(byte[] frame)
+    {
+        Lane lane = frame.Length <= CallLimits.UrgentBytesMax ? _smallCalls : _largeCalls;
+        lock (_gate)
+        {
+            if (lane.Count >= CallLimits.QueuedMax
+                || lane.Bytes + frame.Length > CallLimits.QueuedBytesMax)
+            {
+                PeerMetrics.FramesDropped(1);
+                return false;
+            }
+
+            lane.Add(frame);
+        }
+
+        _signal.Writer.TryWrite(true);
+        return true;
     }
 
     /// <summary>
@@ -60,9 +82,9 @@ internal sealed class SendQueue
         {
             lock (_gate)
             {
-                if (_frames.TryDequeue(out ReadOnlyMemory<byte> first))
+                if (Next_NeedsLock() is { } lane)
                 {
-                    _bytes -= first.Length;
+                    ReadOnlyMemory<byte> first = lane.Take();
                     return FitsAfter_NeedsLock(PrefixBytes + first.Length)
                         ? (Together_NeedsLock(first), true)
                         : (first, false);
@@ -96,9 +118,22 @@ internal sealed class SendQueue
 
     private const int PrefixBytes = sizeof(uint);
 
+    private Lane? Next_NeedsLock()
+    {
+        foreach (Lane lane in (ReadOnlySpan<Lane>)[_consensus, _smallCalls, _largeCalls])
+        {
+            if (lane.Count > 0)
+            {
+                return lane;
+            }
+        }
+
+        return null;
+    }
+
     private bool FitsAfter_NeedsLock(int used) =>
-        _frames.TryPeek(out ReadOnlyMemory<byte> next)
-        && used + PrefixBytes + next.Length <= PeerLimits.BatchBytesMax;
+        Next_NeedsLock() is { } lane
+        && used + PrefixBytes + lane.FirstLength <= PeerLimits.BatchBytesMax;
 
     private byte[] Together_NeedsLock(ReadOnlyMemory<byte> first)
     {
@@ -106,8 +141,7 @@ internal sealed class SendQueue
         int used = PrefixBytes + first.Length;
         while (FitsAfter_NeedsLock(used))
         {
-            ReadOnlyMemory<byte> next = _frames.Dequeue();
-            _bytes -= next.Length;
+            ReadOnlyMemory<byte> next = Next_NeedsLock()!.Take();
             used += PrefixBytes + next.Length;
             batch.Add(next);
         }
@@ -122,5 +156,28 @@ internal sealed class SendQueue
         }
 
         return together;
+    }
+
+    private sealed class Lane
+    {
+        private readonly Queue<byte[]> _frames = [];
+
+        public int Count => _frames.Count;
+
+        public long Bytes { get; private set; }
+
+        public int FirstLength => _frames.Peek().Length;
+
+        public void Add(byte[] frame)
+        {
+            _frames.Enqueue(frame);
+            Bytes += frame.Length;
+        }
+
+        public byte[] Take()
+        {
+            Bytes -= FirstLength;
+            return _frames.Dequeue();
+        }
     }
 }

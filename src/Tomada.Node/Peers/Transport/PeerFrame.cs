@@ -1,3 +1,4 @@
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Links;
 
 namespace Tomada.Node.Peers.Transport;
@@ -18,6 +19,7 @@ internal static class PeerFrame
     }
 
     public static bool HasRightLength(ReadOnlySpan<byte> frame) => frame.Length >= 2
+        && (frame.Length >= CallFrame.HeaderBytes || (FrameKind)frame[0] != FrameKind.Call)
         && frame.Length <= BytesMax((FrameKind)frame[0])
         && (frame.Length == Pulse.Size || (FrameKind)frame[0] != FrameKind.Alive);
 
@@ -26,6 +28,7 @@ internal static class PeerFrame
         FrameKind.Founding => PeerLimits.FoundingBytesMax,
         FrameKind.Announcement => PeerLimits.DatagramBytesMax + 1,
         FrameKind.Alive => Pulse.Size,
+        FrameKind.Call => CallFrame.HeaderBytes + CallLimits.CallBytesMax,
         _ => PeerLimits.FrameBytesMax,
     };
 }
