@@ -106,6 +106,32 @@ public sealed class ControlClient : IDisposable
     public async Task<Period> PeriodAsync(int period, CancellationToken stop) =>
         (await StatementAsync(period, null, 0, stop)).Period;
 
+    /// <summary>Gets a page of the sessions at the company's EVSEs, newest first.</summary>
+    /// <param name="filter">The query parameters. Those without a value are left out.</param>
+    /// <param name="stop">Cancels the request.</param>
+    public Task<CpoSessionPageAnswer> CpoSessionsAsync(
+        IEnumerable<(string Name, string? Value)> filter, CancellationToken stop) =>
+        GetAsync<CpoSessionPageAnswer>(
+            "cpo-sessions?" + string.Join('&', filter.Where(each => each.Value is not null)
+                .Select(each => $"{each.Name}={Uri.EscapeDataString(each.Value!)}")),
+            stop);
+
+    /// <summary>Gets a session at one of the company's EVSEs.</summary>
+    public Task<CpoSessionAnswer> CpoSessionAsync(string id, CancellationToken stop) =>
+        GetAsync<CpoSessionAnswer>($"cpo-sessions/{Uri.EscapeDataString(id)}", stop);
+
+    /// <summary>Bills a session, or corrects its CDR.</summary>
+    public Task<CpoSessionAnswer> BillSessionAsync(
+        string id, BillSessionRequest request, CancellationToken stop) =>
+        PostAsync<CpoSessionAnswer>(
+            $"cpo-sessions/{Uri.EscapeDataString(id)}/bill", Json(request), stop);
+
+    /// <summary>Applies the action "stop", "write-off" or "dismiss" to a session.</summary>
+    public Task<CpoSessionAnswer> DecideSessionAsync(
+        string id, string action, SessionNoteRequest request, CancellationToken stop) =>
+        PostAsync<CpoSessionAnswer>(
+            $"cpo-sessions/{Uri.EscapeDataString(id)}/{action}", Json(request), stop);
+
     /// <summary>Lists the latest trips of one of the company's cars.</summary>
     public Task<string[]> TripsOfAsync(string car, CancellationToken stop) =>
         GetAsync<string[]>($"cars/{Uri.EscapeDataString(car)}/trips", stop);

@@ -26,8 +26,9 @@ public static class CdrCheck
             session.LastAt > request.Window.Until ? state.Rules.IdleCapPermille : null;
         return state.OcpiTariffs.TryGetValue(request.Tariff, out OcpiTariff? tariff)
             ? CdrRules.Compute(
-                session, request, tariff, state.Of(Tables.Readings)[session.Id], state.Time,
-                idlePermille).Cdr.Total
+                session, request, tariff,
+                state.Of(Tables.Readings)[session.Id].With(session.LastAt, session.LastMeterWh),
+                state.Time, idlePermille).Cdr.Total
             : CdrRules.Compute(
                 session, request, state.Tariffs[request.Tariff], state.Time, idlePermille).Total;
     }

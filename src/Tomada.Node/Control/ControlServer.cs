@@ -42,6 +42,7 @@ internal static class ControlServer
         routes.MapPriceEstimate(status);
         routes.MapNoShows(status);
         routes.MapTrips(status);
+        routes.MapCpoSessions(status);
         routes.MapMoney(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);

@@ -48,6 +48,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>Where claims stand in the log; null until the node runs.</summary>
     public MoneyProofs? Proofs { get; private set; }
 
+    /// <summary>The sessions at this company's EVSEs; null until devices are served.</summary>
+    public Roaming.Cpo.CpoService? Cpo { get; set; }
+
     /// <summary>The public page; null until it is served.</summary>
     public Uri? Explorer { get; set; }
 

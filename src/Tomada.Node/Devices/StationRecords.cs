@@ -14,6 +14,12 @@ internal sealed class StationRecord(DeviceAddress address)
 
     public bool Online { get; set; } = true;
 
+    /// <summary>Whether its boot request announced that it reports ad hoc sessions.</summary>
+    public bool IsAdHoc { get; set; }
+
+    /// <summary>The EVSEs that it has claimed. Another station may have taken some since.</summary>
+    public SortedSet<EvseId> Claimed { get; } = [];
+
     public long HeardMs { get; set; }
 
     public SortedDictionary<EvseId, EvseShown> Shown { get; } = [];

@@ -47,6 +47,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly MissingMessages _missing;
     private readonly HandlerLoop _loop;
     private readonly IDriverRequests? _drivers;
+    private readonly AdHocHandler? _adHoc;
 
     private DeviceHandlers(
         DeviceHandlersOptions options, DeviceStore store, DeviceRegistry registry, DeviceLog log,
@@ -91,10 +92,13 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _news = new CarNews(_ledger, broker, store, _trips);
         _drivers = options.Drivers?.Invoke(
             new DriverParts(_ledger, broker, store, _own, _loop, options.Wall));
+        _adHoc = options.Cpo is null
+            ? null
+            : new AdHocHandler(options, broker, store, _stations, _conflicts, _charging, _loop);
         _requests =
             new RequestHandler(
                 _ledger, broker, store, registry, _stations, _trips, plans, options.Wall,
-                receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers);
+                receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -102,6 +106,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>Everything that is known of one trip, in one order.</summary>
     internal TripTimeline Timeline => new(_ledger, _options.Store, _store);
+
+    /// <summary>The CPO's side of ad hoc charging.</summary>
+    internal Roaming.Cpo.CpoService? Cpo => _adHoc?.Cpo;
 
     /// <summary>How devices are heard and spoken to.</summary>
     public DeviceBroker Broker { get; }
@@ -159,6 +166,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         LedgerState state = _ledger.State();
         Start(state, ct);
         _charging.Recover(_store);
+        _adHoc?.Recover(ct);
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         Task[] work =
         [
@@ -166,6 +174,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             FollowDevicesAsync(stop.Token),
             FollowBlocksAsync(state.Height, stop.Token),
             TickAsync(stop.Token),
+            Cpo?.RunAsync(stop.Token) ?? Task.Delay(Timeout.Infinite, stop.Token),
         ];
         try
         {
@@ -259,7 +268,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
                     Take(_order.Take(device.Message, WallMs), ct);
                     break;
                 case HandlerInput.Block block:
-                    Take(block.Applied);
+                    Take(block.Applied, ct);
                     break;
                 case HandlerInput.Replanned replanned:
                     _trips.On(replanned);
@@ -337,6 +346,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _stations.On(message);
             _conflicts.On(message);
             _orders.On(message);
+            _adHoc?.On(message, ct);
             _charging.On(message);
         }
 
@@ -359,7 +369,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _drivers?.Start(state);
     }
 
-    private void Take(AppliedBlock block)
+    private void Take(AppliedBlock block, CancellationToken ct)
     {
         _own.On(block);
         _drivers?.On(block);
@@ -371,6 +381,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect);
+            _adHoc?.On(effect, ct);
             if (effect is RulesChanged)
             {
                 Broker.AnnounceNode();

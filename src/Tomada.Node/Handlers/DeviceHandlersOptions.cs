@@ -3,6 +3,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -61,6 +62,9 @@ public sealed record DeviceHandlersOptions
 
     /// <summary>Creates the handler of drivers' request/start, stop and sessions.</summary>
     internal Func<DriverParts, IDriverRequests>? Drivers { get; init; }
+
+    /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
+    internal Func<ICpoStations, CpoService>? Cpo { get; init; }
 
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;

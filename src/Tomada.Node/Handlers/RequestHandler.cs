@@ -20,7 +20,8 @@ internal sealed class RequestHandler(
     StationHandler stations, TripHandler trips, PlanHandler plans, TimeProvider wall,
     ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
     OwnTrips own,
-    Func<DeviceAddress, long>? bootOf = null, IDriverRequests? drivers = null)
+    Func<DeviceAddress, long>? bootOf = null, IDriverRequests? drivers = null,
+    AdHocHandler? adHoc = null)
 {
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
     {
@@ -67,7 +68,8 @@ internal sealed class RequestHandler(
         {
             Send(message, op, JsonSerializer.Deserialize(bytes, Reply.Json)!);
         }
-        else if (op is RequestOp.Cancel or RequestOp.Snooze or RequestOp.Extend)
+        else if (op is RequestOp.Cancel or RequestOp.Snooze or RequestOp.Extend
+            or RequestOp.Start or RequestOp.Stop)
         {
             // What is done already is found done: it can be asked again.
             Take(message, op, ct);
@@ -137,8 +139,12 @@ internal sealed class RequestHandler(
         switch (op)
         {
             case RequestOp.Start or RequestOp.Stop or RequestOp.Sessions
-                when message.From.Kind == DeviceKind.Car && drivers is not null:
+                when message.From.Kind == DeviceKind.Car && drivers is not null
+                    && !IsUnrecorded(message):
                 drivers.On(message, op, ct);
+                break;
+            case RequestOp.Authorize or RequestOp.Report when adHoc is not null:
+                adHoc.OnRequest(message, op, ct);
                 break;
             case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions:
                 Send(message, op, Reply.Refused(
@@ -156,6 +162,12 @@ internal sealed class RequestHandler(
                 throw new System.Diagnostics.UnreachableException(op.ToString());
         }
     }
+
+    /// <summary>Returns whether a car starts at an own station that reports no ad hoc sessions.
+    /// </summary>
+    private bool IsUnrecorded(Received message) =>
+        message.Body is StartRequest { Evse: var evse }
+        && stations.StationOf(evse) is not null && !stations.ReportsAdHoc(evse);
 
     private void ChargeNow(Received message, ChargeRequest charge, CancellationToken ct)
     {

@@ -79,9 +79,11 @@ internal sealed record AuthorizeResult(SignedVoucher? Voucher, LegSecret? Leg, s
 /// <param name="IsEnded">Whether the session is over.</param>
 /// <param name="PowerW">The present power.</param>
 /// <param name="SocPermille">The car's state of charge.</param>
+/// <param name="Needed">The cost that the CPO expects two meter readings later. The cap should
+/// cover it, or the session is stopped.</param>
 internal sealed record ProgressCall(
     Digest? Authorization, LegId? Leg, EvseId Evse, Timestamp StartedAt, Timestamp At,
-    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille)
+    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille, Money? Needed = null)
 {
     public static Codec<ProgressCall> Codec { get; } = RecordCodec<ProgressCall>.Versioned(1)
         .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
@@ -93,7 +95,8 @@ internal sealed record ProgressCall(
         .Field(7, "cost", x => x.Cost, Money.Codec)
         .Field(8, "isEnded", x => x.IsEnded, Codecs.Bool)
         .OptionalValue(9, "powerW", x => x.PowerW, Codecs.Int(0, DeviceLimits.PowerWMax))
-        .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000));
+        .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000))
+        .OptionalValue(11, "needed", x => x.Needed, Money.Codec);
 }
 
 /// <summary>The eMSP's response to a session's progress.</summary>

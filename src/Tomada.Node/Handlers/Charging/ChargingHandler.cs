@@ -182,7 +182,7 @@ internal sealed class ChargingHandler(
     /// Whether the EVSE's own key signed it: the first message of a number is kept, so nobody else
     /// may bring one.
     /// </summary>
-    private bool IsSigned(SessionBody body)
+    public bool IsSigned(SessionBody body)
     {
         LedgerState state = ledger.State();
         return body.Evse.Company == ledger.Self

@@ -42,6 +42,7 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
             if (evse.Company == ledger.Self && !isTaken)
             {
                 _byEvse[evse] = station;
+                station.Claimed.Add(evse);
             }
         }
 

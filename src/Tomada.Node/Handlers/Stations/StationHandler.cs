@@ -115,6 +115,7 @@ internal sealed class StationHandler(
             return;
         }
 
+        _stations.Record(from).IsAdHoc = boot.AdHoc == true;
         foreach (EvseId evse in _stations.Claim(from, boot.Evses ?? []))
         {
             foreach ((LegId id, LegWork work) in _legs.At(evse))
@@ -132,6 +133,13 @@ internal sealed class StationHandler(
 
     /// <summary>The station that has said that the EVSE is its own; null when none has.</summary>
     public DeviceAddress? StationOf(EvseId evse) => _stations.Of(evse)?.Address;
+
+    /// <summary>Returns whether the EVSE's station reports ad hoc sessions.</summary>
+    public bool ReportsAdHoc(EvseId evse) => _stations.Of(evse)?.IsAdHoc == true;
+
+    /// <summary>Lists the EVSEs of a station.</summary>
+    public IReadOnlyList<EvseId> EvsesOf(DeviceAddress station) =>
+        [.. _stations.Record(station).Claimed.Where(evse => StationOf(evse) == station)];
 
     /// <summary>Every EVSE that a station has said is its own.</summary>
     public IEnumerable<EvseId> Evses => _stations.Evses;

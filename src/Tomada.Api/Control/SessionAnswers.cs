@@ -1,0 +1,63 @@
+using Tomada.Primitives;
+
+namespace Tomada.Api.Control;
+
+/// <summary>An ad hoc session at one of this company's EVSEs, or a reserved one whose energy is
+/// in doubt.</summary>
+/// <param name="Id">Its ID in this node. Any unique beginning of it identifies it in routes.
+/// </param>
+/// <param name="State">charging, held, reporting, billed, recorded, revoking, written-off or
+/// reserved.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Connector">The connector's number, if the station reported it.</param>
+/// <param name="Home">The eMSP, if one is known.</param>
+/// <param name="Free">Whether the operator let the car charge without paying.</param>
+/// <param name="StartedAt">The start, in ledger time.</param>
+/// <param name="LastAt">The end, or the time of the latest reading.</param>
+/// <param name="EnergyWh">The energy that is billed, in Wh.</param>
+/// <param name="ReportedWh">The energy that the station reported, in Wh.</param>
+/// <param name="ClaimedWh">The energy if the meter's doubtful readings were true, in Wh.</param>
+/// <param name="Cost">The price under the pinned tariff, before the cap is applied.</param>
+/// <param name="Cap">The most that the eMSP has promised to pay.</param>
+/// <param name="ReportBy">The last time at which it can be billed or corrected.</param>
+/// <param name="Authorization">The ID of the authorization and of its voucher.</param>
+/// <param name="Cdr">The ID of its newest CDR, or of the reserved session.</param>
+/// <param name="StopReason">Why the node or the eMSP stopped it.</param>
+/// <param name="Review">Why staff must look at it. Absent if they need not.</param>
+/// <param name="Note">The latest note of staff.</param>
+public sealed record CpoSessionAnswer(
+    string Id,
+    string State,
+    string Evse,
+    int? Connector,
+    string? Home,
+    bool Free,
+    Timestamp StartedAt,
+    Timestamp LastAt,
+    long EnergyWh,
+    long ReportedWh,
+    long? ClaimedWh,
+    Money? Cost,
+    Money? Cap,
+    Timestamp? ReportBy,
+    string? Authorization,
+    string? Cdr,
+    string? StopReason,
+    string? Review,
+    string? Note);
+
+/// <summary>A page of sessions at this company's EVSEs.</summary>
+/// <param name="Items">The sessions, the most recently opened first.</param>
+/// <param name="Before">Pass it as `before` to get the next page. Absent on the last page.</param>
+public sealed record CpoSessionPageAnswer(CpoSessionAnswer[] Items, long? Before);
+
+/// <summary>Bills a session, or corrects its CDR.</summary>
+/// <param name="EnergyWh">The energy, in Wh. Default: the reported energy.</param>
+/// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
+/// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
+public sealed record BillSessionRequest(
+    long? EnergyWh = null, Timestamp? End = null, string? Note = null);
+
+/// <summary>Stops, writes off or dismisses a session.</summary>
+/// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
+public sealed record SessionNoteRequest(string? Note = null);

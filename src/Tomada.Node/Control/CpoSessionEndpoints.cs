@@ -1,0 +1,191 @@
+using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes with which staff see and decide the sessions at their EVSEs.</summary>
+internal static class CpoSessionEndpoints
+{
+    private const int PageDefault = 100;
+    private const int PrefixMin = 4;
+
+    private static readonly ControlParameter s_id =
+        new("id", typeof(string), "The session's ID, or at least its first 4 digits.");
+
+    private static readonly ControlParameter s_state =
+        new("state", typeof(string), "Only sessions in this state.");
+
+    private static readonly ControlParameter s_review =
+        new("review", typeof(bool), "If true, only sessions that need review.");
+
+    private static readonly ControlParameter s_home =
+        new("home", typeof(string), "Only sessions of this eMSP.");
+
+    private static readonly ControlParameter s_evse =
+        new("evse", typeof(string), "Only sessions at this EVSE, with or without its company.");
+
+    private static readonly ControlParameter s_from =
+        new("from", typeof(Timestamp), "Only sessions that started at or after this time.");
+
+    private static readonly ControlParameter s_until =
+        new("until", typeof(Timestamp), "Only sessions that started before this time.");
+
+    private static readonly ControlParameter s_limit =
+        new("limit", typeof(long), "The most sessions in the page, up to 500. Default: 100.");
+
+    private delegate Task<ReviewResult> Decide(SessionReview review, Digest id, string? note);
+
+    public static void MapCpoSessions(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/cpo-sessions", "listCpoSessions", StaffRole.Look,
+                "List the ad hoc sessions at this company's EVSEs, newest first.",
+                s_state, s_review, s_home, s_evse, s_from, s_until, s_limit,
+                ControlParameter.Before),
+            context => List(status, context));
+        routes.Get(
+            new("/cpo-sessions/{id}", "getCpoSession", StaffRole.Look,
+                "Get a session at one of this company's EVSEs.", s_id),
+            context => AnswerOf(status, Find(status, context)));
+        routes.Post(
+            Route("bill", "billSession", StaffRole.Money,
+                "Bill a session. If it has a CDR, that is revoked and replaced."),
+            (BillSessionRequest request, HttpContext context) => DecideAsync(
+                status, context, "bill", request.Note,
+                (review, id, note) => review.BillAsync(id, request.EnergyWh, request.End, note)));
+        Map("write off", (review, id, note) => review.WriteOffAsync(id, note), Route(
+            "write-off", "writeOffSession", StaffRole.Money,
+            "Give up the money of a session. If it has a CDR, that is revoked."));
+        Map("dismiss", (review, id, note) => review.DismissAsync(id, note), Route(
+            "dismiss", "dismissSession", StaffRole.Money,
+            "Take a session off the review list without changing its CDR."));
+        Map("stop", (review, id, note) => review.StopAsync(id, note), Route(
+            "stop", "stopSession", StaffRole.Operate, "Stop a running ad hoc session."));
+
+        void Map(string verb, Decide decide, ControlRoute route) => routes.Post(
+            route,
+            (SessionNoteRequest request, HttpContext context) =>
+                DecideAsync(status, context, verb, request.Note, decide));
+    }
+
+    private static ControlRoute Route(string action, string name, StaffRole role, string summary) =>
+        new($"/cpo-sessions/{{id}}/{action}", name, role, summary, s_id)
+        {
+            Needs = node => node.Cpo,
+        };
+
+    private static CpoService CpoOf(NodeStatus status) =>
+        status.Cpo ?? throw ControlProblem.NotReady();
+
+    private static string NameOf(CpoState state) =>
+        state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();
+
+    private static CpoSessionPageAnswer List(NodeStatus status, HttpContext context)
+    {
+        const string Time = "a time such as 2026-11-23T14:00:00.000Z";
+        CpoState[] states = Enum.GetValues<CpoState>();
+        SessionFilter filter = new(
+            Read(s_state, string.Join(", ", states.Select(NameOf)), text =>
+                states.Any(each => NameOf(each) == text)
+                    ? states.First(each => NameOf(each) == text)
+                    : throw new FormatException()),
+            Read(s_review, "true or false", bool.Parse) ?? false,
+            Read(s_home, "a company such as br-bbb", CompanyId.Parse),
+            Read(s_evse, "an EVSE ID from 'tomada company list'", text => EvseId.Parse(
+                text.Contains('/', StringComparison.Ordinal) ? text : $"{status.Company}/{text}")),
+            Read(s_from, Time, Timestamp.Parse),
+            Read(s_until, Time, Timestamp.Parse));
+        long limit = s_limit.Number(context) ?? PageDefault;
+        if (limit is < 1 or > CpoLimits.PageMax)
+        {
+            throw ControlProblem.Invalid(
+                "limit", limit.ToString(CultureInfo.InvariantCulture), $"1 to {CpoLimits.PageMax}");
+        }
+
+        List<(long Sequence, CpoSession Session)> rows = CpoOf(status).Store.List(
+            filter, ControlParameter.Before.Number(context) ?? long.MaxValue, (int)limit + 1);
+        return new CpoSessionPageAnswer(
+            [.. rows.Take((int)limit).Select(each => AnswerOf(status, each.Session))],
+            rows.Count > limit ? rows[^2].Sequence : null);
+
+        T? Read<T>(ControlParameter parameter, string allowed, Func<string, T> parse)
+            where T : struct
+        {
+            string? text = parameter.Text(context);
+            try
+            {
+                return string.IsNullOrEmpty(text) ? null : parse(text);
+            }
+            catch (FormatException)
+            {
+                throw ControlProblem.Invalid(parameter.Name, text!, allowed);
+            }
+        }
+    }
+
+    private static CpoSession Find(NodeStatus status, HttpContext context)
+    {
+        string id = s_id.Text(context)!;
+        if (id.Length is < PrefixMin or > 2 * Digest.Size || !id.All(char.IsAsciiHexDigitLower))
+        {
+            throw ControlProblem.Invalid(
+                "session ID", id, $"{PrefixMin} to 64 lower-case hexadecimal digits");
+        }
+
+        return CpoOf(status).Store.FindByPrefix(id) switch
+        {
+            [var one] => one,
+            [] => throw ControlProblem.NotFound(
+                $"No session has an ID that starts with {id}. Check 'tomada session list'."),
+            _ => throw ControlProblem.BadRequest(
+                $"Several sessions have an ID that starts with {id}. Copy the whole ID from "
+                + "'tomada session list --json'."),
+        };
+    }
+
+    private static async Task<CpoSessionAnswer> DecideAsync(
+        NodeStatus status, HttpContext context, string verb, string? note, Decide decide)
+    {
+        if (note is not null && (note.Length > CpoLimits.NoteMax || note.Any(char.IsControl)))
+        {
+            throw ControlProblem.Invalid(
+                "note", note, $"one line of at most {CpoLimits.NoteMax} characters");
+        }
+
+        Digest id = Find(status, context).Id;
+        StaffGuard.SetLogSubject(context, $"session {id.ToShortString()}");
+        ReviewResult result = await decide(CpoOf(status).Review, id, note);
+        return result.Why is { } why
+            ? throw ControlProblem.Unprocessable(
+                $"Cannot {verb} session {id.ToShortString()}: {why}.")
+            : AnswerOf(status, result.Session);
+    }
+
+    private static CpoSessionAnswer AnswerOf(NodeStatus status, CpoSession session) => new(
+        session.Id.ToString(),
+        NameOf(session.State),
+        session.Report.Evse.ToString(),
+        session.Report.Connector,
+        session.Home?.ToString(),
+        session is { Grant: null, Report.Free: true },
+        session.Start,
+        session.Total.At,
+        session.Total.EnergyWh,
+        session.Last.EnergyWh,
+        session.Report.Doubt?.ClaimedWh,
+        session.Cost,
+        session.Voucher?.Cap,
+        session.Voucher is { } voucher && session.Home != status.Company
+            ? Vouchers.DeadlineOf(status.RequireLedger().State.Rules, voucher)
+            : null,
+        session.Grant?.Id.ToString(),
+        (session.Cdr ?? session.Reservation)?.ToString(),
+        session.Stop,
+        session.Review,
+        session.Note);
+}

@@ -1,0 +1,285 @@
+using System.Collections.Concurrent;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Charging;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Stations;
+
+/// <summary>
+/// Connects MQTT stations to <see cref="CpoService"/>. On the handlers' loop it only checks whose
+/// EVSE a message names. Everything that waits for a peer or the disk runs beside the loop.
+/// </summary>
+internal sealed class AdHocHandler : ICpoStations
+{
+    private readonly HandlerLedger _ledger;
+    private readonly DeviceBroker _broker;
+    private readonly DeviceStore _store;
+    private readonly StationHandler _stations;
+    private readonly ConflictHandler _conflicts;
+    private readonly ChargingHandler _charging;
+    private readonly HandlerLoop _loop;
+    private readonly TimeProvider _wall;
+    private readonly ConcurrentDictionary<(DeviceAddress, MessageId), TaskCompletionSource<Reply>>
+        _acks = [];
+
+    // In memory only, because the hash of a request's body is a hash of its card.
+    private readonly Dictionary<(DeviceAddress, MessageId), (Digest Body, Task<Reply> Reply)>
+        _authorized = [];
+
+    private readonly Queue<(DeviceAddress, MessageId)> _authorizedOrder = [];
+    private int _inProgress;
+
+    public AdHocHandler(
+        DeviceHandlersOptions options, DeviceBroker broker, DeviceStore store,
+        StationHandler stations, ConflictHandler conflicts, ChargingHandler charging,
+        HandlerLoop loop)
+    {
+        (_ledger, _wall, _broker, _store) = (options.Ledger, options.Wall, broker, store);
+        (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
+        Cpo = options.Cpo!(this);
+    }
+
+    public CpoService Cpo { get; }
+
+    /// <summary>Handles a station's valid request/authorize or request/report.</summary>
+    public void OnRequest(Received message, RequestOp op, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        if (Volatile.Read(ref _inProgress) >= CpoLimits.RequestsMax)
+        {
+            Send(Busy(id));
+            return;
+        }
+
+        Task<Reply> reply = message.Body is ReportRequest report
+            ? Report(message.From, id, report, ct)
+            : Authorize(message, ct);
+        Interlocked.Increment(ref _inProgress);
+        _loop.Spawn(
+            async () =>
+            {
+                Send(await reply);
+                Interlocked.Decrement(ref _inProgress);
+            },
+            ct);
+
+        void Send(Reply body) =>
+            _broker.TrySend(message.From, new DownTopic.Reply(op), _broker.NewId(), body);
+    }
+
+    /// <summary>Takes a station's acknowledgements, meter samples and doubtful ends.</summary>
+    public void On(Received message, CancellationToken ct)
+    {
+        switch (message.Topic)
+        {
+            case UpTopic.Ack when message.TryRead(out Reply? ack) && ack.Code != ReplyCode.Pending:
+                _acks.GetValueOrDefault((message.From, ack.Re))?.TrySetResult(ack);
+                break;
+            case UpTopic.Meter at when message.TryRead(out MeterBody? sample):
+                EvseId evse = new(_ledger.Self, at.Evse);
+                if (sample.Session is not null && _stations.StationOf(evse) == message.From
+                    && Cpo.Reserved.TryPace(evse))
+                {
+                    _loop.Spawn(() => Cpo.Reserved.SendAsync(evse, sample, ct), ct);
+                }
+
+                break;
+            case UpTopic.Session when message.Body is SessionBody { Doubt: not null } end:
+                _loop.Spawn(() => NoteDoubtAsync(end.Session), ct);
+                break;
+            default:
+                break;
+        }
+    }
+
+    public void On(Effect effect, CancellationToken ct)
+    {
+        if (effect is CdrIssued { Cdr: var cdr } && cdr.Owner == _ledger.Self
+            && _ledger.State().Trips.ContainsKey(cdr.Session.Leg.Trip))
+        {
+            _loop.Spawn(() => Cpo.Reserved.SendEndAsync(cdr, ct), ct);
+        }
+    }
+
+    /// <summary>Lists doubtful ends that were logged just before the node stopped.</summary>
+    public void Recover(CancellationToken ct) => _loop.Spawn(
+        async () =>
+        {
+            LedgerState state = _ledger.State();
+            foreach ((SessionId id, _) in _store.ReadSessions())
+            {
+                await (state.Trips.ContainsKey(id.Leg.Trip)
+                    ? NoteDoubtAsync(id)
+                    : Task.CompletedTask);
+            }
+        },
+        ct);
+
+    public async Task<OrderResult> StartAsync(StartCommand command, CancellationToken ct)
+    {
+        OrderResult allowed = await _loop.RunAsync(() => MayStart(command), ct);
+        if (allowed.Code != ReplyCode.Ok)
+        {
+            return allowed;
+        }
+
+        OrderResult sent = await CommandAsync(
+            command.Evse, CommandOp.Start, command with { LeaveBy = allowed.LeaveBy }, ct);
+        return sent.Code == ReplyCode.Ok ? allowed : sent;
+    }
+
+    public Task<OrderResult> StopAsync(StopCommand command, CancellationToken ct) =>
+        CommandAsync(command.Evse, CommandOp.Stop, command, ct);
+
+    private static Reply Busy(MessageId id) => Reply.Refused(
+        id, ReplyCode.Busy, "the node has too many sessions in progress; retry", 1_000);
+
+    private static OrderResult NotConnected(EvseId evse) =>
+        CpoParts.Rejected(ReplyCode.Unavailable, $"the station of {evse} is not connected");
+
+    private static Task<Reply> NotOwn(MessageId id, EvseId evse) => Task.FromResult(Reply.Refused(
+        id, ReplyCode.NotFound,
+        $"body.evse: {evse} does not belong to this station; list it in request/boot"));
+
+    private Task<Reply> Report(
+        DeviceAddress from, MessageId id, ReportRequest report, CancellationToken ct)
+    {
+        if (_stations.StationOf(report.Evse) != from)
+        {
+            return NotOwn(id, report.Evse);
+        }
+
+        return Task.Run(
+            async () => await Cpo.Reports.ReportAsync(report) is { } stored
+                ? Reply.Done(id, stored)
+                : Busy(id),
+            ct);
+    }
+
+    private Task<Reply> Authorize(Received message, CancellationToken ct)
+    {
+        AuthorizeRequest request = (AuthorizeRequest)message.Body!;
+        (DeviceAddress from, MessageId id) = (message.From, message.Envelope.Id);
+        if (_authorized.TryGetValue((from, id), out var kept)
+            && kept.Body == message.Envelope.BodyHash
+            && kept.Reply is not { IsCompletedSuccessfully: true, Result.Ok: false })
+        {
+            return kept.Reply;
+        }
+
+        if (request.Evse is { } named && _stations.StationOf(named) != from)
+        {
+            return NotOwn(id, named);
+        }
+
+        IReadOnlyList<EvseId> evses = request.Evse is { } one ? [one] : _stations.EvsesOf(from);
+        Task<Reply> reply = Task.Run(DecideAsync, ct);
+        _authorized[(from, id)] = (message.Envelope.BodyHash, reply);
+        _authorizedOrder.Enqueue((from, id));
+        if (_authorizedOrder.Count > CpoLimits.AuthorizeRepliesMax)
+        {
+            _authorized.Remove(_authorizedOrder.Dequeue());
+        }
+
+        return reply;
+
+        async Task<Reply> DecideAsync()
+        {
+            CardDecision decision = await Cpo.Cards.AuthorizeAsync(from.Id, evses, request, ct);
+            return decision.Reply is { } accepted
+                ? Reply.Done(id, accepted)
+                : Reply.Refused(id, decision.Code, decision.Why!);
+        }
+    }
+
+    private OrderResult MayStart(StartCommand command)
+    {
+        if (_stations.StationOf(command.Evse) is null)
+        {
+            return NotConnected(command.Evse);
+        }
+
+        if (!_stations.ReportsAdHoc(command.Evse))
+        {
+            return CpoParts.Rejected(
+                ReplyCode.Unavailable,
+                $"the station of {command.Evse} cannot start remotely; start at the station");
+        }
+
+        if (command.Secret is not null)
+        {
+            return new OrderResult(ReplyCode.Ok, null, null, null);
+        }
+
+        Reply walkIn = _conflicts.Decide(_broker.NewId(), command.Evse);
+        return walkIn.Ok && walkIn.TryRead(out StartReply? free, out _)
+            ? new OrderResult(ReplyCode.Ok, null, free.LeaveBy, free.Next)
+            : CpoParts.Rejected(walkIn.Code, walkIn.Why!);
+    }
+
+    /// <summary>Sends a command and waits for its acknowledgement.</summary>
+    private async Task<OrderResult> CommandAsync<T>(
+        EvseId evse, CommandOp op, T command, CancellationToken ct)
+        where T : class, IDeviceBody<T>
+    {
+        if (await _loop.RunAsync(() => _stations.StationOf(evse), ct) is not { } station)
+        {
+            return NotConnected(evse);
+        }
+
+        MessageId id = _broker.NewId();
+        TaskCompletionSource<Reply> ack = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _acks[(station, id)] = ack;
+        try
+        {
+            if (!_broker.TrySend(station, new DownTopic.Command(op), id, command))
+            {
+                return NotConnected(evse);
+            }
+
+            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, _wall, ct);
+            return reply.Code == ReplyCode.Ok
+                ? new OrderResult(ReplyCode.Ok, null, null, null)
+                : CpoParts.Rejected(
+                    reply.Code is ReplyCode.Unknown ? ReplyCode.Internal : reply.Code,
+                    $"the station rejected the command: {reply.Why}");
+        }
+        catch (TimeoutException)
+        {
+            return CpoParts.Rejected(
+                ReplyCode.Unavailable, $"the station of {evse} did not respond; try again");
+        }
+        finally
+        {
+            _acks.TryRemove((station, id), out _);
+        }
+    }
+
+    /// <summary>Lists a reserved session for staff if its logged end carries a doubt.</summary>
+    private async Task NoteDoubtAsync(SessionId session)
+    {
+        SessionBody? start = null;
+        foreach (LoggedMessage each in _store.ReadLog(new UpTopic.Session(session).Path))
+        {
+            if (!Envelope.TryDecode(each.Payload, out Envelope? envelope, out _)
+                || !envelope.TryRead(out SessionBody? body, out _)
+                || !_charging.IsSigned(body))
+            {
+                continue;
+            }
+
+            start ??= body.Event == SessionEvent.Started ? body : null;
+            if (body is { Event: SessionEvent.Ended, Doubt: not null })
+            {
+                await Cpo.Reserved.NoteDoubtAsync(start, body, envelope.Id);
+            }
+        }
+    }
+}

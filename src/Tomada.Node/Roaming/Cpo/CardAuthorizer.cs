@@ -1,0 +1,172 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Whether a card may charge.</summary>
+/// <param name="Result">A stable name of the outcome, for metrics.</param>
+/// <param name="Reply">Present if it may.</param>
+/// <param name="Code">The code of a rejection.</param>
+/// <param name="Why">The reason for a rejection. It never contains the card.</param>
+internal sealed record CardDecision(
+    string Result, AuthorizeReply? Reply, ReplyCode Code = ReplyCode.Ok, string? Why = null);
+
+/// <summary>Decides whether a card may charge, by asking its eMSP.</summary>
+internal sealed class CardAuthorizer(
+    CpoParts parts, CpoStore store, SessionPricing pricing, VoucherChecks checks)
+{
+    private readonly TokenBuckets<string> _unknown =
+        new(CpoLimits.UnknownCardsPerSecond, CpoLimits.UnknownCardsBurst, parts.Wall);
+
+    private readonly ConcurrentDictionary<string, long> _pausedAt = new(StringComparer.Ordinal);
+
+    /// <summary>Decides within 3 s. An authorization is on disk when this returns.</summary>
+    /// <param name="station">The charging station's name, for the limit on unknown cards.</param>
+    /// <param name="evses">The station's EVSEs at which the session may start.</param>
+    /// <param name="request">The card, and the start if the session is already running.</param>
+    /// <param name="ct">Canceled when the node stops.</param>
+    public async Task<CardDecision> AuthorizeAsync(
+        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
+    {
+        CardDecision decision = await DecideAsync(station, evses, request, ct);
+        CpoMetrics.Authorized(decision.Result);
+        return decision;
+    }
+
+    private static CardDecision Rejected(string result, ReplyCode code, string why) =>
+        new(result, null, code, CpoParts.Brief(why));
+
+    private async Task<CardDecision> DecideAsync(
+        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
+    {
+        if (IsPaused(station))
+        {
+            return Rejected(
+                "rate-limited", ReplyCode.Busy, "too many unknown cards; try again in a moment");
+        }
+
+        if (parts.Cards.Find(request.Card) is not { } card)
+        {
+            CountUnknown(station);
+            return Rejected("unknown", ReplyCode.Unauthorized, "the card is unknown");
+        }
+
+        // The eMSP may still be liable for a session that started before the card was blocked.
+        if (!card.IsValid && request.StartedAt is null)
+        {
+            return Rejected("blocked", ReplyCode.Unauthorized, "the card is blocked or expired");
+        }
+
+        LedgerState state = parts.Ledger.State();
+        if (checks.WhyNoRoaming(state, card.Home) is { } why)
+        {
+            return Rejected("no-roaming", ReplyCode.Unauthorized, why);
+        }
+
+        if (CreateGrant(state, card, evses) is not { } grant)
+        {
+            return Rejected(
+                "not-published", ReplyCode.NotFound,
+                "the EVSE has no tariff; publish it with 'tomada company put-evse'");
+        }
+
+        return await AskAsync(card, grant, request.StartedAt, ct);
+    }
+
+    private async Task<CardDecision> AskAsync(
+        ListedCard card, Grant grant, Timestamp? startedAt, CancellationToken ct)
+    {
+        ImmutableArray<EvseId> evses = [.. grant.Offers.Select(each => each.Evse).Distinct()];
+        AuthorizeResult? result = await parts.Calls.CallAsync(
+            card.Home, RoamingCalls.Authorize, new(grant.Id, card.Alias, evses, startedAt),
+            CpoLimits.CallTimeout, ct);
+        LedgerState state = parts.Ledger.State();
+        if (result is { Leg: { } leg })
+        {
+            return VoucherChecks.WhyNot(state, card.Home, leg, evses) is { } wrong
+                ? Invalid(card.Home, wrong)
+                : new CardDecision("reservation", new(Evse: leg.Evse, Secret: leg.Secret));
+        }
+
+        if (result is { Voucher: null })
+        {
+            return Rejected(
+                "rejected", ReplyCode.Unauthorized, result.Why ?? $"{card.Home} rejected the card");
+        }
+
+        if (result?.Voucher is { } voucher)
+        {
+            if (checks.WhyNot(state, grant, voucher, startedAt) is { } wrong)
+            {
+                return Invalid(card.Home, wrong);
+            }
+
+            grant = grant with { Voucher = voucher, Alias = null };
+            grant = grant with { StartBy = voucher.Voucher.Start.Until };
+        }
+
+        // A reservation needs no further credit, so this is checked after the eMSP's response.
+        string? noCredit = checks.WhyNoCredit(state, grant);
+        string? stop = noCredit ?? (result is null ? WhyNotOffline(card) : null);
+        if (stop is not null && startedAt is null)
+        {
+            return Rejected(
+                noCredit is null ? "unreachable" : "no-credit", ReplyCode.Unauthorized, stop);
+        }
+
+        // A session that already runs is stopped, but the energy so far can still be billed.
+        await store.SaveAsync(grant with { Stop = stop });
+        return new CardDecision(
+            result is null ? "offline" : "accepted", new(grant.Id, grant.StartBy));
+    }
+
+    private static string? WhyNotOffline(ListedCard card) =>
+        card is { IsValid: true, Whitelist: Whitelist.AllowedOffline, IsListFresh: true }
+            ? null
+            : $"the card's provider {card.Home} is unreachable; try again later";
+
+    private CardDecision Invalid(CompanyId home, string why)
+    {
+        CpoMetrics.LogInvalid(parts.Logger, home, why);
+        return Rejected(
+            "invalid-voucher", ReplyCode.Unauthorized, $"{home} sent an invalid response: {why}");
+    }
+
+    /// <summary>Creates an authorization without a voucher, for the EVSEs of one location.
+    /// </summary>
+    private Grant? CreateGrant(LedgerState state, ListedCard card, IReadOnlyList<EvseId> evses)
+    {
+        if (evses.Where(state.Evses.ContainsKey)
+            .GroupBy(each => state.Evses[each].Published.Location).FirstOrDefault() is not { } at)
+        {
+            return null;
+        }
+
+        return new Grant(
+            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)),
+            card.Home,
+            [.. at.Take(DeviceLimits.EvsesMax).SelectMany(each => pricing.Pin(state, each))],
+            state.Locations[at.Key].TimeZone,
+            parts.Ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
+            Alias: card.Alias);
+    }
+
+    // Known cards are rejected too during the pause. Otherwise it would not slow down guessing.
+    private bool IsPaused(string station) =>
+        _pausedAt.TryGetValue(station, out long since)
+        && parts.Wall.GetElapsedTime(since) < CpoLimits.UnknownCardsPause;
+
+    private void CountUnknown(string station)
+    {
+        if (!_unknown.TryTake(station))
+        {
+            _pausedAt[station] = parts.Wall.GetTimestamp();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Limits of ad hoc charging at this company's EVSEs.</summary>
+internal static class CpoLimits
+{
+    /// <summary>Most unfinished sessions. Further ones get BUSY, and their stations retry.
+    /// </summary>
+    public const int OpenSessionsMax = 100_000;
+
+    /// <summary>Most authorizations and reports in progress. Further ones get BUSY.</summary>
+    public const int RequestsMax = 4_096;
+
+    /// <summary>Latest authorization requests whose reply a repeated request gets again.</summary>
+    public const int AuthorizeRepliesMax = 4_096;
+
+    /// <summary>Most changes that are written with one sync.</summary>
+    public const int WriteBatchMax = 512;
+
+    /// <summary>Most sessions that are submitted to the ledger at once. Others wait.</summary>
+    public const int SubmissionsMax = 128;
+
+    /// <summary>Most progress and voucher calls to one eMSP at once. Others wait.</summary>
+    public const int CallsMax = 32;
+
+    /// <summary>Unknown cards that one charging station may present each second.</summary>
+    public const int UnknownCardsPerSecond = 1;
+
+    /// <summary>Unknown cards that one charging station may present in a burst.</summary>
+    public const int UnknownCardsBurst = 30;
+
+    /// <summary>Remote starts and stops that one eMSP may request each second.</summary>
+    public const int OrdersPerSecond = 100;
+
+    /// <summary>Remote starts and stops that one eMSP may request in a burst.</summary>
+    public const int OrdersBurst = 1_000;
+
+    /// <summary>
+    /// A session without a voucher is stopped before it costs more than this energy would, in Wh,
+    /// charged over two hours.
+    /// </summary>
+    public const long OfflineLimitWh = 40_000;
+
+    /// <summary>Most times that the CPO asks for a higher cap after a session has ended.</summary>
+    public const int FinalRaisesMax = 8;
+
+    /// <summary>Most sessions in one page of the list for staff.</summary>
+    public const int PageMax = 500;
+
+    /// <summary>Most expired records that one write removes.</summary>
+    public const int PruneBatchMax = 1_000;
+
+    /// <summary>The longest note of staff on a session, in characters.</summary>
+    public const int NoteMax = 500;
+
+    /// <summary>The duration of the session whose price is the offline limit.</summary>
+    public static TimeSpan OfflineLimitTime { get; } = TimeSpan.FromHours(2);
+
+    /// <summary>How long the CPO waits for an eMSP before it decides offline.</summary>
+    public static TimeSpan CallTimeout { get; } = TimeSpan.FromMilliseconds(2_500);
+
+    /// <summary>How long a station may take to acknowledge a remote start or stop.</summary>
+    public static TimeSpan AckTimeout { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long all cards of a station get BUSY after too many unknown ones.</summary>
+    public static TimeSpan UnknownCardsPause { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long an offline authorization is valid, in wall time.</summary>
+    public static TimeSpan OfflineStartWithin { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>The least time between two progress messages, unless the cap is near.</summary>
+    public static TimeSpan ProgressPause { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>The longest meter interval that the check against the cap allows for.</summary>
+    public static TimeSpan MeterIntervalMax { get; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>The first delay before a failed call or submission is retried. It doubles.
+    /// </summary>
+    public static TimeSpan RetryMin { get; } = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>The longest delay before a failed call or submission is retried.</summary>
+    public static TimeSpan RetryMax { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a session within its cap waits for an unreachable eMSP before it is
+    /// reported. A session above its cap waits for half of the voucher's life.</summary>
+    public static TimeSpan FinalProgressWait { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long the CPO asks for the voucher of an offline session, in ledger time.
+    /// </summary>
+    public static TimeSpan VoucherWait { get; } = TimeSpan.FromDays(30);
+
+    /// <summary>How far the clock of an eMSP or a station may be ahead, in wall time.</summary>
+    public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long a running session may send no report before staff see it.</summary>
+    public static TimeSpan SilenceMax { get; } = TimeSpan.FromHours(12);
+
+    /// <summary>How long a finished session is kept. One that awaits review is never removed.
+    /// </summary>
+    public static TimeSpan Retention { get; } = TimeSpan.FromDays(400);
+
+    /// <summary>How often expired sessions and authorizations are removed.</summary>
+    public static TimeSpan PruneInterval { get; } = TimeSpan.FromHours(1);
+}

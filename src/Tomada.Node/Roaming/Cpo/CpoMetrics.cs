@@ -1,0 +1,40 @@
+using System.Diagnostics.Metrics;
+using Tomada.Node.Common;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>The counters and log messages of ad hoc charging. None contains a card.</summary>
+internal static partial class CpoMetrics
+{
+    private static readonly Meter s_meter = new(NodeMetrics.MeterName);
+
+    private static readonly Counter<long> s_authorizations = s_meter.CreateCounter<long>(
+        "tomada.authorizations", "{card}", "Cards presented at this company's EVSEs, by result.");
+
+    private static readonly Counter<long> s_sessions = s_meter.CreateCounter<long>(
+        "tomada.sessions", "{session}", "Ad hoc sessions that entered a state, by state.");
+
+    private static readonly UpDownCounter<long> s_review = s_meter.CreateUpDownCounter<long>(
+        "tomada.sessions.review", "{session}", "Sessions that wait for review by staff.");
+
+    public static void Authorized(string result) =>
+        s_authorizations.Add(1, new KeyValuePair<string, object?>("result", result));
+
+    public static void Entered(CpoState state) =>
+        s_sessions.Add(1, new KeyValuePair<string, object?>("state", state.ToString()));
+
+    public static void InReview(long change) => s_review.Add(change);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Session {Session} at {Evse} needs review: {Why}. See 'tomada session list "
+            + "--review'.")]
+    public static partial void LogReview(ILogger logger, string session, EvseId evse, string why);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Stopping session {Session}: {Why}")]
+    public static partial void LogStop(ILogger logger, string session, string why);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Rejected a response of {Home}: {Why}")]
+    public static partial void LogInvalid(ILogger logger, CompanyId home, string why);
+}

@@ -1,0 +1,153 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>The state of a session at one of this company's EVSEs.</summary>
+internal enum CpoState
+{
+    /// <summary>The final report has not been processed.</summary>
+    Charging = 1,
+
+    /// <summary>It has ended, and is not billed until staff decide.</summary>
+    Held = 2,
+
+    /// <summary>It has ended, and is on its way to the ledger.</summary>
+    Reporting = 3,
+
+    /// <summary>It has a CDR on the ledger.</summary>
+    Billed = 4,
+
+    /// <summary>It stays off the ledger: an own driver, free charging or no energy.</summary>
+    Recorded = 5,
+
+    /// <summary>Staff wrote it off, and its CDR is being revoked.</summary>
+    Revoking = 6,
+
+    /// <summary>Staff wrote it off.</summary>
+    WrittenOff = 7,
+
+    /// <summary>A reserved session with doubtful energy. The ledger bills what is certain.
+    /// </summary>
+    Reserved = 8,
+}
+
+/// <summary>A session at one of this company's EVSEs, as the node stores it.</summary>
+/// <param name="Id">Derived from the EVSE and the station's id of the session.</param>
+/// <param name="Report">The station's newest report.</param>
+/// <param name="State">The state.</param>
+/// <param name="HeardAt">The wall time of the newest report.</param>
+/// <param name="Grant">The authorization, if somebody pays.</param>
+/// <param name="Offer">The connector and its pinned tariff, if the EVSE is published.</param>
+/// <param name="TimeZone">The time zone in which the tariff is applied.</param>
+/// <param name="Cost">The price, before any cap.</param>
+/// <param name="Stop">If present, the session must stop. This is the reason.</param>
+/// <param name="Review">If present, staff must look at it. This is the reason.</param>
+/// <param name="Decided">The end and energy that staff chose to bill.</param>
+/// <param name="Note">The latest note of staff.</param>
+/// <param name="Attempt">The attempt that is, or shall be, its CDR on the ledger.</param>
+/// <param name="IsEndSent">Whether the eMSP has received the final energy and cost.</param>
+/// <param name="Cdr">The CDR, once there is one.</param>
+/// <param name="Reservation">For a reserved session: its id on the ledger.</param>
+/// <param name="Home">The eMSP, if one is known.</param>
+internal sealed record CpoSession(
+    Digest Id,
+    ReportRequest Report,
+    CpoState State,
+    Timestamp HeardAt,
+    Grant? Grant = null,
+    Offer? Offer = null,
+    string TimeZone = "UTC",
+    Money? Cost = null,
+    string? Stop = null,
+    string? Review = null,
+    EnergyReading? Decided = null,
+    string? Note = null,
+    int Attempt = 1,
+    bool IsEndSent = false,
+    SessionId? Cdr = null,
+    SessionId? Reservation = null,
+    CompanyId? Home = null)
+{
+    internal static Codec<string> Text { get; } = Codecs.Text(0, 16_384);
+
+    private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
+        json => JsonSerializer.Deserialize(json, ReportRequest.Json)!,
+        report => JsonSerializer.SerializeToUtf8Bytes(report, ReportRequest.Json),
+        "a report in JSON");
+
+    private static readonly Codec<EnergyReading> s_reading = RecordCodec<EnergyReading>.Part()
+        .Field(1, "at", x => x.At, Timestamp.Codec)
+        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, long.MaxValue));
+
+    public static Codec<CpoSession> Codec { get; } = RecordCodec<CpoSession>.Versioned(1)
+        .Field(1, "id", x => x.Id, Digest.Codec)
+        .Field(2, "report", x => x.Report, s_report)
+        .Field(3, "state", x => x.State, Codecs.Enum<CpoState>())
+        .Field(4, "heardAt", x => x.HeardAt, Timestamp.Codec)
+        .Optional(5, "grant", x => x.Grant, Grant.Codec)
+        .Optional(6, "offer", x => x.Offer, Offer.Codec)
+        .Field(7, "timeZone", x => x.TimeZone, Text)
+        .OptionalValue(8, "cost", x => x.Cost, Money.Codec)
+        .Optional(9, "stop", x => x.Stop, Text)
+        .Optional(10, "review", x => x.Review, Text)
+        .Optional(11, "decided", x => x.Decided, s_reading)
+        .Optional(12, "note", x => x.Note, Text)
+        .Field(13, "attempt", x => x.Attempt, Codecs.Int(1, SessionId.AttemptMax))
+        .Field(14, "isEndSent", x => x.IsEndSent, Codecs.Bool)
+        .OptionalValue(15, "cdr", x => x.Cdr, SessionId.Codec)
+        .OptionalValue(16, "reservation", x => x.Reservation, SessionId.Codec)
+        .OptionalValue(17, "home", x => x.Home, CompanyId.Codec);
+
+    public Voucher? Voucher => Grant?.Voucher?.Voucher;
+
+    /// <summary>Whether the node still has work to do for it.</summary>
+    public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
+        || (!IsEndSent && (Voucher is not null || Grant?.Alias is not null));
+
+    /// <summary>The billed start. Time at the EVSE before the authorization is free.</summary>
+    public Timestamp Start =>
+        Voucher?.Start.From is { } from && from > Report.StartedAt ? from : Report.StartedAt;
+
+    /// <summary>The newest reading of the station.</summary>
+    public EnergyReading Last => LastOf(Report);
+
+    /// <summary>The end and the energy that are billed.</summary>
+    public EnergyReading Total => Decided ?? Last;
+
+    public static Digest IdOf(EvseId evse, string session) => Digest.Tagged(
+        "tomada/v1/cpo-session", EvseId.Codec.Encode(evse), Text.Encode(session));
+
+    public static EnergyReading LastOf(ReportRequest report) => report.Readings.IsDefaultOrEmpty
+        ? new EnergyReading(report.StartedAt, 0)
+        : report.Readings[^1];
+
+    /// <summary>
+    /// Returns the billed readings, later than <see cref="Start"/> and strictly ascending in time.
+    /// There is at least one. If staff chose the energy, all readings are scaled to it.
+    /// </summary>
+    public ImmutableArray<EnergyReading> Readings()
+    {
+        Timestamp start = Start;
+        EnergyReading end = Total.At > start ? Total : Total with { At = new(start.UnixMs + 1) };
+        EnergyReading[] all =
+            Report.Readings.IsDefault ? [] : [.. Report.Readings.Where(each => each.At <= end.At)];
+        long reportedWh = all.Length == 0 ? 0 : all.Max(each => each.EnergyWh);
+        List<EnergyReading> kept = [];
+        foreach (EnergyReading each in reportedWh == 0 ? [] : all)
+        {
+            EnergyReading before = kept.Count == 0 ? new(start, 0) : kept[^1];
+            long energyWh = Math.Max(before.EnergyWh, each.EnergyWh * end.EnergyWh / reportedWh);
+            if (each.At > before.At && each.At < end.At)
+            {
+                kept.Add(new EnergyReading(each.At, energyWh));
+            }
+        }
+
+        return [.. kept.Take(DeviceLimits.ReadingsMax - 1), end];
+    }
+}

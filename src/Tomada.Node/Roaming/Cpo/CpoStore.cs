@@ -1,0 +1,189 @@
+using System.Threading.Channels;
+using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Selects sessions. A null field matches all.</summary>
+/// <param name="State">The state.</param>
+/// <param name="NeedsReview">True for only those that staff must look at.</param>
+/// <param name="Home">The eMSP.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="From">The earliest start.</param>
+/// <param name="Until">The start is before this.</param>
+internal sealed record SessionFilter(
+    CpoState? State = null, bool NeedsReview = false, CompanyId? Home = null, EvseId? Evse = null,
+    Timestamp? From = null, Timestamp? Until = null);
+
+/// <summary>
+/// Stores sessions, unused authorizations and pinned tariffs in the node's database. Writes keep
+/// their order, and many share one sync. Each task completes when its write is on disk.
+/// </summary>
+internal sealed class CpoStore(NodeStore store, TimeProvider wall)
+{
+    private const string Sessions = "cpo_sessions";
+    private const string Grants = "cpo_grants";
+    private const string Tariffs = "cpo_tariffs";
+
+    // Its length is bounded by the requests in progress and the open sessions.
+    private readonly Channel<Write> _writes = Channel.CreateUnbounded<Write>();
+
+    /// <summary>The tables; give it to <see cref="NodeStore.Open"/>.</summary>
+    public static StoreExtension Extension { get; } = new("cpo", [
+        """
+        CREATE TABLE cpo_sessions (
+            sequence INTEGER PRIMARY KEY AUTOINCREMENT, id TEXT NOT NULL UNIQUE,
+            grant_id TEXT UNIQUE, state INTEGER NOT NULL, is_open INTEGER NOT NULL,
+            needs_review INTEGER NOT NULL, home TEXT NOT NULL, evse TEXT NOT NULL,
+            started_ms INTEGER NOT NULL, changed_ms INTEGER NOT NULL,
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX cpo_sessions_open ON cpo_sessions (sequence) WHERE is_open = 1;
+        CREATE INDEX cpo_sessions_review ON cpo_sessions (sequence) WHERE needs_review = 1;
+        CREATE INDEX cpo_sessions_done ON cpo_sessions (changed_ms)
+            WHERE is_open = 0 AND needs_review = 0;
+        CREATE TABLE cpo_grants (
+            id TEXT PRIMARY KEY, until_ms INTEGER NOT NULL,
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX cpo_grants_until ON cpo_grants (until_ms);
+        CREATE TABLE cpo_tariffs (
+            id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        """,
+    ]);
+
+    /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
+    public Task SaveAsync(CpoSession session) => Enqueue(connection =>
+    {
+        string id = session.Id.ToString();
+        object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
+        byte[] bytes = CpoSession.Codec.Encode(session);
+        connection.Execute(
+            "INSERT INTO cpo_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11) "
+            + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
+            + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
+            + "sha256 = ?11",
+            id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.Review is null ? 0 : 1,
+            $"{session.Home}", session.Report.Evse.ToString(), session.Report.StartedAt.UnixMs,
+            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes));
+        connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
+    });
+
+    /// <summary>Stores an unused authorization. An earlier one with its id stays.</summary>
+    public Task SaveAsync(Grant grant) => Enqueue(connection =>
+    {
+        string id = grant.Id.ToString();
+        byte[] bytes = Grant.Codec.Encode(grant);
+        connection.Execute(
+            "INSERT OR IGNORE INTO cpo_grants VALUES (?1, ?2, ?3, ?4)",
+            id, grant.ReportBy.UnixMs, bytes, RowHash.Of(Grants, id, bytes));
+    });
+
+    /// <summary>Queues a tariff. It is on disk with any later write.</summary>
+    public void Save(Digest hash, TariffContent tariff) => _ = Enqueue(connection =>
+    {
+        string id = hash.ToString();
+        byte[] bytes = TariffContent.Codec.Encode(tariff);
+        connection.Execute(
+            "INSERT OR IGNORE INTO cpo_tariffs VALUES (?1, ?2, ?3)",
+            id, bytes, RowHash.Of(Tariffs, id, bytes));
+    });
+
+    public TariffContent? FindTariff(Digest hash) =>
+        Read(Tariffs, TariffContent.Codec, "id = ?1", hash.ToString()).FirstOrDefault();
+
+    public Grant? FindGrant(Digest id) =>
+        Read(Grants, Grant.Codec, "id = ?1", id.ToString()).FirstOrDefault();
+
+    public CpoSession? Find(Digest id) =>
+        Read(Sessions, CpoSession.Codec, "id = ?1", id.ToString()).FirstOrDefault();
+
+    public CpoSession? FindByGrant(Digest grant) =>
+        Read(Sessions, CpoSession.Codec, "grant_id = ?1", grant.ToString()).FirstOrDefault();
+
+    /// <summary>Finds up to two sessions whose id starts with these hexadecimal digits.</summary>
+    public List<CpoSession> FindByPrefix(string prefix) =>
+        Read(Sessions, CpoSession.Codec, "id >= ?1 AND id < ?2 LIMIT 2", prefix, prefix + "g");
+
+    public List<CpoSession> ReadOpen() =>
+        Read(Sessions, CpoSession.Codec, "is_open = 1 ORDER BY sequence");
+
+    public long CountInReview() => store.Read(connection => connection.Select(
+        "SELECT count(*) FROM cpo_sessions WHERE needs_review = 1", row => row.GetInt64(0))[0]);
+
+    /// <summary>Reads the sessions before a sequence number, the newest first.</summary>
+    public List<(long Sequence, CpoSession Session)> List(
+        SessionFilter filter, long before, int limit) => store.Read(connection => connection.Select(
+        "SELECT id, bytes, sha256, sequence FROM cpo_sessions WHERE sequence < ?1 "
+        + (filter.NeedsReview ? "AND needs_review = 1 " : "")
+        + "AND ?2 IN (0, state) AND ?3 IN ('', home) AND ?4 IN ('', evse) "
+        + "AND started_ms >= ?5 AND started_ms < ?6 ORDER BY sequence DESC LIMIT ?7",
+        row => (row.GetInt64(3), Decode(Sessions, CpoSession.Codec, row)),
+        before, (int)(filter.State ?? 0), $"{filter.Home}", $"{filter.Evse}",
+        filter.From?.UnixMs ?? long.MinValue, filter.Until?.UnixMs ?? long.MaxValue, limit));
+
+    /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
+    public bool Prune(Timestamp ledgerNow) => store.Write(connection =>
+        connection.Execute(
+            "DELETE FROM cpo_grants WHERE id IN "
+            + "(SELECT id FROM cpo_grants WHERE until_ms < ?1 LIMIT ?2)",
+            ledgerNow.UnixMs, CpoLimits.PruneBatchMax)
+        + connection.Execute(
+            "DELETE FROM cpo_sessions WHERE sequence IN (SELECT sequence FROM cpo_sessions "
+            + "WHERE is_open = 0 AND needs_review = 0 AND changed_ms < ?1 LIMIT ?2)",
+            (wall.GetUtcNow() - CpoLimits.Retention).ToUnixTimeMilliseconds(),
+            CpoLimits.PruneBatchMax)
+        >= CpoLimits.PruneBatchMax);
+
+    /// <summary>Writes until it is canceled. A failed write ends it, and stops the node.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        List<Write> batch = [];
+        try
+        {
+            while (await _writes.Reader.WaitToReadAsync(ct))
+            {
+                while (batch.Count < CpoLimits.WriteBatchMax && _writes.Reader.TryRead(out var one))
+                {
+                    batch.Add(one);
+                }
+
+                store.Write(connection =>
+                {
+                    batch.ForEach(each => each.Run(connection));
+                    return batch.Count;
+                });
+                batch.ForEach(each => each.Done.SetResult());
+                batch.Clear();
+            }
+        }
+        finally
+        {
+            _writes.Writer.Complete();
+            while (_writes.Reader.TryRead(out Write? left))
+            {
+                batch.Add(left);
+            }
+
+            batch.ForEach(each => each.Done.SetCanceled(CancellationToken.None));
+        }
+    }
+
+    private static T Decode<T>(string table, Codec<T> codec, SqliteDataReader row) =>
+        codec.Decode(RowHash.Check(table, row.GetString(0), row.Blob(1), row.Blob(2)));
+
+    private List<T> Read<T>(string table, Codec<T> codec, string where, params object[] values) =>
+        store.Read(connection => connection.Select(
+            $"SELECT id, bytes, sha256 FROM {table} WHERE {where}",
+            row => Decode(table, codec, row),
+            values));
+
+    private Task Enqueue(Action<SqliteConnection> run)
+    {
+        Write write = new(run, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        return _writes.Writer.TryWrite(write) ? write.Done.Task : Task.FromCanceled(new(true));
+    }
+
+    private sealed record Write(Action<SqliteConnection> Run, TaskCompletionSource Done);
+}

@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>A connector with the tariff that it had when a driver was authorized.</summary>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Connector">The connector's number.</param>
+/// <param name="Tariff">The hash of the tariff.</param>
+/// <param name="IsDefault">Whether it is the EVSE's tariff, not the connector's own.</param>
+/// <param name="PowerW">The EVSE's highest power.</param>
+internal sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDefault, int PowerW)
+{
+    public static Codec<Offer> Codec { get; } = RecordCodec<Offer>.Part()
+        .Field(1, "evse", x => x.Evse, EvseId.Codec)
+        .Field(2, "connector", x => x.Connector, Codecs.Int(1, int.MaxValue))
+        .Field(3, "tariff", x => x.Tariff, Digest.Codec)
+        .Field(4, "isDefault", x => x.IsDefault, Codecs.Bool)
+        .Field(5, "powerW", x => x.PowerW, Codecs.Int(0, int.MaxValue));
+
+    /// <summary>Lists the connectors of an EVSE; none if it is not published.</summary>
+    public static ImmutableArray<Offer> At(LedgerState state, EvseId id)
+    {
+        if (!state.Evses.TryGetValue(id, out Evse? evse))
+        {
+            return [];
+        }
+
+        PutEvse published = evse.Published;
+        return
+        [
+            .. published.Connectors.Select(each => new Offer(
+                id, each.Number, state.TariffHashes[each.Tariff ?? published.Tariff],
+                each.Tariff is null, EnergyCheck.PowerOf(published))),
+        ];
+    }
+
+    /// <summary>Picks a session's connector. If that is unknown, the EVSE's tariff applies.
+    /// </summary>
+    public static Offer? Pick(IEnumerable<Offer> offers, EvseId evse, int? connector) => offers
+        .Where(each => each.Evse == evse)
+        .OrderByDescending(each => each.Connector == connector)
+        .ThenByDescending(each => each.IsDefault)
+        .FirstOrDefault();
+}
+
+/// <summary>An authorization: the permission for one session, and who pays for it.</summary>
+/// <param name="Id">Its id, which is also the voucher's.</param>
+/// <param name="Home">The eMSP.</param>
+/// <param name="Offers">The connectors at which the session may start.</param>
+/// <param name="TimeZone">The time zone of their location.</param>
+/// <param name="StartBy">The session must start before this ledger time.</param>
+/// <param name="Voucher">The voucher with the highest cap so far.</param>
+/// <param name="Alias">The eMSP's name for the card, while a voucher must still be requested.
+/// </param>
+/// <param name="Stop">If present, the session may not continue. This is the reason.</param>
+internal sealed record Grant(
+    Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
+    SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null)
+{
+    public static Codec<Grant> Codec { get; } = RecordCodec<Grant>.Versioned(1)
+        .Field(1, "id", x => x.Id, Digest.Codec)
+        .Field(2, "home", x => x.Home, CompanyId.Codec)
+        .Field(
+            3, "offers", x => x.Offers,
+            Codecs.List(Offer.Codec, 1, DeviceLimits.EvsesMax * LedgerLimits.ConnectorsMax))
+        .Field(4, "timeZone", x => x.TimeZone, CpoSession.Text)
+        .Field(5, "startBy", x => x.StartBy, Timestamp.Codec)
+        .Optional(6, "voucher", x => x.Voucher, SignedVoucher.Codec)
+        .Optional(7, "alias", x => x.Alias, CpoSession.Text)
+        .Optional(8, "stop", x => x.Stop, CpoSession.Text);
+
+    /// <summary>The ledger time after which no session can be billed with it.</summary>
+    public Timestamp ReportBy => Voucher?.Voucher.ReportBy ?? StartBy.Plus(CpoLimits.VoucherWait);
+}

@@ -1,0 +1,149 @@
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Starts and stops sessions for eMSPs. Each can reach only its own sessions.</summary>
+internal sealed class RemoteOrders(
+    CpoParts parts, CpoStore store, SessionBook book, SessionPricing pricing, VoucherChecks checks)
+{
+    private static readonly OrderResult s_ok = new(ReplyCode.Ok, null, null, null);
+
+    private static readonly OrderResult s_busy =
+        CpoParts.Rejected(ReplyCode.Busy, "too many remote commands; try again in a moment");
+
+    private readonly TokenBuckets<CompanyId> _rate =
+        new(CpoLimits.OrdersPerSecond, CpoLimits.OrdersBurst, parts.Wall);
+
+    public async Task<OrderResult> StartAsync(CompanyId home, StartCall call, CancellationToken ct)
+    {
+        if (!_rate.TryTake(home))
+        {
+            return s_busy;
+        }
+
+        LedgerState state = parts.Ledger.State();
+        if (call.Evse.Company != parts.Ledger.Self
+            || !state.Evses.TryGetValue(call.Evse, out Evse? evse))
+        {
+            return CpoParts.Rejected(
+                ReplyCode.NotFound, $"{parts.Ledger.Self} has no EVSE {call.Evse}");
+        }
+
+        if (call.Connector is { } number && evse.Published.Connectors.All(x => x.Number != number))
+        {
+            return CpoParts.Rejected(ReplyCode.NotFound, $"{call.Evse} has no connector {number}");
+        }
+
+        switch (call)
+        {
+            case { Voucher: { } voucher, Leg: null }:
+                Grant grant = new(
+                    voucher.Voucher.Id, home,
+                    [.. pricing.Pin(state, call.Evse)
+                        .Where(each => each.Connector == (call.Connector ?? each.Connector))],
+                    state.Locations[evse.Published.Location].TimeZone, voucher.Voucher.Start.Until,
+                    voucher);
+                return await StartAdHocAsync(state, call, grant, ct);
+            case { Voucher: null, Leg: { } leg }:
+                return VoucherChecks.WhyNot(state, home, leg, [call.Evse]) is { } why
+                    ? CpoParts.Rejected(ReplyCode.Conflict, why)
+                    : await parts.Stations.StartAsync(
+                        new(call.Evse, Secret: leg.Secret, Connector: call.Connector), ct);
+            default:
+                return CpoParts.Rejected(ReplyCode.Invalid, "expected a voucher or a reservation");
+        }
+    }
+
+    public async Task<OrderResult> StopAsync(CompanyId home, StopCall call, CancellationToken ct)
+    {
+        if (!_rate.TryTake(home))
+        {
+            return s_busy;
+        }
+
+        return call switch
+        {
+            { Authorization: { } id, Leg: null } => await StopAdHocAsync(home, id, call.Why, ct),
+            { Authorization: null, Leg: { } leg } => await StopLegAsync(home, leg, call.Why, ct),
+            _ => CpoParts.Rejected(ReplyCode.Invalid, "expected an authorization or a leg"),
+        };
+    }
+
+    private async Task<OrderResult> StartAdHocAsync(
+        LedgerState state, StartCall call, Grant grant, CancellationToken ct)
+    {
+        if (book.FindByGrant(grant.Id) is { } used)
+        {
+            bool isRepeated = used.Home == grant.Home && used.Report.Evse == call.Evse
+                && used.State == CpoState.Charging;
+            return isRepeated ? s_ok : Used();
+        }
+
+        string? why = checks.WhyNoRoaming(state, grant.Home)
+            ?? checks.WhyNot(state, grant, grant.Voucher!, null)
+            ?? checks.WhyNoCredit(state, grant);
+        if (why is not null)
+        {
+            return CpoParts.Rejected(ReplyCode.Unauthorized, why);
+        }
+
+        // The eMSP chose the id, so it may be that of another authorization, which then stays.
+        await store.SaveAsync(grant);
+        if (store.FindGrant(grant.Id) is not { } stored || stored.Home != grant.Home
+            || stored.Offers.All(each => each.Evse != call.Evse))
+        {
+            return Used();
+        }
+
+        return await parts.Stations.StartAsync(
+            new(call.Evse, Authorization: grant.Id, Connector: call.Connector), ct);
+
+        static OrderResult Used() => CpoParts.Rejected(
+            ReplyCode.Conflict, "the voucher's id is in use; start again with a new voucher");
+    }
+
+    private async Task<OrderResult> StopAdHocAsync(
+        CompanyId home, Digest id, string why, CancellationToken ct)
+    {
+        // The order matters: an authorization moves from the unused ones to its session.
+        Grant? grant = store.FindGrant(id);
+        CpoSession? session = book.FindByGrant(id);
+        grant = session?.Grant ?? grant;
+        if (grant?.Home != home)
+        {
+            return CpoParts.Rejected(ReplyCode.NotFound, $"{home} has no such session here");
+        }
+
+        if (session is not null)
+        {
+            // Stored first, so that the session stops even if its station is offline now.
+            session = await book.UpdateAsync(session.Id, now =>
+                now is { Report.Reason: null, Stop: null } ? now with { Stop = why } : null);
+            if (session!.Report.Reason is not null)
+            {
+                return s_ok;
+            }
+        }
+
+        OrderResult[] results = await Task.WhenAll(grant.Offers.Select(each => each.Evse).Distinct()
+            .Select(evse => parts.Stations.StopAsync(new(evse, why, id), ct)));
+        return results.FirstOrDefault(each => each.Code == ReplyCode.Ok) ?? results[0];
+    }
+
+    private async Task<OrderResult> StopLegAsync(
+        CompanyId home, LegId id, string why, CancellationToken ct)
+    {
+        if (VoucherChecks.FindLeg(parts.Ledger.State(), home, id) is not { } leg
+            || leg.Owner != parts.Ledger.Self)
+        {
+            return CpoParts.Rejected(ReplyCode.NotFound, $"{home} has no such reservation here");
+        }
+
+        return leg.State == LegState.Charging
+            ? await parts.Stations.StopAsync(new(leg.Request.Evse, why), ct)
+            : CpoParts.Rejected(ReplyCode.Conflict, $"the leg is {leg.State}, not charging");
+    }
+}

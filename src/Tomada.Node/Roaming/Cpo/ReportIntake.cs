@@ -1,0 +1,137 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Stores the reports of charging stations. They may repeat and come in any order.
+/// </summary>
+internal sealed class ReportIntake(
+    CpoParts parts, CpoStore store, SessionBook book, SessionPricing pricing)
+{
+    /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
+    public async Task<ReportReply?> ReportAsync(ReportRequest report)
+    {
+        Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
+        CpoSession? stored = await book.UpdateAsync(id, known => known is null
+            ? Create(id, report)
+            : Merge(known, report));
+        return stored is null ? null : new ReportReply(report.Reason is null ? stored.Stop : null);
+    }
+
+    private static bool IsNewer(ReportRequest report, CpoSession known)
+    {
+        EnergyReading last = CpoSession.LastOf(report);
+        return known.Report.Reason is null
+            && (report.Reason is not null
+                || (last.At, last.EnergyWh).CompareTo((known.Last.At, known.Last.EnergyWh)) > 0);
+    }
+
+    private CpoSession? Create(Digest id, ReportRequest report)
+    {
+        if (book.IsFull)
+        {
+            return null;
+        }
+
+        LedgerState state = parts.Ledger.State();
+        CpoSession session = new(id, report, CpoState.Charging, parts.WallNow)
+        {
+            Offer = Offer.Pick(pricing.Pin(state, report.Evse), report.Evse, report.Connector),
+            TimeZone = state.Evses.TryGetValue(report.Evse, out Evse? evse)
+                ? state.Locations[evse.Published.Location].TimeZone
+                : "UTC",
+        };
+        return pricing.Priced(Authorize(session, report.Authorization));
+    }
+
+    private CpoSession? Merge(CpoSession known, ReportRequest report)
+    {
+        bool isNewer = IsNewer(report, known);
+        if (known.State is not (CpoState.Charging or CpoState.Held))
+        {
+            return isNewer ? AfterDecision(known, report) : null;
+        }
+
+        CpoSession session = isNewer
+            ? known with { Report = report, HeardAt = parts.WallNow }
+            : known;
+        if (isNewer && known.State == CpoState.Charging)
+        {
+            session = session with { Review = null };
+        }
+
+        if (known.Grant is null)
+        {
+            session = Authorize(session, report.Authorization);
+        }
+        else if (isNewer && known.Report.Connector is null && report.Connector is not null)
+        {
+            session = session with
+            {
+                Offer = Offer.Pick(known.Grant.Offers, report.Evse, report.Connector),
+            };
+        }
+
+        return ReferenceEquals(session, known) ? null : pricing.Priced(session);
+    }
+
+    /// <summary>Keeps a report that arrives after staff have closed a silent session.</summary>
+    private CpoSession AfterDecision(CpoSession known, ReportRequest report)
+    {
+        long energyWh = CpoSession.LastOf(report).EnergyWh;
+        bool differs = report.Reason is not null && energyWh != known.Total.EnergyWh;
+        return known with
+        {
+            Report = report,
+            HeardAt = parts.WallNow,
+            Review = differs
+                ? $"the station reported {energyWh} Wh after staff had closed the session"
+                : known.Review,
+        };
+    }
+
+    /// <summary>Gives a session the authorization that it names, or stops it.</summary>
+    private CpoSession Authorize(CpoSession session, Digest? id)
+    {
+        if (id is null)
+        {
+            return session;
+        }
+
+        ReportRequest report = session.Report;
+        if (book.FindByGrant(id.Value) is not null)
+        {
+            return Stopped(session, "its authorization was used by another session");
+        }
+
+        if (store.FindGrant(id.Value) is not { } grant)
+        {
+            return Stopped(session, "its authorization is unknown");
+        }
+
+        if (Offer.Pick(grant.Offers, report.Evse, report.Connector) is not { } offer)
+        {
+            return Stopped(session, "its authorization is for another EVSE");
+        }
+
+        if (report.StartedAt >= grant.StartBy)
+        {
+            return Stopped(session, $"its authorization expired at {grant.StartBy}");
+        }
+
+        return session with
+        {
+            Grant = grant with { Offers = [.. grant.Offers.Where(x => x.Evse == report.Evse)] },
+            Home = grant.Home,
+            Offer = offer,
+            TimeZone = grant.TimeZone,
+            State = CpoState.Charging,
+            Stop = grant.Stop,
+            Review = null,
+        };
+    }
+
+    private static CpoSession Stopped(CpoSession session, string why) =>
+        session.Stop is null ? session with { Stop = why } : session;
+}

@@ -1,0 +1,201 @@
+using Tomada.Ledger;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// Decides whether an ended session is billed, and brings the ledger in line with that. It reads
+/// from the ledger what was already done, and the ledger accepts each attempt only once.
+/// </summary>
+internal sealed class SessionBilling(CpoParts parts, SessionBook book, SessionPricing pricing)
+{
+    private readonly SemaphoreSlim _slots = new(CpoLimits.SubmissionsMax);
+
+    /// <summary>Returns the session's newest CDR, and whether it still stands.</summary>
+    public static (Cdr? Cdr, bool IsLive) FindCdr(LedgerState state, CpoSession session) =>
+        session.Voucher is { } voucher && Vouchers.CdrOf(state, voucher.Leg) is { } cdr
+            ? (cdr, state.Of(Tables.Reports)[cdr.Session].RevokedAt is null)
+            : (null, false);
+
+    /// <summary>Returns the most energy that the EVSE can deliver until an end, in Wh.</summary>
+    public static long MostWh(LedgerState state, CpoSession session, Timestamp end) =>
+        EnergyCheck.MostWh(
+            session.Offer!.PowerW,
+            new TimeWindow(session.Start, end > session.Start ? end : session.Start),
+            state.Clock.Factor);
+
+    /// <summary>Returns the state that a session enters with its final report.</summary>
+    public CpoSession End(CpoSession session)
+    {
+        bool isFree = session is { Grant: null, Report.Free: true };
+        bool isEmpty = session is { Last.EnergyWh: 0, Report.Doubt: null };
+        if (isFree || isEmpty)
+        {
+            return session with { State = CpoState.Recorded, Review = null };
+        }
+
+        if (WhyHeld(session) is { } why)
+        {
+            return session with { State = CpoState.Held, Review = why };
+        }
+
+        bool isOwn = session.Home == parts.Ledger.Self;
+        return session with
+        {
+            State = isOwn ? CpoState.Recorded : CpoState.Reporting,
+            Review = null,
+        };
+    }
+
+    /// <summary>Returns whether it is time to submit, or to wait for the eMSP.</summary>
+    public bool MaySubmit(CpoSession session)
+    {
+        if (session.State != CpoState.Reporting)
+        {
+            return session.State == CpoState.Revoking;
+        }
+
+        if (session.IsEndSent)
+        {
+            return true;
+        }
+
+        Voucher voucher = session.Voucher!;
+        Timestamp deadline = Vouchers.DeadlineOf(parts.Ledger.State().Rules, voucher);
+        return session.Cost!.Value.Amount <= voucher.Cap.Amount
+            ? parts.WallNow.Since(session.HeardAt) >= CpoLimits.FinalProgressWait
+            : parts.Ledger.Now().UnixMs >= (session.Start.UnixMs + deadline.UnixMs) / 2;
+    }
+
+    /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>
+    public async Task<bool> SubmitAsync(CpoSession session, CancellationToken ct)
+    {
+        await _slots.WaitAsync(ct);
+        try
+        {
+            return await StepAsync(session, ct);
+        }
+        finally
+        {
+            _slots.Release();
+        }
+    }
+
+    private static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
+        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded;
+
+    private static CpoSession Billed(CpoSession session, Cdr cdr) => session with
+    {
+        State = CpoState.Billed,
+        Cdr = cdr.Session,
+        Review = cdr.Total.Amount < session.Cost?.Amount
+            ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.Total}"
+            : session.Review,
+    };
+
+    private string? WhyHeld(CpoSession session)
+    {
+        long energyWh = session.Last.EnergyWh;
+        if (session.Grant is null or { Voucher: null, Alias: null })
+        {
+            return $"nobody pays: {session.Stop ?? "it has no authorization"}";
+        }
+
+        if (session.Report.Doubt is { } doubt)
+        {
+            return $"the energy is in doubt: {doubt.Why}";
+        }
+
+        if (session.Report.Readings.Any(each => each.EnergyWh > energyWh))
+        {
+            return $"the energy is in doubt: the readings fall to {energyWh} Wh";
+        }
+
+        LedgerState state = parts.Ledger.State();
+        if (session.Last.At > parts.Ledger.Now().Plus(CpoLimits.ClockAheadMax * state.Clock.Factor))
+        {
+            return $"its end {session.Last.At} is in the future";
+        }
+
+        if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)
+        {
+            return $"it reports {energyWh} Wh, but the EVSE delivers at most {mostWh} Wh in its time";
+        }
+
+        return session.Report.SignedValues is { IsEmpty: false } values
+            && parts.CheckSigned(session.Report.Evse, energyWh, values) is { } why
+                ? $"the signed meter values fail: {why}"
+                : null;
+    }
+
+    private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
+    {
+        LedgerState state = parts.Ledger.State();
+        (Cdr? cdr, bool isLive) = FindCdr(state, session);
+        if (session.State == CpoState.Reporting && cdr?.Session.Attempt >= session.Attempt)
+        {
+            return await ChangeAsync(session, now => Billed(now, cdr));
+        }
+
+        if (session.State == CpoState.Revoking && cdr is not null && !isLive)
+        {
+            return await ChangeAsync(session, now => now with { State = CpoState.WrittenOff });
+        }
+
+        Timestamp deadline = Vouchers.DeadlineOf(state.Rules, session.Voucher!);
+        if (parts.Ledger.Now() > deadline)
+        {
+            return await HoldAsync(
+                session, $"its voucher expired at {deadline}; check with 'tomada company cdrs' "
+                    + "whether it has a CDR");
+        }
+
+        Body body = isLive ? new RevokeCharge(cdr!.Session) : CreateReport(state, session);
+
+        // Rejections in a block are public, so the report is checked here first.
+        Outcome? outcome = body is ReportCharge report
+            ? Vouchers.Check(state, report, parts.Ledger.Now(), Ed25519.Verify)
+            : null;
+        outcome ??= (await parts.Ledger.Submit(body, ct)).Outcome;
+        if (outcome is null || IsTemporary(outcome))
+        {
+            return false;
+        }
+
+        // An earlier submission may have got into a block first.
+        (Cdr? after, bool isLiveAfter) = FindCdr(parts.Ledger.State(), session);
+        return outcome.IsApplied || after?.Session != cdr?.Session || isLiveAfter != isLive
+            || await HoldAsync(session, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+    }
+
+    private ReportCharge CreateReport(LedgerState state, CpoSession session)
+    {
+        (EvseId evse, long energyWh) = (session.Report.Evse, session.Total.EnergyWh);
+        ReportCharge report = Vouchers.Report(
+            state, session.Grant!.Voucher!, evse, pricing.TariffOf(session.Offer!),
+            SessionPricing.PeriodsOf(session),
+            session.Report.Gateway == true ? ChargeWitness.Gateway : ChargeWitness.Station);
+        report = report with { Attempt = session.Attempt };
+
+        // If staff chose an energy that the meter did not sign, the CDR claims no signed values.
+        return session.Report.SignedValues is { IsEmpty: false } values
+            && parts.CheckSigned(evse, energyWh, values) is null
+                ? report with
+                {
+                    SignedData = parts.KeepSigned(
+                        report.Session, session.Grant.Home, evse, energyWh, values),
+                }
+                : report;
+    }
+
+    private Task<bool> HoldAsync(CpoSession session, string why) =>
+        ChangeAsync(session, now => now with { State = CpoState.Held, Review = why });
+
+    // Staff cannot change a session that is being reported or revoked, so its state is the same.
+    private async Task<bool> ChangeAsync(CpoSession session, Func<CpoSession, CpoSession> change)
+    {
+        await book.UpdateAsync(session.Id, now => change(now!));
+        return true;
+    }
+}

@@ -1,0 +1,182 @@
+using System.Threading.Channels;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// The current version of every session. Open sessions are in memory, and the others are read from
+/// the database. Changes are applied one at a time, and are on disk before anything acts on them.
+/// </summary>
+internal sealed class SessionBook
+{
+    private readonly Lock _gate = new();
+    private readonly Dictionary<Digest, Entry> _open = [];
+    private readonly Dictionary<Digest, Entry> _byGrant = [];
+    private readonly Dictionary<(CompanyId, Currency), long> _unbilled = [];
+    private readonly Channel<Digest> _opened = Channel.CreateUnbounded<Digest>();
+    private readonly CpoStore _store;
+    private readonly ILogger _logger;
+    private long _inReview;
+
+    public SessionBook(CpoStore store, ILogger logger)
+    {
+        (_store, _logger) = (store, logger);
+        store.ReadOpen().ForEach(each => Put(each, Task.CompletedTask));
+        CountReview(store.CountInReview());
+    }
+
+    /// <summary>Sessions that were loaded into memory. Each needs one worker.</summary>
+    public ChannelReader<Digest> Opened => _opened.Reader;
+
+    public bool IsFull => _open.Count >= CpoLimits.OpenSessionsMax;
+
+    /// <summary>Returns what an eMSP may come to owe for sessions that have no CDR yet.</summary>
+    public Money UnbilledOf(CompanyId home, Currency currency)
+    {
+        lock (_gate)
+        {
+            return new Money(_unbilled.GetValueOrDefault((home, currency)), currency);
+        }
+    }
+
+    /// <summary>Finds the session that has used an authorization.</summary>
+    public CpoSession? FindByGrant(Digest grant)
+    {
+        lock (_gate)
+        {
+            return _byGrant.GetValueOrDefault(grant)?.Session ?? _store.FindByGrant(grant);
+        }
+    }
+
+    /// <summary>Changes or creates a session, and returns it once it is on disk.</summary>
+    /// <param name="id">The session.</param>
+    /// <param name="change">Gets null for a new session. Returns null to change nothing. It runs
+    /// under the book's lock.</param>
+    public async Task<CpoSession?> UpdateAsync(Digest id, Func<CpoSession?, CpoSession?> change)
+    {
+        CpoSession? result;
+        Task saved;
+        lock (_gate)
+        {
+            Entry? entry = _open.GetValueOrDefault(id);
+            CpoSession? before = entry?.Session ?? _store.Find(id);
+            (result, saved) = (before, entry?.Saved ?? Task.CompletedTask);
+            if (change(before) is { } after)
+            {
+                (result, saved) = (after, _store.SaveAsync(after));
+                Put(after, saved);
+                Announce(before, after);
+            }
+        }
+
+        await saved;
+        return result;
+    }
+
+    /// <summary>For its worker: gets a stored session, and a task that ends at its next change.
+    /// </summary>
+    public async Task<(CpoSession Session, Task Changed)> WatchAsync(Digest id)
+    {
+        Entry entry;
+        lock (_gate)
+        {
+            entry = _open[id];
+        }
+
+        await entry.Saved;
+        return (entry.Session, entry.Changed.Task);
+    }
+
+    /// <summary>For its worker: drops a session from memory, unless it has changed.</summary>
+    public bool TryClose(CpoSession session)
+    {
+        lock (_gate)
+        {
+            if (!ReferenceEquals(_open[session.Id].Session, session))
+            {
+                return false;
+            }
+
+            _open.Remove(session.Id);
+            if (session.Grant is { } grant)
+            {
+                _byGrant.Remove(grant.Id);
+            }
+
+            return true;
+        }
+    }
+
+    /// <summary>Takes this book's sessions out of the process's gauge.</summary>
+    public void Stop()
+    {
+        lock (_gate)
+        {
+            CountReview(-_inReview);
+        }
+    }
+
+    private void Put(CpoSession session, Task saved)
+    {
+        Entry entry = new(session, saved, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        Entry? before = _open.GetValueOrDefault(session.Id);
+        _open[session.Id] = entry;
+        if (session.Grant is { } grant)
+        {
+            _byGrant[grant.Id] = entry;
+        }
+
+        CountUnbilled(session, 1);
+        if (before is null)
+        {
+            _opened.Writer.TryWrite(session.Id);
+            return;
+        }
+
+        CountUnbilled(before.Session, -1);
+        before.Changed.SetResult();
+    }
+
+    private void CountUnbilled(CpoSession session, int sign)
+    {
+        if (session is { State: CpoState.Charging or CpoState.Reporting, Cdr: null }
+            and { Home: { } home, Cost: { } cost })
+        {
+            _unbilled[(home, cost.Currency)] =
+                _unbilled.GetValueOrDefault((home, cost.Currency)) + (sign * cost.Amount);
+        }
+    }
+
+    private void CountReview(long change)
+    {
+        _inReview += change;
+        CpoMetrics.InReview(change);
+    }
+
+    private void Announce(CpoSession? before, CpoSession after)
+    {
+        string name = after.Id.ToShortString();
+        if (before?.State != after.State)
+        {
+            CpoMetrics.Entered(after.State);
+        }
+
+        if (after.Stop is { } stop && before?.Stop is null && after.Report.Reason is null)
+        {
+            CpoMetrics.LogStop(_logger, name, stop);
+        }
+
+        if (before?.Review == after.Review)
+        {
+            return;
+        }
+
+        CountReview((after.Review is null ? 0 : 1) - (before?.Review is null ? 0 : 1));
+        if (after.Review is { } why)
+        {
+            CpoMetrics.LogReview(_logger, name, after.Report.Evse, why);
+        }
+    }
+
+    private sealed record Entry(CpoSession Session, Task Saved, TaskCompletionSource Changed);
+}

@@ -1,0 +1,160 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>The result of a decision by staff.</summary>
+/// <param name="Session">The session as it is now.</param>
+/// <param name="Why">If present, nothing was changed. This is the reason and what to do.</param>
+internal sealed record ReviewResult(CpoSession Session, string? Why);
+
+/// <summary>Carries out what staff decide about a session.</summary>
+internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPricing pricing)
+{
+    private const string Closed = "the operator ended the session";
+
+    /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
+    /// <param name="id">The session.</param>
+    /// <param name="energyWh">The energy; default: the reported energy.</param>
+    /// <param name="end">The end; default: the time of the last reading.</param>
+    /// <param name="note">The reason, for the company's own records.</param>
+    public Task<ReviewResult> BillAsync(Digest id, long? energyWh, Timestamp? end, string? note) =>
+        DecideAsync(id, note, session =>
+        {
+            EnergyReading total = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh);
+            LedgerState state = parts.Ledger.State();
+            int attempt = (SessionBilling.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
+            if ((WhyUnchangeable(state, session) ?? WhyNotBilled(state, session, total, attempt))
+                is { } why)
+            {
+                return new(session, why);
+            }
+
+            bool isOwn = session.Home == parts.Ledger.Self;
+            CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting);
+            return new(pricing.Priced(billed with { Decided = total, Attempt = attempt }), null);
+        });
+
+    /// <summary>Gives up the money of a session. If it has a CDR, that is revoked.</summary>
+    public Task<ReviewResult> WriteOffAsync(Digest id, string? note) =>
+        DecideAsync(id, note, session =>
+        {
+            LedgerState state = parts.Ledger.State();
+            bool isLive = SessionBilling.FindCdr(state, session).IsLive;
+            string? why = WhyUnchangeable(state, session);
+            if (why is null && (isLive || session.State == CpoState.Billed))
+            {
+                why = WhyExpired(state, session);
+            }
+
+            return why is null
+                ? new(Close(session, isLive ? CpoState.Revoking : CpoState.WrittenOff), null)
+                : new(session, why);
+        });
+
+    /// <summary>Takes a session off the review list, and leaves its CDR as it is.</summary>
+    public Task<ReviewResult> DismissAsync(Digest id, string? note) =>
+        DecideAsync(id, note, session =>
+        {
+            if (session.Review is null)
+            {
+                return new(session, "it does not need review");
+            }
+
+            if (session.State == CpoState.Held
+                && SessionBilling.FindCdr(parts.Ledger.State(), session) is ({ } cdr, true))
+            {
+                CpoSession billed = session with { State = CpoState.Billed, Cdr = cdr.Session };
+                return new(billed with { Review = null, IsEndSent = true }, null);
+            }
+
+            return session.State is CpoState.Held or CpoState.Charging
+                ? new(session, "it is not billed yet. Bill it or write it off")
+                : new(session with { Review = null }, null);
+        });
+
+    /// <summary>Stops a running session. The order is repeated until its station takes it.
+    /// </summary>
+    public Task<ReviewResult> StopAsync(Digest id, string? note) =>
+        DecideAsync(id, note, session => session is { State: CpoState.Charging, Report.Reason: null }
+            ? new(session with { Stop = session.Stop ?? Closed }, null)
+            : new(session, "it has already ended"));
+
+    private static CpoSession Close(CpoSession session, CpoState state) => session with
+    {
+        State = state,
+        Decided = session.Total,
+        Stop = session.Report.Reason is null ? session.Stop ?? Closed : session.Stop,
+        Review = null,
+        IsEndSent = false,
+    };
+
+    private static string? WhyUnchangeable(LedgerState state, CpoSession session) => session switch
+    {
+        { State: CpoState.Reserved } =>
+            "the ledger bills a reserved session. Dismiss it, or lower its CDR with "
+            + "'tomada company credit-cdr'",
+        { State: CpoState.Charging, Review: null } => "it is still running. Stop it first",
+        { State: CpoState.Reporting or CpoState.Revoking } =>
+            "it is on its way to the ledger. Try again when it has arrived",
+        _ => null,
+    };
+
+    private string? WhyExpired(LedgerState state, CpoSession session) =>
+        session.Voucher is { } voucher && session.Home != parts.Ledger.Self
+        && Vouchers.DeadlineOf(state.Rules, voucher) is var deadline
+        && parts.Ledger.Now() > deadline
+            ? $"its voucher expired at {deadline}. Settle it with {voucher.Home} directly"
+            : null;
+
+    private string? WhyNotBilled(
+        LedgerState state, CpoSession session, EnergyReading total, int attempt)
+    {
+        if (session.Grant is null or { Voucher: null, Alias: null })
+        {
+            return "no eMSP has authorized it, so it can only be written off";
+        }
+
+        if (total.EnergyWh <= 0)
+        {
+            return "it would have no energy. Give the energy, or write it off";
+        }
+
+        if (total.At <= session.Start || total.At > parts.Ledger.Now())
+        {
+            return $"its end {total.At} must lie between its start {session.Start} and now. "
+                + "Give the end";
+        }
+
+        long mostWh = Math.Min(
+            SessionBilling.MostWh(state, session, total.At), LedgerLimits.EnergyWhMax);
+        if (total.EnergyWh > mostWh)
+        {
+            return $"the EVSE delivers at most {mostWh} Wh until {total.At}, not {total.EnergyWh} "
+                + "Wh. Give less energy or a later end";
+        }
+
+        if (session.State == CpoState.Billed && total == session.Total
+            && session.Cost?.Amount <= session.Voucher!.Cap.Amount)
+        {
+            return $"it is already billed with {total.EnergyWh} Wh. Give another energy or end";
+        }
+
+        return attempt > SessionId.AttemptMax
+            ? $"it was already reported {SessionId.AttemptMax} times, which is the limit"
+            : WhyExpired(state, session);
+    }
+
+    private async Task<ReviewResult> DecideAsync(
+        Digest id, string? note, Func<CpoSession, ReviewResult> decide)
+    {
+        string? why = null;
+        CpoSession? stored = await book.UpdateAsync(id, session =>
+        {
+            (CpoSession changed, why) = decide(session!);
+            return why is null ? changed with { Note = note ?? changed.Note } : null;
+        });
+        return new ReviewResult(stored!, why);
+    }
+}

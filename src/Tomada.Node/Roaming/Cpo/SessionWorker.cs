@@ -1,0 +1,230 @@
+using Tomada.DeviceApi;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// Does what one open session needs next: gets its voucher, sends its progress, stops it and bills
+/// it. It acts only on what is stored, so a new worker continues after a restart.
+/// </summary>
+internal sealed class SessionWorker(
+    Digest id, CpoParts parts, SessionBook book, SessionPricing pricing, EmspCalls emsp,
+    SessionBilling billing)
+{
+    private readonly Backoff _calls = new(parts.Wall);
+    private readonly Backoff _stops = new(parts.Wall);
+    private readonly Backoff _submissions = new(parts.Wall);
+    private ReportRequest? _tried;
+    private ReportRequest? _sent;
+    private bool _isStopAcknowledged;
+    private int _finalRaises;
+
+    /// <summary>Runs until the session needs nothing more.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        while (true)
+        {
+            ct.ThrowIfCancellationRequested();
+            (CpoSession session, Task changed) = await book.WatchAsync(id);
+            if (!session.IsOpen && book.TryClose(session))
+            {
+                return;
+            }
+
+            TimeSpan wait = session switch
+            {
+                { IsOpen: false } => TimeSpan.Zero,
+                { State: not CpoState.Charging } => await SettleAsync(session, ct),
+                { Report.Reason: null } => await FollowAsync(session, ct),
+                _ => await EndAsync(session),
+            };
+            await changed.WaitAsync(wait, parts.Wall, ct)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
+
+    /// <summary>Looks after a running session. Returns how long nothing is due.</summary>
+    private async Task<TimeSpan> FollowAsync(CpoSession session, CancellationToken ct)
+    {
+        if (session.Grant?.Alias is not null && _calls.IsDue)
+        {
+            CpoSession? asked = await emsp.RequestVoucherAsync(session, ct);
+            _calls.Note(asked is not null);
+            session = asked ?? session;
+        }
+
+        if (session.Voucher is not null)
+        {
+            session = await SendProgressAsync(session, ct);
+        }
+
+        if (session.Stop is null && WhyStop(session) is { } why)
+        {
+            await book.UpdateAsync(id, now => now! with { Stop = now.Stop ?? why });
+            return TimeSpan.Zero;
+        }
+
+        bool hasCall = session.Grant?.Alias is not null
+            || (session.Voucher is not null && !ReferenceEquals(_sent, session.Report));
+        TimeSpan wait = Min(await StopAsync(session, ct), await WatchSilenceAsync(session));
+        return hasCall ? Min(wait, _calls.Left) : wait;
+    }
+
+    /// <summary>Returns the session with the report that was sent and the newest voucher.</summary>
+    private async Task<CpoSession> SendProgressAsync(CpoSession session, CancellationToken ct)
+    {
+        if (ReferenceEquals(_sent, session.Report))
+        {
+            return session;
+        }
+
+        Money needed = pricing.CostAhead(session, intervals: 2);
+        bool isUrgent = !ReferenceEquals(_tried, session.Report)
+            && session.Stop is null && needed.Amount > session.Voucher!.Cap.Amount;
+        if (!isUrgent && !_calls.IsDue)
+        {
+            return session;
+        }
+
+        _tried = session.Report;
+        if (await emsp.SendProgressAsync(session, needed, ct) is not { } updated)
+        {
+            _calls.Note(succeeded: false);
+            return session;
+        }
+
+        _sent = session.Report;
+        _calls.Reset(CpoLimits.ProgressPause);
+        return session with { Grant = updated.Grant };
+    }
+
+    private string? WhyStop(CpoSession session)
+    {
+        if (session.Grant is not { } grant)
+        {
+            return null;
+        }
+
+        Money limit = session.Voucher?.Cap ?? pricing.OfflineLimit(session);
+        if (pricing.CostAhead(session, intervals: 1).Amount <= limit.Amount)
+        {
+            return null;
+        }
+
+        return session.Voucher is null
+            ? $"{grant.Home} is unreachable, and the offline limit of {limit} is reached"
+            : $"the limit of {limit} that {grant.Home} set is reached";
+    }
+
+    private async Task<TimeSpan> StopAsync(CpoSession session, CancellationToken ct)
+    {
+        if (session.Stop is not { } why || _isStopAcknowledged)
+        {
+            return CpoLimits.SilenceMax;
+        }
+
+        // Without an authorization a command could stop a later session. The reply to the next
+        // report stops this one.
+        if (session.Grant is not { } grant)
+        {
+            return CpoLimits.SilenceMax;
+        }
+
+        if (_stops.IsDue)
+        {
+            OrderResult result =
+                await parts.Stations.StopAsync(new(session.Report.Evse, why, grant.Id), ct);
+            _isStopAcknowledged = result.Code != ReplyCode.Unavailable;
+            _stops.Note(_isStopAcknowledged);
+        }
+
+        return _stops.Left;
+    }
+
+    private async Task<TimeSpan> WatchSilenceAsync(CpoSession session)
+    {
+        TimeSpan left = CpoLimits.SilenceMax - parts.WallNow.Since(session.HeardAt);
+        if (left > TimeSpan.Zero)
+        {
+            return Min(left, CpoLimits.SilenceMax);
+        }
+
+        await book.UpdateAsync(id, now =>
+            now is { State: CpoState.Charging, Review: null } && now.HeardAt == session.HeardAt
+                ? now with { Review = $"the station has sent no report since {now.HeardAt}" }
+                : null);
+        return CpoLimits.SilenceMax;
+    }
+
+    private async Task<TimeSpan> EndAsync(CpoSession session)
+    {
+        CpoSession ended = billing.End(session);
+        await book.UpdateAsync(id, now => ReferenceEquals(now, session) ? ended : null);
+        _calls.Reset(TimeSpan.Zero);
+        return TimeSpan.Zero;
+    }
+
+    /// <summary>Looks after a session that has ended. Returns how long nothing is due.</summary>
+    private async Task<TimeSpan> SettleAsync(CpoSession session, CancellationToken ct)
+    {
+        if (session.Grant?.Alias is not null)
+        {
+            if (_calls.IsDue)
+            {
+                _calls.Note(await emsp.RequestVoucherAsync(session, ct) is not null);
+            }
+
+            return _calls.Left;
+        }
+
+        if (!session.IsEndSent && _calls.IsDue)
+        {
+            bool isSent = await SendEndAsync(session, ct);
+            _calls.Note(isSent);
+            if (isSent)
+            {
+                return TimeSpan.Zero;
+            }
+        }
+
+        if (!billing.MaySubmit(session))
+        {
+            return _calls.Left;
+        }
+
+        if (_submissions.IsDue)
+        {
+            _submissions.Note(await billing.SubmitAsync(session, ct));
+        }
+
+        return _submissions.Left;
+    }
+
+    /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>
+    private async Task<bool> SendEndAsync(CpoSession session, CancellationToken ct)
+    {
+        if (parts.Ledger.Now() <= session.Voucher!.ReportBy)
+        {
+            if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)
+            {
+                return false;
+            }
+
+            long cap = updated.Voucher!.Cap.Amount;
+            if (cap > session.Voucher.Cap.Amount && cap < session.Cost?.Amount
+                && ++_finalRaises < CpoLimits.FinalRaisesMax)
+            {
+                return true;
+            }
+        }
+
+        _finalRaises = 0;
+        await book.UpdateAsync(id, now =>
+            now!.State == session.State && now.Total == session.Total
+                ? now with { IsEndSent = true }
+                : null);
+        return true;
+    }
+}
