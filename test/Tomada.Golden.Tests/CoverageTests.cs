@@ -21,6 +21,7 @@ public class CoverageTests
         nameof(DeadlineRan), "DeadlineKind.WaitingOffer",
         "DeadlineKind.FormerMemberTrips", "DeadlineKind.FormerMemberEvses",
         nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
+        nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
     ];
 
     private static readonly AppliedBlock[] s_blocks =

@@ -63,13 +63,17 @@ public sealed record CoordinatesAnswer(string Latitude, string Longitude);
 /// after it. Absent if only a new log entry can change the status.</param>
 /// <param name="StationKey">The public key with which the charging station signs sessions.</param>
 /// <param name="Connectors">The connectors.</param>
+/// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
+/// <param name="MeterKey">The SHA-256 hash of the meter's public key.</param>
 public sealed record EvseAnswer(
     EvseId Id,
     string Status,
     EvseStatusSource StatusSource,
     Timestamp? StatusValidUntil,
     PublicKey StationKey,
-    IEnumerable<ConnectorAnswer> Connectors);
+    IEnumerable<ConnectorAnswer> Connectors,
+    string? Label = null,
+    Digest? MeterKey = null);
 
 /// <summary>OCPI Connector.</summary>
 /// <param name="Id">The connector number.</param>

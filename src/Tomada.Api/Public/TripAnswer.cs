@@ -114,6 +114,11 @@ public sealed record SessionAnswer : LegSessionAnswer
 
     /// <summary>The id of its CDR, once it is issued.</summary>
     public SessionId? Cdr { get; init; }
+
+    /// <summary>
+    /// The voucher id of an ad hoc session. Such a session has no trip, and its meter starts at 0.
+    /// </summary>
+    public Digest? Voucher { get; init; }
 }
 
 /// <summary>A summary of a charge detail record (CDR).</summary>
@@ -121,8 +126,8 @@ public sealed record SessionAnswer : LegSessionAnswer
 /// <param name="Total">The price, including taxes.</param>
 /// <param name="EnergyWh">The delivered energy, in Wh.</param>
 /// <param name="State">The state of the CDR.</param>
-/// <param name="Transaction">The EndSession transaction that issued it. Absent if the rules ended
-/// the session.</param>
+/// <param name="Transaction">The EndSession or ReportCharge transaction that issued it. Absent if
+/// the rules ended the session.</param>
 public record LegCdrAnswer(
     SessionId Id, Money Total, long EnergyWh, CdrState State, TransactionId? Transaction);
 
@@ -177,4 +182,19 @@ public sealed record CdrAnswer : LegCdrAnswer
 
     /// <summary>The settlement period that netted it.</summary>
     public string? SettledIn { get; init; }
+
+    /// <summary>A salted hash of the values that the meter signed.</summary>
+    public Digest? SignedData { get; init; }
+
+    /// <summary>The voucher id of an ad hoc session. Such a CDR has no trip.</summary>
+    public Digest? Voucher { get; init; }
+
+    /// <summary>The voucher's cap, which limits the total.</summary>
+    public Money? Cap { get; init; }
+
+    /// <summary>The source of an ad hoc session's energy and times.</summary>
+    public ChargeWitness? Witness { get; init; }
+
+    /// <summary>The block time at which the CPO revoked the CDR of an ad hoc session.</summary>
+    public Timestamp? RevokedAt { get; init; }
 }

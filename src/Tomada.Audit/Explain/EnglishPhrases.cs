@@ -112,6 +112,11 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
 
     private Deed? ClearingDeedOf(Body body) => body switch
     {
+        ReportCharge each => new(
+            "reported", "report",
+            $"the ad hoc session {each.Session} at {each.Evse}, with a voucher of "
+                + $"{each.Voucher.Voucher.Home} for up to {each.Voucher.Voucher.Cap}"),
+        RevokeCharge each => new("revoked", "revoke", $"the CDR for {SubjectOf(each.Session)}"),
         AcknowledgeCdr each => new(
             "acknowledged", "acknowledge", $"the CDR for {SubjectOf(each.Session)}"),
         AcceptCdr each => new("accepted", "accept", $"the CDR for {SubjectOf(each.Session)}"),
@@ -206,6 +211,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
 
     private string? ClearingEffectOf(Effect effect) => effect switch
     {
+        ChargeRevoked => "nothing is owed for the revoked CDR",
         CreditNearLimit each =>
             $"{each.Debtor} owes {each.Creditor} {new Money(each.Owed, each.Limit.Currency)}, near "
                 + $"the limit of {each.Limit}",

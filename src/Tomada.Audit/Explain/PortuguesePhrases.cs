@@ -114,6 +114,11 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
 
     private Deed? ClearingDeedOf(Body body) => body switch
     {
+        ReportCharge each => new(
+            "informou", "informar",
+            $"a sessão avulsa {each.Session} em {each.Evse}, com um voucher de "
+                + $"{each.Voucher.Voucher.Home} de até {each.Voucher.Voucher.Cap}"),
+        RevokeCharge each => new("revogou", "revogar", $"o CDR {SubjectOf(each.Session)}"),
         AcknowledgeCdr each => new(
             "acusou", "acusar", $"o recebimento do CDR {SubjectOf(each.Session)}"),
         AcceptCdr each => new("aceitou", "aceitar", $"o CDR {SubjectOf(each.Session)}"),
@@ -217,6 +222,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
 
     private string? ClearingEffectOf(Effect effect) => effect switch
     {
+        ChargeRevoked => "nada é devido pelo CDR revogado",
         CreditNearLimit each =>
             $"{each.Debtor} deve {new Money(each.Owed, each.Limit.Currency)} a {each.Creditor}, "
                 + $"perto do limite de {each.Limit}",

@@ -43,7 +43,7 @@ internal sealed class BrokenInvariant(
         MemberProposed or MemberApproved or MembersChanged or MemberChangeWaits
             or MemberProposalEnded or RulesChanged => "I12",
         EquivocationProven => "I14",
-        DisputeEnded => "I8",
+        DisputeEnded or ChargeRevoked => "I8",
         DisputeWaits => "I9",
         _ => null,
     };
@@ -82,7 +82,8 @@ internal sealed class BrokenInvariant(
         bool leaves = posted.Postings.Any(line => line.Debit.Kind != line.Credit.Kind
             && (line.Debit.Kind == AccountKind.Suspense
                 || line.Credit.Kind == AccountKind.Suspense));
-        return leaves && !entry.Any(each => each is CdrAccepted or DisputeWaits) ? "I9" : "I1";
+        bool mayLeave = entry.Any(each => each is CdrAccepted or DisputeWaits or ChargeRevoked);
+        return leaves && !mayLeave ? "I9" : "I1";
     }
 
     private string OfAccepted(CdrAccepted accepted) =>

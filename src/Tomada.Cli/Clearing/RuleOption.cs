@@ -42,6 +42,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             "The longest time that a trip can give CPOs to accept its legs"),
         new("--session-grace", "sessionGraceMs", "1m to 30d",
             "How long after its window a session can still reach the ledger"),
+        new("--report-time", "reportMs", "1d to 90d",
+            "How long a CPO can report an ad hoc session"),
         new("--validity", "validityMaxMs", "1m to 1d",
             "The longest time that a transaction can stay valid"),
         new("--clock-factor", "clockFactor", "1 to 7200",
@@ -63,6 +65,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     /// <summary>Returns the rule's value as it is typed.</summary>
     public string Show(Rules rules) => (long?)JsonOf(rules)[Field] switch
     {
+        null when Field == "reportMs" => Typed.Duration(rules.ReportTimeMs),
         null => Off,
         { } ms when IsDuration => Typed.Duration(ms),
         { } permille when IsShare =>

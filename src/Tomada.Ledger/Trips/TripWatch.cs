@@ -16,6 +16,7 @@ public sealed class TripWatch(TripId trip)
     private readonly SortedSet<ChargeId> _netted = [];
     private readonly SortedSet<CompanyId> _companies = [];
     private readonly SortedDictionary<int, SortedSet<int>> _payments = [];
+    private int _cutOff;
 
     /// <summary>The entry's place in the trip's way; null when it has none.</summary>
     /// <param name="entry">The next of the log.</param>
@@ -140,6 +141,12 @@ public sealed class TripWatch(TripId trip)
             case DisputeWaits each when moves:
                 _waiting.Remove((each.Session, false));
                 break;
+            case ChargeRevoked each when moves && IsInOpenPeriod(each.Session):
+                _waiting.Remove((each.Session, false));
+                break;
+            case PeriodCutOff each:
+                _cutOff = each.Period;
+                break;
             case DisputeEnded { End: DisputeState.Credited } each
                 when each.Session.Leg.Trip == trip && (each.Owed.Amount > 0 || IsNetted(each)):
                 _waiting[(each.Session, true)] = (time, null);
@@ -158,6 +165,9 @@ public sealed class TripWatch(TripId trip)
                 break;
         }
     }
+
+    private bool IsInOpenPeriod(SessionId session) =>
+        _waiting.TryGetValue((session, false), out var waits) && !(waits.DueIn <= _cutOff);
 
     /// <summary>Then the credit pays back; otherwise one of the whole amount is nothing to net.
     /// </summary>

@@ -13,7 +13,8 @@ namespace Tomada.Node.Control;
 /// <summary>The routes for the open settlement period, payments, disputes and CDRs.</summary>
 internal static class MoneyEndpoints
 {
-    /// <summary>The number of trips that one page of CDRs or claims covers.</summary>
+    /// <summary>The number of trips and ad hoc sessions that a page of CDRs or claims covers.
+    /// </summary>
     public const int TripsPerPage = 500;
 
     private static readonly TimeSpan s_indexTimeout = TimeSpan.FromSeconds(5);
@@ -131,16 +132,15 @@ internal static class MoneyEndpoints
                 : null);
     }
 
-    /// <summary>Reads the CDRs of the trips that were proposed before a log index.</summary>
-    private static CdrPageAnswer Cdrs(HistoryView history, CompanyId company, long before)
+    /// <summary>Reads the CDRs of the trips and ad hoc sessions before a log index.</summary>
+    internal static CdrPageAnswer Cdrs(HistoryView history, CompanyId company, long before)
     {
-        IReadOnlyList<TripPlace> trips = history.Trips(before, TripsPerPage);
-        // A rejected trip was never in the state.
-        Cdr[] cdrs = [.. trips.SelectMany(each => history.Trip(each.Id)?.Cdrs ?? [])];
+        ChargePage page = ChargePage.Read(history, before, TripsPerPage);
+        Cdr[] cdrs = [.. page.Cdrs];
         return new CdrPageAnswer(
             cdrs,
             Disputable(history.State, company, cdrs, []),
             history.Index.From(HistoryPart.Retired) <= 1,
-            trips.Count == TripsPerPage ? trips[^1].Index : null);
+            page.Next);
     }
 }

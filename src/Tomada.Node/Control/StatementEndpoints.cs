@@ -44,7 +44,7 @@ internal static class StatementEndpoints
                 before ?? long.MaxValue),
             stop);
 
-    /// <summary>Reads the claims from the trips that were proposed before a log index.</summary>
+    /// <summary>Reads the claims of the trips and ad hoc sessions before a log index.</summary>
     internal static StatementPageAnswer Page(
         HistoryView history, MoneyProofs proofs, CompanyId party, int number, long before)
     {
@@ -54,43 +54,41 @@ internal static class StatementEndpoints
                 ? $"This node no longer has period {number}. Ask a member that keeps all blocks."
                 : $"There is no period {number}. Use a number from 1 to {open}; the open one is "
                     + $"{open}.");
-        IReadOnlyList<TripPlace> trips = history.Trips(before, MoneyEndpoints.TripsPerPage);
-        RetiredTrip[] found =
-            [.. trips.Select(each => history.Trip(each.Id)).OfType<RetiredTrip>()];
+        ChargePage page = ChargePage.Read(history, before, MoneyEndpoints.TripsPerPage);
         return new StatementPageAnswer(
             party.Value,
             period,
             period.Until is null ? [.. OpenPeriod.Of(history.State).Positions] : null,
             proofs.HeadOf(history, period),
-            [.. found.SelectMany(trip => Claims(history, trip, proofs, party, period))],
+            [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, period))],
             MoneyEndpoints.Disputable(
-                history.State, party, found.SelectMany(each => each.Cdrs),
-                found.SelectMany(each => each.Broken)),
+                history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
             history.Index.From(HistoryPart.Retired) <= 1,
-            trips.Count == MoneyEndpoints.TripsPerPage ? trips[^1].Index : null);
+            page.Next);
     }
 
     private static IEnumerable<StatementItemAnswer> Claims(
-        HistoryView history, RetiredTrip trip, MoneyProofs proofs, CompanyId party, Period period)
+        HistoryView history, ChargeSource source, MoneyProofs proofs, CompanyId party,
+        Period period)
     {
-        Lazy<TripSteps> steps = new(() => history.Steps(trip.Trip));
-        foreach (Cdr cdr in trip.Cdrs.Where(each =>
+        Lazy<TripSteps> steps = new(() => history.Steps(source.Trip!.Trip));
+        foreach (Cdr cdr in source.Cdrs.Where(each =>
             (each.Home == party || each.Owner == party)
             && IsIn(period, each.SettledIn, each.State == CdrState.Accepted)))
         {
             yield return new(
-                cdr, trip.Prices.FirstOrDefault(each => each.Session == cdr.Session),
-                Index: proofs.IndexOf(cdr, steps.Value));
+                cdr, source.PriceOf(cdr),
+                Index: source.Trip is null ? source.Index : proofs.IndexOf(cdr, steps.Value));
         }
 
-        foreach (BrokenLeg broken in trip.Broken.Where(each =>
+        foreach (BrokenLeg broken in source.Broken.Where(each =>
             (each.Home == party || each.Owner == party)
             && IsIn(period, each.SettledIn, each.IsOpen)))
         {
             yield return new(Broken: broken, Index: proofs.IndexOf(broken));
         }
 
-        foreach (Dispute credited in (trip.Disputes ?? []).Where(each =>
+        foreach (Dispute credited in source.Disputes.Where(each =>
             (each.Debtor == party || each.Creditor == party)
             && IsIn(period, each.SettledIn, each.AwaitsNetting)))
         {

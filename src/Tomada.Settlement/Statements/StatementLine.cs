@@ -24,7 +24,8 @@ public enum LineKind
 /// <summary>One claim between two companies.</summary>
 /// <param name="Kind">What for.</param>
 /// <param name="Id">The session of a charge or credit, else the leg.</param>
-/// <param name="Leg">The reservation: trip and leg.</param>
+/// <param name="Leg">The reservation: trip and leg. For an ad hoc session, a hash of its voucher
+/// stands for the trip.</param>
 /// <param name="Debtor">Who owes.</param>
 /// <param name="Creditor">Who is owed; the debtor itself at its own stations.</param>
 /// <param name="Evse">Where the car charged; null where none did.</param>

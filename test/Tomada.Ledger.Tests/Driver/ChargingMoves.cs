@@ -42,7 +42,9 @@ internal static class ChargingMoves
             SessionEnd end = new(
                 session.Id, last.Sequence, last.At, last.MeterWh, turn.Dice.Any<EndReason>());
             turn.Send(session.Evse.Company, new EndSession(
-                end, turn.SignAt(session.Evse, end.SignedMessage(turn.State.Network))));
+                end,
+                turn.SignAt(session.Evse, end.SignedMessage(turn.State.Network)),
+                turn.State.Edition.HasVouchers ? turn.Dice.Maybe(3, Digest.Zero) : null));
         }
     }
 

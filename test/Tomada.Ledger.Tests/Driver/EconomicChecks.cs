@@ -9,6 +9,9 @@ internal sealed class EconomicChecks
     /// <summary>Legs that were proposed earlier keep the terms of their edition.</summary>
     private Timestamp? _since;
 
+    /// <summary>Each voucher and start that has a CDR which was not revoked.</summary>
+    private readonly HashSet<(LegId, Timestamp)> _billed = [];
+
     public void Check(LedgerState before, AppliedBlock block)
     {
         if (!before.Edition.ChecksPriceCaps)
@@ -18,9 +21,14 @@ internal sealed class EconomicChecks
 
         _since ??= block.Seal.Time;
         Effect[] effects = [.. Coverage.EffectsOf(block)];
-        foreach (CdrIssued issued in effects.OfType<CdrIssued>())
+        foreach (CdrIssued issued in effects.OfType<CdrIssued>().Where(x => x.Cdr.Voucher is null))
         {
             CheckCdr(block.After, issued.Cdr);
+        }
+
+        foreach (Effect effect in effects)
+        {
+            CheckVoucher(block.After, effect);
         }
 
         foreach (LegBroken each in effects.OfType<LegBroken>())
@@ -41,6 +49,25 @@ internal sealed class EconomicChecks
         {
             CheckBooking(block.After, booking, isEndingTrips);
         }
+    }
+
+    private void CheckVoucher(LedgerState state, Effect effect)
+    {
+        if (effect is ChargeRevoked revoked)
+        {
+            _billed.Remove((revoked.Session.Leg, VoucherOf(revoked.Session).Start.From));
+        }
+        else if (effect is CdrIssued { Cdr: { Voucher: not null } cdr })
+        {
+            Voucher voucher = VoucherOf(cdr.Session);
+            Require(_billed.Add((voucher.Leg, voucher.Start.From)), "a voucher pays once", cdr);
+            Require(
+                cdr.Total.Amount <= voucher.Cap.Amount && cdr.IssuedAt <= voucher.ReportBy,
+                "an eMSP owes only what it signed",
+                cdr);
+        }
+
+        Voucher VoucherOf(SessionId id) => state.Of(Tables.Reports)[id].Report.Voucher.Voucher;
     }
 
     private void CheckBooking(LedgerState state, Booking booking, bool isEndingTrips)

@@ -142,7 +142,8 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
 
         SilenceChecks.CheckAfterSettling(_state);
 
-        bool IsUnsettled() => !_state.Trips.IsEmpty || !_state.Of(Tables.Debts).IsEmpty;
+        bool IsUnsettled() =>
+            !_state.Trips.IsEmpty || !_state.Cdrs.IsEmpty || !_state.Of(Tables.Debts).IsEmpty;
     }
 
     /// <summary>Sends nothing more, and lets every deadline pass.</summary>

@@ -26,6 +26,7 @@ internal static class MemberMoves
             BreakPenaltyPermille = dice.Mostly(usual.BreakPenaltyPermille, null, 1, 1_000),
             IdleCapPermille = dice.Mostly(usual.IdleCapPermille, null, 1, 10_000),
             Edition = edition,
+            ReportMs = edition >= 3 ? dice.Maybe(4, dice.Of(Day, Rules.ReportMostMs)) : null,
             PeriodMs = edition is null ? null : dice.Maybe(2, dice.Mostly(Day, Minute, 366 * Day)),
             PaymentMs = edition is null || dice.OneIn(4)
                 ? null

@@ -5,6 +5,7 @@ using static Tomada.Ledger.Tests.Driver.MemberMoves;
 using static Tomada.Ledger.Tests.Driver.StationMoves;
 using static Tomada.Ledger.Tests.Driver.TimeMoves;
 using static Tomada.Ledger.Tests.Driver.TripMoves;
+using static Tomada.Ledger.Tests.Driver.VoucherMoves;
 
 namespace Tomada.Ledger.Tests.Driver;
 
@@ -19,7 +20,7 @@ internal static class Scripts
     public static Func<Dice, Move[]>[] All { get; } =
     [
         Charge, Charge, Wait, Replace, Fail, Dispute, Dispute, Settle, Settle, Default,
-        ChangeStation, ChangeMembers, ChangeRules, Govern, Idle,
+        ChangeStation, ChangeMembers, ChangeRules, Govern, Idle, AdHoc, AdHoc,
     ];
 
     /// <summary>Moves that may come at any moment, in the same block as a script's move.</summary>
@@ -30,7 +31,7 @@ internal static class Scripts
         Cancel, Snooze, Extend, Break, FreeNoShow, Start, Meter, End, Acknowledge, Approve,
         OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
-        Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary,
+        Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -89,6 +90,19 @@ internal static class Scripts
         .. dice.Of<Move[]>(
             [DropDispute], [OpenDispute, Credit], [ToOwnDeadline], [Uphold, JudgeDispute],
             [Uphold, JudgeDispute, ToOwnDeadline]),
+    ];
+
+    /// <summary>An ad hoc session, which is revoked or reported again at any stage.</summary>
+    private static Move[] AdHoc(Dice dice) =>
+    [
+        .. dice.Mostly<Move[]>([], [Rotate], [Depart, GetReady]),
+        ReportAdHoc,
+        .. Some(dice, Acknowledge, Approve, dice.Of<Move>(Close, RemoveEvse, PublishTariff)),
+        .. dice.Of<Move[]>(
+            [], [], [OpenDispute], [OpenDispute, DropDispute], [OpenDispute, Credit],
+            [OpenDispute, Uphold, JudgeDispute], [ToVoucherEnd]),
+        .. Some(dice, Revoke, ReportAgain),
+        .. dice.Mostly<Move[]>([], [Revoke, ReportAgain], [Close, ToVoucherEnd, ReportAdHoc]),
     ];
 
     private static Move[] Settle(Dice dice) =>

@@ -46,6 +46,10 @@ internal static class SilenceChecks
             state.Trips.IsEmpty,
             "every trip leaves the state after it is paid",
             state.Trips.Keys.FirstOrDefault());
+        Require(
+            state.Of(Tables.Reports).IsEmpty,
+            "every ad hoc session leaves the state after it is paid",
+            state.Of(Tables.Reports).Keys.FirstOrDefault());
     }
 
     private static void None<T>(string what, IEnumerable<T> open) =>

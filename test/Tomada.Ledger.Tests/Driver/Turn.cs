@@ -95,11 +95,21 @@ internal sealed class Turn(LedgerState state, Timestamp now, Step step)
         // Trip ids change when steps are removed, but pseudonyms do not.
         (ulong, long, int) Rank(T row)
         {
-            Trip trip = state.Trips[legOf(row).Trip];
-            ulong driver = trip.Driver == own
-                ? 0
-                : Dice.Hash(step.Subject, trip.Driver.ToShortString());
-            return (driver, trip.ProposedAt.UnixMs, legOf(row).Number);
+            (Digest driver, Timestamp at) = OriginOf(legOf(row));
+            ulong rank = driver == own ? 0 : Dice.Hash(step.Subject, driver.ToShortString());
+            return (rank, at.UnixMs, legOf(row).Number);
+        }
+
+        // A subject uses its pseudonym as the id of its voucher.
+        (Digest, Timestamp) OriginOf(LegId leg)
+        {
+            if (state.Trips.TryGetValue(leg.Trip, out Trip? trip))
+            {
+                return (trip.Driver, trip.ProposedAt);
+            }
+
+            Cdr cdr = state.Cdrs[new SessionId(leg, 1)];
+            return (cdr.Voucher!.Value, cdr.IssuedAt);
         }
     }
 

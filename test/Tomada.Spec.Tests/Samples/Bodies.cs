@@ -132,6 +132,8 @@ internal static class Bodies
         (Sample.B, new PublishPage(Page)),
         (Sample.B, new AcceptLegs([Sample.Leg, new(new TripId(Sample.Text("another trip")), 2)])),
         (Sample.C, new VoteWriteOff(1, 1, true)),
+        (Sample.B, AdHoc.Report),
+        (Sample.B, new RevokeCharge(AdHoc.Report.Session)),
     ];
 
     private static IEnumerable<(CompanyId Sender, Body Body)> Membership()

@@ -216,6 +216,7 @@ internal static class Records
         new WorkParked(
             TimerWork.Of(new DeadlineSubject(DeadlineKind.TripDecision, Sample.Trip.ToString()))),
         new WorkReleased(TimerWork.All(TimerKind.PeriodSchedule)),
+        new ChargeRevoked(AdHoc.Report.Session),
     ];
 
     public static IEnumerable<Entry> Entries()

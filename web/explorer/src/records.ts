@@ -67,7 +67,7 @@ export const readCdr = part<Contract['Cdr']>()({
   id: text, home: text, owner: text, evse: text, location: maybe(text), tariff: text,
   period: window, lines: list(cdrLine), price: any, issuedAt: or(text, ''),
   settledIn: maybe(text), total: money, energyWh: integer, state: or(text, ''),
-  transaction: maybe(text),
+  transaction: maybe(text), voucher: maybe(text), cap: maybe(money),
 });
 
 const leg = part<Contract['Leg']>()({
@@ -166,7 +166,7 @@ export const readAnyRow = rowOf(any);
 export const readDispute = record({
   debtor: text, creditor: text, reason: text, evidence: text, total: money, admitted: money,
   state: text, at: text, answer: maybe(text), endedAt: maybe(text), settledIn: maybe(integer),
-  votes: list(record({ company: text, upholds: truth })),
+  votes: list(record({ company: text, upholds: truth })), revoked: maybe(truth),
 });
 
 export const readProposal = part<Contract['Proposal']>()({

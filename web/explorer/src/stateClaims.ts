@@ -86,9 +86,14 @@ export function fitsRefusal(trip: Trip, proposal: Transaction): boolean {
   );
 }
 
+async function voucherCapOf(rows: Rows, id: string): Promise<Contract['Money'] | undefined> {
+  const row = await rows('report', id) as { report: Contract['LedgerReportCharge'] } | null;
+  return row?.report.voucher.voucher.cap;
+}
+
 /** The bill, and all that it is computed from. */
 export const billClaim: Claim<WholeBill> = {
-  said: ({ cdr: { location, price, transaction, ...cdr }, prices, leg, idlePermille }) => ({
+  said: ({ cdr: { location, price, transaction, cap, ...cdr }, prices, leg, idlePermille }) => ({
     ...cdr, prices, window: leg?.window, priceCap: leg?.priceCap, idlePermille,
   }),
   async truth(rows, { cdr: { id }, prices, leg, idlePermille }) {
@@ -100,11 +105,13 @@ export const billClaim: Claim<WholeBill> = {
     }
     // Without the list the page says that it computed only a part.
     const list = prices && await rows('tariff-content', cdr.tariff) as Contract['LedgerTariff'] | null;
-    const request = whole?.legs.find((each) => String(each.number) === number)?.request;
+    const request = cdr.voucher === undefined
+      ? whole?.legs.find((each) => String(each.number) === number)?.request
+      : { window: cdr.period, priceCap: await voucherCapOf(rows, id) };
     return {
       id, home: cdr.home, owner: ownerOf(cdr.evse), evse: cdr.evse, tariff: cdr.tariff,
       period: cdr.period, issuedAt: cdr.issuedAt, settledIn: cdr.settledIn?.toString(),
-      total: cdr.total, energyWh: cdr.energyWh, state: cdr.state,
+      total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, voucher: cdr.voucher,
       idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
       lines: cdr.lines.map(({ costMicros, ...line }) => line),
       prices: list?.elements.flatMap((each) => each.components),

@@ -21,7 +21,7 @@ const needed: [RegExp, Term[]][] = [
   [/TripWaits|TripServed|Snooze/, ['waiting']],
   [/BreakLeg|LegBroken/, ['penalty']],
   [/Session|Meter/, charges],
-  [/Cdr/, ['stop', 'bill']],
+  [/Cdr|Charge/, ['stop', 'bill']],
   [/Dispute|CreditCdr|UpholdCdr/, disputes],
   [/Period|Payment/, payments],
   [/Limit/, ['limit']],

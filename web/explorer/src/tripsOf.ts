@@ -10,6 +10,8 @@ export function tripsOf({ kind, id, body }: Pick<Transaction, 'kind' | 'id' | 'b
   }
   const { trip, leg, session, legs } = body as Record<string, unknown>;
   const named = [trip, leg, session, legs].flat().filter((value) => typeof value === 'string');
-  const trips = named.map((value) => value.split('/')[0] ?? '');
+  // A session may have no trip. Its bill links to the trip if there is one.
+  const trips = named.map((value) => value.split('/')).filter((parts) => parts.length < 3)
+    .map(([start = '']) => start);
   return [...new Set(trips.filter((digits) => /^[0-9a-f]{64}$/.test(digits)))];
 }

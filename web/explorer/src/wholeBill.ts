@@ -11,7 +11,8 @@ export interface WholeBill {
   check: BillCheck | null;
   /** What the check went by. */
   prices: Price[] | null;
-  leg: Leg | null;
+  /** For an ad hoc session: its own time, and the cap of its voucher. */
+  leg: Pick<Leg, 'window' | 'priceCap'> | null;
   /** Undefined: the node did not say it. */
   idlePermille: number | null | undefined;
   /** The transaction that the bill followed from, where this node still has it. */
@@ -50,12 +51,14 @@ export async function readBill(
   const cdr = await api.cdr(id, signal);
   const [pinned, whole, row, issued] = await Promise.all([
     maybeThere(api.pinnedPrices(cdr.tariff, signal)),
-    maybeThere(api.trip(trip, signal)),
+    cdr.voucher === null ? maybeThere(api.trip(trip, signal)) : undefined,
     maybeThere(api.cdrRow(id, signal)),
     cdr.transaction === null ? undefined : maybeThere(api.transaction(cdr.transaction, signal)),
   ]);
   const prices: Price[] | null = pinned?.elements.flatMap((each) => each.components) ?? null;
-  const leg: Leg | null = whole?.legs.find((each) => String(each.number) === number) ?? null;
+  const leg = cdr.voucher === null
+    ? whole?.legs.find((each) => String(each.number) === number) ?? null
+    : { window: cdr.period, priceCap: cdr.cap };
   return {
     cdr,
     prices,

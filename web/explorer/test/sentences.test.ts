@@ -39,8 +39,10 @@ describe('A transaction is a sentence', () => {
       .toBe('Axé Recarga accepted stop 2 of trip ab12cd: the trip is confirmed at all its stops.');
     const accepted = { effects: [{ kind: 'CdrAccepted', body: { session } }] };
     expect(said('AcceptCdr', { session }, accepted)).toBe(
-      'Axé Recarga accepted the bill for stop 2 of trip ab12cd.',
+      'Axé Recarga accepted the bill for session ab12cd/2/1.',
     );
+    expect(said('ReportCharge', { evse: 'br-mar/evse-1' }))
+      .toBe('Axé Recarga reported an ad hoc session at Rio Real.');
     expect(said('AnswerLeg', { ...answer, refused: 'OCCUPIED' }, {}, portuguese)).toBe(
       'Axé Recarga recusou a parada 2 da viagem ab12cd, porque outro carro está lá.',
     );
@@ -74,7 +76,7 @@ describe('A transaction is a sentence', () => {
   });
 
   test('also when it is about a dispute or a limit', () => {
-    const stop = 'stop 2 of trip ab12cd';
+    const stop = 'session ab12cd/2/1';
     expect(said('DisputeCdr', { session, reason: 'LESS_ENERGY', admitted })).toBe(
       `Axé Recarga disputed the bill for ${stop}, because the car got less energy; ` +
         'it admits R$12.50.',

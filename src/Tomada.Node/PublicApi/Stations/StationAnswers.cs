@@ -95,7 +95,9 @@ internal static class StationAnswers
                 ConnectorStandards.OcpiName(each.Standard),
                 ConnectorStandards.OcpiName(each.PowerType),
                 each.MaxPowerW,
-                published.Tariff)));
+                each.Tariff ?? published.Tariff)),
+            published.Label,
+            published.MeterKey);
     }
 
     /// <summary>Of millionths of a degree.</summary>

@@ -62,8 +62,50 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Cdr = whole.Cdrs.Any(each => each.Session == session.Id) ? session.Id : null,
         };
 
-    public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) =>
-        new(Short(cdr, history.Steps(whole.Trip)))
+    /// <summary>Describes an ad hoc session. Its meter counts from 0, one reading per period.
+    /// </summary>
+    public SessionAnswer Session(RetiredReport whole)
+    {
+        Cdr cdr = whole.Cdr;
+        return new(new LegSessionAnswer(
+            cdr.Session, SessionState.Completed, cdr.Period.From, cdr.Period.Until, cdr.EnergyWh,
+            history.PlaceOf(cdr.Session)?.Transaction))
+        {
+            Leg = cdr.Session.Leg,
+            Home = cdr.Home,
+            Owner = cdr.Owner,
+            Evse = cdr.Evse,
+            Location = whole.Reported.Report.Voucher.Voucher.Location.ToString(),
+            MeterStartWh = 0,
+            MeterWh = cdr.EnergyWh,
+            LastSequence = whole.Reported.Report.Periods.Length,
+            LastAt = cdr.Period.Until,
+            Cdr = cdr.Session,
+            Voucher = cdr.Voucher,
+        };
+    }
+
+    public CdrAnswer Cdr(RetiredReport whole)
+    {
+        (Cdr cdr, ReportCharge report) = (whole.Cdr, whole.Reported.Report);
+        TransactionId? transaction = history.PlaceOf(cdr.Session)?.Transaction;
+        return Cdr(cdr, whole.Price, transaction) with
+        {
+            Location = report.Voucher.Voucher.Location.ToString(),
+            Voucher = cdr.Voucher,
+            Cap = report.Voucher.Voucher.Cap,
+            Witness = report.Witness,
+            RevokedAt = whole.Reported.RevokedAt,
+        };
+    }
+
+    public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) => Cdr(
+        cdr,
+        whole.Prices.FirstOrDefault(each => each.Session == cdr.Session),
+        Short(cdr, history.Steps(whole.Trip)).Transaction);
+
+    private CdrAnswer Cdr(Cdr cdr, CdrPrice? price, TransactionId? transaction) =>
+        new(new LegCdrAnswer(cdr.Session, cdr.Total, cdr.EnergyWh, cdr.State, transaction))
         {
             Session = cdr.Session,
             Home = cdr.Home,
@@ -73,9 +115,8 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Tariff = cdr.Tariff,
             Period = cdr.Period,
             Lines = cdr.Lines.Select(each => LedgerRecord.Of(CdrLine.Codec, each)),
-            Price = whole.Prices.FirstOrDefault(each => each.Session == cdr.Session) is { } price
-                ? LedgerRecord.Of(CdrPrice.Codec, price)
-                : null,
+            Price = price is null ? null : LedgerRecord.Of(CdrPrice.Codec, price),
+            SignedData = cdr.SignedData,
             IssuedAt = cdr.IssuedAt,
             AcknowledgedAt = cdr.AcknowledgedAt,
             SettledIn = cdr.SettledIn is { } period ? SettlementAnswers.Name(period) : null,

@@ -34,20 +34,23 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
         context,
         "Session",
         (whole, id) => whole.Sessions.FirstOrDefault(each => each.Id == id),
-        (trips, whole, session) => trips.Session(whole, session));
+        (trips, whole, session) => trips.Session(whole, session),
+        (trips, report) => trips.Session(report));
 
     /// <summary>One CDR.</summary>
     public Task<Answer<CdrAnswer>> CdrAsync(HttpContext context) => FindAsync(
         context,
         "CDR",
         (whole, id) => whole.Cdrs.FirstOrDefault(each => each.Session == id),
-        (trips, whole, cdr) => trips.Cdr(whole, cdr));
+        (trips, whole, cdr) => trips.Cdr(whole, cdr),
+        (trips, report) => trips.Cdr(report));
 
     private async Task<Answer<TAnswer>> FindAsync<T, TAnswer>(
         HttpContext context,
         string name,
         Func<RetiredTrip, SessionId, T?> find,
-        Func<TripAnswers, RetiredTrip, T, TAnswer> answer)
+        Func<TripAnswers, RetiredTrip, T, TAnswer> answer,
+        Func<TripAnswers, RetiredReport, TAnswer> answerAdHoc)
         where T : class
         where TAnswer : class
     {
@@ -56,6 +59,11 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
         return await chronicle.ReadAsync(
             history =>
             {
+                if (history.Report(id) is { } report)
+                {
+                    return answerAdHoc(new TripAnswers(history, chronicle), report);
+                }
+
                 if (history.Trip(id.Leg.Trip) is not { } whole)
                 {
                     chronicle.Require(HistoryPart.Retired, 1);

@@ -60,6 +60,8 @@ internal static class DayCounts
     /// <param name="sender">Whose transaction did it; null when the rules did.</param>
     private static IEnumerable<DaySum> Of(Effect effect, CompanyId? sender) => effect switch
     {
+        // A corrected report is the same session again.
+        CdrIssued { Cdr: { Voucher: not null, Session.Attempt: > 1 } } => [],
         CdrIssued issued => Of(issued.Cdr),
         TripServed => [Count(null, DayMeasure.TripsServed)],
         TripConfirmed => [Count(null, DayMeasure.TripsConfirmed)],

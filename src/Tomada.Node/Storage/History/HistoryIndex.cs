@@ -46,7 +46,7 @@ public sealed class HistoryIndex : IDisposable
         dataDirectory,
         FileName,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
-        + EntryMarks.Tables + SealRows.Tables + StepRows.Tables +
+        + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),

@@ -60,6 +60,11 @@ internal static class HistoryRows
 
     public static RetiredKind<OcpiTariff> OcpiTariff { get; } = new(4, Ledger.OcpiTariff.Codec);
 
+    public static RetiredKind<RetiredReport> Report { get; } = new(5, RetiredReport.Codec);
+
+    public static byte[] KeyOf(SessionId session, Timestamp issuedAt) =>
+        [.. SessionId.Codec.Encode(session), .. Timestamp.Codec.Encode(issuedAt)];
+
     public static byte[] KeyOf(int period) => Codecs.Int(1, LedgerLimits.PeriodMax).Encode(period);
 
     /// <summary>Adds what a block's entries say.</summary>
@@ -91,6 +96,11 @@ internal static class HistoryRows
         foreach (RetiredTrip each in retired.Trips)
         {
             Write(connection, Trip, each.Trip.Id.Digest.ToArray(), each);
+        }
+
+        foreach (RetiredReport each in retired.Reports)
+        {
+            Write(connection, Report, KeyOf(each.Cdr.Session, each.Cdr.IssuedAt), each);
         }
 
         foreach (Period each in retired.Periods)
@@ -189,6 +199,12 @@ internal static class HistoryRows
                 + "SET log_index = ?2, location = ?3, sha256 = ?4 WHERE log_index < ?2",
                 put.Evse.ToString(), entry.Index, location,
                 RowHash.Of(Sites, SiteKey(put.Evse, entry.Index, location), []));
+        }
+        else if (body is ReportCharge)
+        {
+            Cdr cdr = DayCounts.EffectsOf(entry).OfType<CdrIssued>().Single().Cdr;
+            ReportRows.Write(
+                connection, new(entry.Index, cdr.Session, cdr.IssuedAt, transaction.Id));
         }
         else if (body is ClosePeriod close)
         {

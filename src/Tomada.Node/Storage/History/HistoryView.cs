@@ -20,6 +20,24 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
         ? Standing(trip)
         : Retired(HistoryRows.Trip, id.Digest.ToArray());
 
+    /// <summary>Returns an ad hoc session from the state or the past, or null.</summary>
+    public RetiredReport? Report(SessionId id) =>
+        StandingReport(id) ?? (PlaceOf(id) is { } place ? Report(place) : null);
+
+    /// <summary>Returns the session of a report, or null if this node has lost it.</summary>
+    public RetiredReport? Report(ReportPlace place) =>
+        StandingReport(place.Session) is { } standing && standing.Cdr.IssuedAt == place.IssuedAt
+            ? standing
+            : Retired(HistoryRows.Report, HistoryRows.KeyOf(place.Session, place.IssuedAt));
+
+    /// <summary>Returns where an ad hoc session was reported, or null.</summary>
+    public ReportPlace? PlaceOf(SessionId id) =>
+        Index.Read(connection => ReportRows.Find(connection, id, State.Size));
+
+    /// <summary>Lists the reports of ad hoc sessions below a log index, newest first.</summary>
+    public IReadOnlyList<ReportPlace> Reports(long below, int max) => Index.Read(
+        connection => ReportRows.Read(connection, Math.Min(below, State.Size), max));
+
     /// <summary>A settlement period; null when it never was.</summary>
     public Period? Period(int number) => State.Periods.GetValueOrDefault(number)
         ?? Retired(HistoryRows.Period, HistoryRows.KeyOf(number));
@@ -70,6 +88,15 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
 
     private T? Retired<T>(RetiredKind<T> kind, byte[] key)
         where T : class => Index.Read(connection => HistoryRows.Read(connection, kind, key));
+
+    private RetiredReport? StandingReport(SessionId id) =>
+        State.Of(Tables.Reports).TryGetValue(id, out ReportedSession? reported)
+            ? new RetiredReport(
+                reported,
+                State.Standing(State.Cdrs[id]),
+                State.Of(Tables.CdrPrices).GetValueOrDefault(id),
+                State.Of(Tables.Disputes).GetValueOrDefault(id))
+            : null;
 
     private RetiredTrip Standing(Trip trip)
     {

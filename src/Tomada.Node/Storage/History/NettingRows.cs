@@ -96,13 +96,18 @@ internal static class NettingRows
                         each => Has(each, AccountKind.Settlement) || Has(each, AccountKind.Paid))
                     && DebtOf(posted.Postings) is { } debt)
                 {
-                    yield return (at, entry.Transaction?.Content.Body is DisputeCdr
+                    yield return (at, Suspends(entry, posted)
                         ? new Claim(debt.Creditor, debt.Debtor, -debt.Amount)
                         : debt);
                 }
             }
         }
     }
+
+    /// <summary>Returns whether the postings take an accepted charge out of netting.</summary>
+    private static bool Suspends(EntryView entry, Posted posted) =>
+        entry.Transaction?.Content.Body is DisputeCdr or RevokeCharge
+        && Has(posted.Postings[0], AccountKind.Suspense);
 
     private static bool Has(Posting posting, AccountKind kind) =>
         posting.Debit.Kind == kind || posting.Credit.Kind == kind;

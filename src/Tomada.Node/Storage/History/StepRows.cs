@@ -44,8 +44,9 @@ internal static class StepRows
                     known.ProposedAt.UnixMs, trip.Digest.ToArray(), step.Index, step.Leg,
                     (int)step.Kind, id, hash);
             }
-            else
+            else if (after is null)
             {
+                // With a state, a missing trip means an ad hoc session, which needs no steps.
                 connection.Execute(
                     "INSERT OR REPLACE INTO steps VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
                     trip.Digest.ToArray(), step.Index, step.Leg, (int)step.Kind, id, hash);

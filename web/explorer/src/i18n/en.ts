@@ -181,6 +181,8 @@ export const en = {
   'bill.how': 'How it is made',
   'bill.sum': 'Sum, rounded once',
   'bill.cap': 'The stop may cost at most',
+  'bill.voucher': 'Ad hoc session with voucher',
+  'bill.voucherCap': 'The voucher pays at most',
   'bill.prices': 'Price list agreed on',
   'bill.same': '✓ This browser computed it anew from the price list agreed on: it is the same.',
   'bill.sameAsShown': 'By the price list that this node shows, the amount is right.',

@@ -32,6 +32,7 @@ export const proven = {
   'dispute.withdrawn': '{debtor} took the dispute back, and owes all of {total}.',
   'dispute.upheld': 'The amount stands: {debtor} owes {creditor} all of {total}.',
   'dispute.credited': 'The amount is taken back: {debtor} owes {creditor} {admitted} instead of {total}.',
+  'dispute.revoked': '{creditor} revoked this bill, so {debtor} does not owe the {total}.',
   'dispute.by': 'Disputed by',
   'dispute.reason': 'It says that',
   'dispute.total': 'Asked of it',

@@ -34,6 +34,7 @@ export const proven: Record<keyof typeof english, string> = {
   'dispute.withdrawn': '{debtor} retirou a disputa, e deve o total de {total}.',
   'dispute.upheld': 'O valor fica: {debtor} deve a {creditor} o total de {total}.',
   'dispute.credited': 'O valor foi retirado: {debtor} deve a {creditor} {admitted} em vez de {total}.',
+  'dispute.revoked': '{creditor} revogou esta conta, e {debtor} não deve os {total}.',
   'dispute.by': 'Contestado por',
   'dispute.reason': 'Ela diz que',
   'dispute.total': 'Cobrado dela',

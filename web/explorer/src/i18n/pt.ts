@@ -182,6 +182,8 @@ export const pt: Record<Key, string> = {
   'bill.how': 'Como ela se forma',
   'bill.sum': 'Soma, arredondada uma vez',
   'bill.cap': 'A parada pode custar no máximo',
+  'bill.voucher': 'Recarga avulsa com voucher',
+  'bill.voucherCap': 'O voucher paga no máximo',
   'bill.prices': 'Tabela de preços combinada',
   'bill.same': '✓ Este navegador a calculou de novo pela tabela de preços combinada: é a mesma.',
   'bill.sameAsShown': 'Pela tabela de preços que este nó mostra, o valor está certo.',

@@ -65,7 +65,18 @@
   {/if}
 {/snippet}
 
-{#if dispute}
+{#if dispute?.revoked}
+  <section class="card" aria-label={title}>
+    <p class="result">
+      {$t('dispute.revoked', {
+        debtor: $nameOf(dispute.debtor),
+        creditor: $nameOf(dispute.creditor),
+        total: visible(money(dispute.total, $language)),
+      })}
+    </p>
+    {@render proven(false)}
+  </section>
+{:else if dispute}
   {@const result = results[dispute.state]}
   <section class="card" aria-label={title}>
     <div class="row spread">

@@ -46,7 +46,7 @@ function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): S
 }
 
 const ofBill = (phrase: Phrase) =>
-  deed(session, (body, tell) => [phrase, { stop: tell.stop(body.session) }]);
+  deed(session, (body, tell) => [phrase, { stop: tell.charge(body.session) }]);
 
 const ofPayment = (phrase: Phrase) =>
   deed(payment, ({ period, number }) => [phrase, { period, number }]);
@@ -174,6 +174,11 @@ export const deeds: Record<string, Deed> = {
     }),
     (body, tell) => ['endSession', { stop: tell.stop(body.end.session) }],
   ),
+  ReportCharge: deed(
+    part<Contract['LedgerReportCharge']>()({ evse: text }),
+    (body, tell) => ['reportCharge', { place: tell.name(body.evse) }],
+  ),
+  RevokeCharge: ofBill('revokeCharge'),
 
   AcknowledgeCdr: ofBill('acknowledge'),
   AcceptCdr: ofBill('acceptCdr'),
@@ -183,13 +188,13 @@ export const deeds: Record<string, Deed> = {
   DisputeCdr: deed(
     part<Contract['LedgerDisputeCdr']>()({ session: text, reason: text, admitted: money }),
     (body, tell) => ['dispute', {
-      stop: tell.stop(body.session), why: tell.why(body.reason), amount: tell.money(body.admitted),
+      stop: tell.charge(body.session), why: tell.why(body.reason), amount: tell.money(body.admitted),
     }],
   ),
   VoteDispute: deed(
     part<Contract['LedgerVoteDispute']>()({ session: text, upholds: truth }),
     (body, tell) => [
-      body.upholds ? 'voteUphold' : 'voteCredit', { stop: tell.stop(body.session) },
+      body.upholds ? 'voteUphold' : 'voteCredit', { stop: tell.charge(body.session) },
     ],
   ),
   SetCreditLimit: deed(

@@ -92,7 +92,7 @@ export const effects: Record<string, Consequence> = {
     }),
   ),
   CdrAccepted: effect(part<Contract['LedgerCdrAccepted']>()({ session: text }), (body, tell) =>
-    tell.say('cdrAccepted', { stop: tell.stop(body.session) })),
+    tell.say('cdrAccepted', { stop: tell.charge(body.session) })),
   CreditNearLimit: effect(
     part<Contract['LedgerCreditNearLimit']>()({
       creditor: text, debtor: text, owed: integer, limit: money,

@@ -42,6 +42,8 @@ export const en = {
   startSession: '{who} [reported|tried to report] that a car began to charge at {place}',
   meter: '{who} [reported|tried to report] {energy} on the meter at {stop}',
   endSession: '{who} [reported|tried to report] that the car at {stop} has finished',
+  reportCharge: '{who} [reported|tried to report] an ad hoc session at {place}',
+  revokeCharge: '{who} [revoked|tried to revoke] the bill for {stop}',
   acknowledge: '{who} [confirmed|tried to confirm] that it has the bill for {stop}',
   acceptCdr: '{who} [accepted|tried to accept] the bill for {stop}',
   closePeriod: '{who} [closed|tried to close] settlement period {period}',
@@ -114,6 +116,7 @@ export const en = {
   quietly: 'The rules did their part at a deadline',
 
   // Things.
+  session: 'session {session}',
   stop: 'stop {number} of trip {trip}',
   trip: 'trip {trip}',
 

@@ -41,6 +41,8 @@ export const pt: Record<Phrase, string> = {
   startSession: '{who} [informou|tentou informar] que um carro começou a carregar em {place}',
   meter: '{who} [informou|tentou informar] {energy} no medidor na {stop}',
   endSession: '{who} [informou|tentou informar] que o carro na {stop} terminou',
+  reportCharge: '{who} [informou|tentou informar] uma recarga avulsa em {place}',
+  revokeCharge: '{who} [revogou|tentou revogar] a conta da {stop}',
   acknowledge: '{who} [confirmou|tentou confirmar] que tem a conta da {stop}',
   acceptCdr: '{who} [aceitou|tentou aceitar] a conta da {stop}',
   closePeriod: '{who} [fechou|tentou fechar] o período de liquidação {period}',
@@ -117,6 +119,7 @@ export const pt: Record<Phrase, string> = {
   byRules: 'Pelas regras, porque um prazo passou: {effects}',
   quietly: 'As regras fizeram a sua parte em um prazo',
 
+  session: 'sessão {session}',
   stop: 'parada {number} da viagem {trip}',
   trip: 'viagem {trip}',
 

@@ -18,7 +18,7 @@ function known<T>(tell: () => T, otherwise: T): T {
 }
 
 /** Worth a word only where the rules did it; after a company's deed they repeat it. */
-const saidByDeed = ['CdrAccepted', 'PaymentConfirmed'];
+const saidByDeed = ['CdrAccepted', 'ChargeRevoked', 'PaymentConfirmed'];
 
 /** What followed, each for itself and without repetition. */
 function consequences(list: readonly Effect[], tell: Telling): string[] {

@@ -57,6 +57,14 @@ export class Telling {
     return this.say('stop', { number: visible(number), trip: startOf(trip) });
   }
 
+  /** A CDR or penalty. A session's id does not show whether the session has a trip. */
+  charge(id: string): string {
+    const [start = '', ...numbers] = id.split('/');
+    return numbers.length < 2
+      ? this.stop(id)
+      : this.say('session', { session: [startOf(start), ...numbers.map(visible)].join('/') });
+  }
+
   time(iso: string): string {
     return visible(time(iso, 'minute', this.reader.language, this.reader.zone));
   }

@@ -88,8 +88,15 @@
           <dd>{$during(cdr.period.from, cdr.period.until)}</dd>
           <dt>{$t('trip.state')}</dt>
           <dd><Badge state={cdr.state} /></dd>
-          <dt>{$t('trip.title')}</dt>
-          <dd><a href={link(['trips', trip])}>{$t('trip.leg', { number: visible(stop) })}</a></dd>
+          {#if cdr.voucher === null}
+            <dt>{$t('trip.title')}</dt>
+            <dd>
+              <a href={link(['trips', trip])}>{$t('trip.leg', { number: visible(stop) })}</a>
+            </dd>
+          {:else}
+            <dt>{$t('bill.voucher')}</dt>
+            <dd><Hash value={cdr.voucher} what={$t('bill.voucher')} /></dd>
+          {/if}
           {#if cdr.settledIn}
             <dt>{$t('search.period')}</dt>
             <dd><a href={link(['settlements', cdr.settledIn])}>{visible(cdr.settledIn)}</a></dd>
@@ -108,7 +115,7 @@
             <dt class="line">{$t('bill.sum')}</dt>
             <dd class="line"><Amount value={{ amount: check.sum, currency }} /></dd>
             {#if check.cap !== null}
-              <dt class="soft">{$t('bill.cap')}</dt>
+              <dt class="soft">{$t(cdr.voucher === null ? 'bill.cap' : 'bill.voucherCap')}</dt>
               <dd class="soft"><Amount value={{ amount: check.cap, currency }} /></dd>
             {/if}
           </dl>

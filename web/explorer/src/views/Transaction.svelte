@@ -31,8 +31,12 @@
   const terms = import('../parts/Terms.svelte').then((script) => script.default, () => null);
 
   /** The bill that a body speaks of; a dispute may be about a penalty instead, which has none. */
-  function billOf(body: unknown): string | null {
-    const session = (body as { session?: unknown } | null)?.session;
+  function billOf(
+    { body, effects }: { body: unknown; effects: readonly { kind: string; body: unknown }[] },
+  ): string | null {
+    const issued = effects.find(({ kind }) => kind === 'CdrIssued')?.body as
+      { cdr?: unknown } | undefined;
+    const session = ((issued?.cdr ?? body) as { session?: unknown } | null)?.session;
     return typeof session === 'string' && session.split('/').length === 3 ? session : null;
   }
 </script>
@@ -45,7 +49,7 @@
     {#snippet children(transaction)}
       {@const refused = isRefused(transaction)}
       {@const trips = tripsOf(transaction)}
-      {@const bill = refused ? null : billOf(transaction.body)}
+      {@const bill = refused ? null : billOf(transaction)}
       <section class="card" class:refused>
         <dl class="facts">
           <dt>{$t('transaction.outcome')}</dt>

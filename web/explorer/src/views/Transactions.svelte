@@ -27,6 +27,8 @@
     'StartSession',
     'ReportMeter',
     'EndSession',
+    'ReportCharge',
+    'RevokeCharge',
     'AcknowledgeCdr',
     'AcceptCdr',
     'DisputeCdr',

@@ -1,0 +1,173 @@
+using Tomada.Api.Control;
+using Tomada.Api.Public;
+using Tomada.Audit;
+using Tomada.Ledger;
+using Tomada.Node.Control;
+using Tomada.Node.PublicApi.Trips;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests;
+
+/// <summary>
+/// CDRs without a trip appear wherever CDRs do, before and after they leave the state. The chain
+/// has two members, and every signature counts as valid.
+/// </summary>
+public sealed class AdHocHistoryTests : IDisposable
+{
+    private static readonly CompanyId s_emsp = CompanyId.Parse("br-aaa");
+    private static readonly CompanyId s_cpo = CompanyId.Parse("br-bbb");
+    private static readonly Timestamp s_start = Timestamp.Parse("2026-11-23T12:00:00Z");
+
+    private static readonly Tariff s_tariff = new(
+        Currency.Brl, [new([new PriceComponent(TariffDimension.Energy, 2_000_000, 1)])]);
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-test-").FullName;
+    private readonly List<AppliedBlock> _blocks = [];
+    private readonly HistoryIndex _index;
+    private readonly MoneyProofs _proofs;
+    private LedgerState _state;
+
+    public AdHocHistoryTests(OneCompany company)
+    {
+        _index = HistoryIndex.Open(_folder);
+        _proofs = new MoneyProofs(company.Log, company.Store.Chain);
+        GenesisDraft draft = new(
+            "test", [Member(s_emsp), Member(s_cpo)], Rules.Default, s_start, Simulated: true);
+        _state = LedgerState.FromGenesis(new Genesis(draft, [new byte[64], new byte[64]]));
+    }
+
+    public void Dispose()
+    {
+        _index.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(40)]
+    public void Lists_statements_and_pages_show_a_corrected_session(int daysLater)
+    {
+        ReportCharge first = Report(1, 20_000);
+        ReportCharge second = Report(1, 15_000) with { Attempt = 2 };
+        AppliedBlock reported = Bill(first);
+        Append(s_cpo, new ClosePeriod(1));
+        Append(s_cpo, new RevokeCharge(first.Session));
+        Bill(second);
+        Append(s_cpo, new ClosePeriod(2));
+        Append(s_cpo, new PublishPage(null), daysLater);
+        Assert.Equal(daysLater > 0, _state.Cdrs.IsEmpty);
+        HistoryView history = History();
+
+        Assert.Equal(
+            [second.Session, first.Session],
+            MoneyEndpoints.Cdrs(history, s_emsp, long.MaxValue).Items.Select(x => x.Session));
+        Assert.Equal(reported.Seal.FirstIndex, Assert.Single(Statement(history, 1)).Index);
+        Assert.Equal(
+            [Brl(3_000), Brl(4_000)],
+            Statement(history, 2).Select(each => each.Cdr?.Total ?? each.Credit!.Claim.Amount));
+
+        TripAnswers answers = new(history, null!);
+        CdrAnswer cdr = answers.Cdr(history.Report(first.Session)!);
+        Assert.Equal((Brl(4_000), Brl(5_000), "br-bbb/site"), (cdr.Total, cdr.Cap, cdr.Location));
+        Assert.Equal(reported.Transactions[0]!.Id, cdr.Transaction);
+        Assert.NotNull(cdr.RevokedAt);
+        Assert.Equal(15_000, answers.Session(history.Report(second.Session)!).EnergyWh);
+    }
+
+    [Fact]
+    public void A_revoked_CDR_is_no_debt_of_its_period()
+    {
+        Bill(Report(1, 20_000));
+        Bill(Report(2, 15_000));
+        Append(s_cpo, new RevokeCharge(Report(1, 0).Session));
+        Append(s_cpo, new ClosePeriod(1));
+
+        Assert.Equal(
+            [new Claim(s_emsp, s_cpo, Brl(3_000))],
+            History().Index.Read(connection => PairDebtRows.Of(connection, _state.Periods[1]))!);
+    }
+
+    [Fact]
+    public void Pages_continue_without_a_gap()
+    {
+        ReportCharge[] reports = [Report(1, 1), Report(2, 2), Report(3, 3)];
+        Array.ForEach(reports, each => Append(s_cpo, each));
+
+        ChargePage newest = ChargePage.Read(History(), long.MaxValue, 2);
+        ChargePage rest = ChargePage.Read(History(), newest.Next!.Value, 2);
+
+        Assert.Equal([3, 2, 1], newest.Cdrs.Concat(rest.Cdrs).Select(each => each.EnergyWh));
+        Assert.Null(rest.Next);
+    }
+
+    [Fact]
+    public void An_auditor_follows_the_session_to_its_payment()
+    {
+        ReportCharge report = Report(1, 20_000);
+        Bill(report);
+        Append(s_cpo, new ClosePeriod(1));
+        Append(s_emsp, new ReportPayment(1, 1, Digest.Zero));
+        TripWatch watch = new(report.Session.Leg.Trip);
+
+        Assert.Equal(
+            ["cdr", "acceptance", "acceptance", "netting", "payment"],
+            _blocks.Select(x => watch.StageOf(x.Entries[0], x.Transactions[0], x.Seal.Time)));
+        Assert.Contains(
+            "with a voucher of br-aaa for up to 50.00 BRL",
+            Explainer.Explain(_blocks[0].Entries[0], _blocks[0].Transactions[0], Language.English),
+            StringComparison.Ordinal);
+    }
+
+    private static Money Brl(long amount) => new(amount, Currency.Brl);
+
+    private static SignedMember Member(CompanyId company)
+    {
+        Digest key = Digest.Of(CompanyId.Codec.Encode(company));
+        return new(new(company, company.Value, new(key), new(key), key), new byte[64]);
+    }
+
+    private static ReportCharge Report(byte number, long energyWh)
+    {
+        Voucher voucher = new(
+            Digest.Of([number]), s_emsp, new LocationId(s_cpo, "site"), "UTC", [s_tariff.Hash()],
+            new TimeWindow(s_start, s_start.Plus(TimeSpan.FromMinutes(15))), Brl(5_000), s_start,
+            Vouchers.ReportBy(Rules.Default, s_start));
+        return new ReportCharge(
+            new SignedVoucher(voucher, new byte[64]), 1, new EvseId(s_cpo, "gone"), s_tariff.Hash(),
+            [new(s_start, Activity.Charging, energyWh)], s_start.Plus(TimeSpan.FromSeconds(1)),
+            ChargeWitness.Station, Content: new TariffContent(s_tariff, null));
+    }
+
+    private AppliedBlock Bill(ReportCharge report)
+    {
+        AppliedBlock reported = Append(s_cpo, report);
+        Append(s_emsp, new AcknowledgeCdr(report.Session));
+        Append(s_emsp, new AcceptCdr(report.Session));
+        return reported;
+    }
+
+    private AppliedBlock Append(CompanyId sender, Body body, int daysLater = 0)
+    {
+        Timestamp time = _state.Time.Plus(TimeSpan.FromDays(daysLater) + TimeSpan.FromSeconds(1));
+        SignedTransaction signed = SignedTransaction.Sign(
+            new Transaction(_state.Network, sender, 0, _state.Height + 1, time, body),
+            _ => new byte[64]);
+        AppliedBlock block = BlockExecution.Build(
+            _state, [signed], time, sender, _state.Height == 0 ? null : [1], (_, _, _) => true);
+        Assert.Equal(Outcome.Applied, block.Entries.OfType<TransactionEntry>().Single().Outcome);
+        _state = block.After;
+        _blocks.Add(block);
+        _index.Offer(block, isPatient: true);
+        return block;
+    }
+
+    private HistoryView History()
+    {
+        _index.WaitUntilWritten();
+        return new HistoryView(_state, _index);
+    }
+
+    private IEnumerable<StatementItemAnswer> Statement(HistoryView history, int period) =>
+        StatementEndpoints.Page(history, _proofs, s_emsp, period, long.MaxValue).Items;
+}
