@@ -15,7 +15,7 @@ public partial class ModuleTests
     private static readonly Dictionary<string, string[]> s_modules = new()
     {
         ["Tomada.Cli"] =
-            ["Commands", "Audit", "Ocpp", "Clearing", "Publish", "Import", "Help", Root],
+            ["Commands", "Cards", "Audit", "Ocpp", "Clearing", "Publish", "Import", "Help", Root],
         ["Tomada.Node"] =
         [
             "Hosting", "Handlers", "PublicApi", "Control", "Roaming", "Chain", "Peers", "Devices",

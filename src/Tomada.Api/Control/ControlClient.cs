@@ -204,6 +204,45 @@ public sealed class ControlClient : IDisposable
     public async Task<string> AuthorityAsync(CancellationToken stop) =>
         (await GetAsync<TextAnswer>("devices/authority", stop)).Text;
 
+    /// <summary>Adds a card. Adding it again with the same values changes nothing.</summary>
+    public Task<OwnCardAnswer> AddCardAsync(AddCardRequest card, CancellationToken stop) =>
+        PostAsync<OwnCardAnswer>("cards", Json(card), stop);
+
+    /// <summary>Adds all cards of a CSV file, or none, without a timeout.</summary>
+    public async Task<ImportCardsAnswer> ImportCardsAsync(
+        Stream csv, CardImportOptions options, CancellationToken stop)
+    {
+        using ControlClient patient = Open(_directory);
+        patient._http.Timeout = Timeout.InfiniteTimeSpan;
+        string path = $"cards/import?replace={(options.Replace ? "true" : "false")}"
+            + $"&ignoreOtherColumns={(options.IgnoreOtherColumns ? "true" : "false")}"
+            + (options.DateOrder is { } order ? $"&dateOrder={Uri.EscapeDataString(order)}" : "");
+        using StreamContent content = new(csv) { Headers = { ContentType = new("text/csv") } };
+        using HttpResponseMessage response =
+            await patient.SendContentAsync(HttpMethod.Post, path, content, stop);
+        return await ReadAsync<ImportCardsAnswer>(response, ExitCodes.Failed, stop);
+    }
+
+    public Task<CardPageAnswer> CardsAsync(ListCardsRequest request, CancellationToken stop) =>
+        PostAsync<CardPageAnswer>("cards/search", Json(request), stop);
+
+    public Task<ChangedCardsAnswer> BlockCardsAsync(CardSelection cards, CancellationToken stop) =>
+        PostAsync<ChangedCardsAnswer>("cards/blocked", Json(cards), stop);
+
+    public Task<ChangedCardsAnswer> UnblockCardsAsync(
+        CardSelection cards, CancellationToken stop) =>
+        PostAsync<ChangedCardsAnswer>("cards/unblocked", Json(cards), stop);
+
+    public Task<ChangedCardsAnswer> RemoveCardsAsync(CardSelection cards, CancellationToken stop) =>
+        PostAsync<ChangedCardsAnswer>("cards/removed", Json(cards), stop);
+
+    /// <summary>Chooses the members that get the company's card list.</summary>
+    public Task<CardStatusAnswer> ShareCardsAsync(ShareCardsRequest with, CancellationToken stop) =>
+        PostAsync<CardStatusAnswer>("cards/sharing", Json(with), stop);
+
+    public Task<CardStatusAnswer> CardStatusAsync(CancellationToken stop) =>
+        GetAsync<CardStatusAnswer>("cards/status", stop);
+
     /// <summary>Adds an OCPP charging station, or replaces the settings of a known one.</summary>
     public Task<ChargerAccessAnswer> AddChargerAsync(
         AddChargerRequest request, CancellationToken stop) =>
@@ -246,13 +285,16 @@ public sealed class ControlClient : IDisposable
     private async Task<HttpResponseMessage> SendAsync(
         HttpMethod method, string path, byte[]? json, CancellationToken stop)
     {
-        using HttpRequestMessage request = new(method, $"/control/v1/{path}");
-        if (json is not null)
-        {
-            request.Content = new ByteArrayContent(json);
-            request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-        }
+        using ByteArrayContent? content = json is null
+            ? null
+            : new(json) { Headers = { ContentType = new("application/json") } };
+        return await SendContentAsync(method, path, content, stop);
+    }
 
+    private async Task<HttpResponseMessage> SendContentAsync(
+        HttpMethod method, string path, HttpContent? content, CancellationToken stop)
+    {
+        using HttpRequestMessage request = new(method, $"/control/v1/{path}") { Content = content };
         try
         {
             return await _http.SendAsync(request, stop);

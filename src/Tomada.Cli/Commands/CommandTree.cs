@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Cli.Audit;
+using Tomada.Cli.Cards;
 using Tomada.Cli.Help;
 using Tomada.Cli.Import;
 using Tomada.Cli.Ocpp;
@@ -28,6 +29,7 @@ internal static class CommandTree
         DoctorCommand.Create(),
         CompanyCommand.Create(),
         DeviceCommand.Create(),
+        CardCommand.Create(),
         BrokerCommand.Create(),
         RebuildCommand.Create(),
         StationCommand.Create(),

@@ -26,6 +26,8 @@ internal static class DeviceCommand
         """
         Disconnect a device and revoke all its credentials.
 
+        Revoking a car also blocks its driver's cards.
+
         Example: tomada device revoke --data aratu station/posto-1
         """;
 
@@ -33,8 +35,9 @@ internal static class DeviceCommand
         """
         Erase the node's personal data about a revoked car.
 
-        Deletes the car's messages and the records that link it to its trips. Revoke the car
-        first, and wait until its trips have ended. The trips stay on the ledger under pseudonyms.
+        Deletes the car's messages, its driver's cards and the records that link it to its trips.
+        Revoke the car first, and wait until its trips have ended. The trips stay on the ledger
+        under pseudonyms.
 
         Example: tomada device erase --data aratu car/ana
         """;

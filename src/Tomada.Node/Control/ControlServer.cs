@@ -47,6 +47,7 @@ internal static class ControlServer
         routes.MapStatements(status);
         routes.MapStatementFile(status);
         routes.MapDevices(status);
+        routes.MapCards(status);
         routes.MapChargers(status, dataDirectory);
         routes.MapRules(status);
         routes.MapMembership(status);

@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -30,7 +31,9 @@ internal static class DeviceEndpoints
             "Create a token with which a device enrolls itself.",
             (registry, kind, id) =>
                 new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)));
-        Post("/devices/revoked", "revokeDevice", "Revoke all credentials of a device.", Revoke);
+        Post(
+            "/devices/revoked", "revokeDevice", "Revoke all credentials of a device.",
+            (registry, kind, id) => Revoke(registry, kind, id, status));
         Post(
             "/devices/erased", "eraseDevice", "Erase this node's data about a revoked car.",
             (registry, kind, id) => Erase(registry, kind, id, status));
@@ -60,12 +63,18 @@ internal static class DeviceEndpoints
             : throw ControlProblem.Invalid("id", device.Id, IdRules.NameAllowed);
     }
 
-    private static TextAnswer Revoke(DeviceRegistry registry, DeviceKind kind, string id) =>
-        registry.Revoke(kind, id)
+    private static TextAnswer Revoke(
+        DeviceRegistry registry, DeviceKind kind, string id, NodeStatus status)
+    {
+        // A driver may have cards and no credential.
+        bool hasCards = kind == DeviceKind.Car
+            && status.Cards?.Own.Block(CardFilter.OfDriver(id)) is [_, ..];
+        return registry.Revoke(kind, id) || hasCards
             ? new TextAnswer("revoked")
             : throw ControlProblem.NotFound(
                 $"Cannot revoke {DeviceAddress.KindName(kind)}/{id}, because it has no "
                 + "credential. Check the ID with 'tomada device list'.");
+    }
 
     private static TextAnswer Erase(
         DeviceRegistry registry, DeviceKind kind, string id, NodeStatus status)
@@ -78,6 +87,11 @@ internal static class DeviceEndpoints
         }
 
         Erasure result = registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
+        if (result is Erasure.Done or Erasure.Unknown && status.Cards?.Own.Erase(id) is true)
+        {
+            result = Erasure.Done;
+        }
+
         return result switch
         {
             Erasure.Done => new TextAnswer("erased"),

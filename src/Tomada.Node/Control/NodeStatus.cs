@@ -4,6 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -32,6 +33,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
 
     /// <summary>The company's devices; null until the broker runs.</summary>
     public CompanyDevices? Devices => _devices;
+
+    /// <summary>The company's cards; null until the ledger runs.</summary>
+    public CardService? Cards { get; set; }
 
     /// <summary>Why the node does not vote; empty when it does.</summary>
     public Func<string> WhyNotVoting { get; set; } = () => "";

@@ -75,6 +75,7 @@ public static class NodeHost
         .AddFeature<ControlApiFeature>()
         .AddFeature<BootstrapFeature>() // waits until the network exists
         .AddFeature<LedgerFeature>()
+        .AddFeature<CardFeature>()
         .AddFeature<DeviceFeature>()
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()

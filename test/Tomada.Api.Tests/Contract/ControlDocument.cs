@@ -119,7 +119,8 @@ internal static class ControlDocument
 
         if (bodies.Request is not null)
         {
-            metadata.Add(new AcceptsMetadata([ApiJson.MediaType], bodies.Request));
+            string type = bodies.Request == typeof(string) ? "text/csv" : ApiJson.MediaType;
+            metadata.Add(new AcceptsMetadata([type], bodies.Request));
         }
 
         return new RouteEndpoint(

@@ -20,7 +20,8 @@ internal sealed record ControlRoute(
 }
 
 /// <summary>The body types of a route, taken from its handler's signature.</summary>
-/// <param name="Request">The type of the request body; null if there is none.</param>
+/// <param name="Request">The type of the request body; null if there is none, and
+/// <see cref="string"/> for a CSV file.</param>
 /// <param name="Response">The type of the response body; null if there is none, and
 /// <see cref="string"/> for a file.</param>
 /// <param name="MediaTypes">The media types of the response.</param>

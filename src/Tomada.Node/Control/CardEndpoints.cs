@@ -1,0 +1,183 @@
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>
+/// The routes behind <c>tomada card</c>. IDs travel only in bodies, because URLs are often logged.
+/// </summary>
+internal static class CardEndpoints
+{
+    private static readonly ControlParameter s_replace = new(
+        "replace", typeof(bool), "Whether the file's values replace those of known cards.");
+
+    private static readonly ControlParameter s_ignore = new(
+        "ignoreOtherColumns", typeof(bool), "Whether unknown columns are skipped, not rejected.");
+
+    private static readonly ControlParameter s_dateOrder = new(
+        "dateOrder", typeof(string), "`dmy` or `mdy`, for dates that end with the year.");
+
+    public static void MapCards(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/cards/status", "getCardStatus", StaffRole.Look,
+                "Get the state of the card lists that are exchanged with each member."),
+            _ => RunAsync(status, cards => cards.Status()));
+        routes.Post(
+            new("/cards/search", "listCards", StaffRole.Look, "List the company's cards."),
+            (ListCardsRequest request, HttpContext context) =>
+                RunAsync(status, cards => List(cards, request, context)));
+        routes.Post(
+            new("/cards", "addCard", StaffRole.Operate, "Add a card."),
+            (AddCardRequest request, HttpContext context) => RunAsync(status, cards =>
+            {
+                OwnCardAnswer card = cards.Add(request);
+                StaffGuard.SetLogSubject(context, $"card {card.Number}");
+                return card;
+            }));
+        routes.Map(
+            HttpMethods.Post,
+            new("/cards/import", "importCards", StaffRole.Operate,
+                "Add all cards of a CSV file, or none.", s_replace, s_ignore, s_dateOrder),
+            new ControlBodies(typeof(string), typeof(ImportCardsAnswer), "application/json"),
+            context => ImportAsync(status, context));
+        routes.Post(
+            new("/cards/sharing", "shareCards", StaffRole.Operate,
+                "Choose the members that get the company's card list."),
+            (ShareCardsRequest request, HttpContext _) =>
+                RunAsync(status, cards => Share(cards, request)));
+        Change("/cards/blocked", "blockCards", "Block cards.", own => own.Block);
+        Change("/cards/unblocked", "unblockCards", "Unblock cards.", own => own.Unblock);
+        Change("/cards/removed", "removeCards", "Remove cards.", own => own.Remove);
+
+        void Change(
+            string path, string name, string summary,
+            Func<OwnCards, Func<CardFilter, List<long>>> change) => routes.Post(
+            new(path, name, StaffRole.Operate, summary),
+            (CardSelection selection, HttpContext context) => RunAsync(status, cards =>
+            {
+                if (change(cards.Own)(FilterOf(selection)) is not [var first, ..] numbers)
+                {
+                    throw ControlProblem.NotFound(
+                        "No card of this company matches. Check with 'tomada card list'.");
+                }
+
+                StaffGuard.SetLogSubject(
+                    context, $"card {first}{(numbers.Count > 1 ? " and others" : "")}");
+                return new ChangedCardsAnswer([.. numbers]);
+            }));
+    }
+
+    private static async Task<T> RunAsync<T>(NodeStatus status, Func<CardService, T> work)
+    {
+        CardService cards = status.Cards ?? throw ControlProblem.NotReady();
+        try
+        {
+            return await CardDatabase.RunLongAsync(() => work(cards));
+        }
+        catch (FormatException invalid)
+        {
+            throw ControlProblem.BadRequest(invalid.Message);
+        }
+        catch (StoreFailedException failure)
+        {
+            throw ControlProblem.NotReady(failure.Message);
+        }
+        catch (SqliteException failure)
+        {
+            throw ControlProblem.NotReady(
+                $"Cannot prepare the cards: {failure.Message} Free some space in the data "
+                + "directory and in the temporary directory.");
+        }
+    }
+
+    private static CardPageAnswer List(
+        CardService cards, ListCardsRequest request, HttpContext context)
+    {
+        // Searching by ID tests a guess, which would reveal a masked ID.
+        if (request.ShowIds || request.Cards?.Id is not null)
+        {
+            StaffGuard.RequireRole(context, StaffRole.Operate);
+        }
+
+        List<OwnCardAnswer> found = cards.Own.List(
+            request.Cards is { } selection ? FilterOf(selection) : CardFilter.All,
+            request.After, CardLimits.ShownMax + 1, request.ShowIds);
+        return new CardPageAnswer(
+            [.. found.Take(CardLimits.ShownMax)],
+            found.Count > CardLimits.ShownMax ? found[^2].Number : null);
+    }
+
+    private static CardFilter FilterOf(CardSelection selection) => selection switch
+    {
+        ({ } id, null, null, null) => CardFilter.OfId(CardDetails.ParseId(id)),
+        (null, { } number, null, null) => CardFilter.OfNumber(number),
+        (null, null, { } label, null) => CardFilter.OfLabel(label.Trim()),
+        (null, null, null, { } driver) => CardFilter.OfDriver(CardDetails.ParseDriver(driver)),
+        _ => throw ControlProblem.BadRequest(
+            "Select cards by exactly one of id, number, label and driver."),
+    };
+
+    private static CardStatusAnswer Share(CardService cards, ShareCardsRequest request)
+    {
+        if (request.All == request.Companies is not null)
+        {
+            throw ControlProblem.BadRequest("Send either 'all': true or a list of 'companies'.");
+        }
+
+        CompanyId[] others = cards.Others;
+        cards.Share(request.Companies?.Select(name =>
+            CompanyId.TryParse(name, out CompanyId company) && others.Contains(company)
+                ? company
+                : throw ControlProblem.Invalid(
+                    "company", name ?? "", "another member's ID from 'tomada network status'"))
+            .ToArray());
+        return cards.Status();
+    }
+
+    private static async Task ImportAsync(NodeStatus status, HttpContext context)
+    {
+        CardImportOptions options =
+            new(Flag(s_replace, context), Flag(s_ignore, context), s_dateOrder.Text(context));
+        if (options.DateOrder is not (null or "dmy" or "mdy"))
+        {
+            throw ControlProblem.Invalid(s_dateOrder.Name, options.DateOrder, "dmy or mdy");
+        }
+
+        // The file is read while it arrives, on a thread of its own.
+        context.Features.GetRequiredFeature<IHttpBodyControlFeature>().AllowSynchronousIO = true;
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+            CardLimits.FileBytesMax;
+        try
+        {
+            ImportCardsAnswer result =
+                await RunAsync(status, cards => cards.Import(context.Request.Body, options));
+            await context.Response.WriteAsJsonAsync(result, ControlJson.Default.ImportCardsAnswer);
+        }
+        catch (BadHttpRequestException unreadable)
+        {
+            throw ControlProblem.BadRequest(
+                $"No card was imported, because the file cannot be read. {unreadable.Message}");
+        }
+        catch (ControlProblemException)
+        {
+            // A client that is still sending would see a broken connection, and not the error.
+            await context.Request.Body.CopyToAsync(Stream.Null, context.RequestAborted);
+            throw;
+        }
+    }
+
+    private static bool Flag(ControlParameter parameter, HttpContext context) =>
+        parameter.Text(context) switch
+        {
+            null or "false" => false,
+            "true" => true,
+            var other => throw ControlProblem.Invalid(parameter.Name, other, "true or false"),
+        };
+}

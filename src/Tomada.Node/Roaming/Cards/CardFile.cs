@@ -1,0 +1,105 @@
+using System.Globalization;
+using CsvHelper;
+using CsvHelper.Configuration;
+using Tomada.Api.Control;
+using Tomada.Common;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Reads a CSV file of cards, as spreadsheets and other systems save it.</summary>
+internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int cardsMax)
+{
+    private readonly List<string> _errors = [];
+    private long _errorCount;
+    private long _oddIds;
+
+    /// <summary>Stages every card, and returns warnings.</summary>
+    /// <exception cref="FormatException">The file is invalid. The message names lines and repeats
+    /// no card's ID.</exception>
+    public string[] Read(Stream file, CardBatch batch)
+    {
+        using CardFileText text = new(file);
+        CardColumns columns = CardColumns.Find(text, options);
+        using CsvParser parser = new(text, new CsvConfiguration(CultureInfo.InvariantCulture)
+        {
+            Delimiter = columns.Delimiter,
+            TrimOptions = TrimOptions.Trim,
+            IgnoreBlankLines = false,
+            BadDataFound = null,
+            MaxFieldSize = CardLimits.RowLengthMax,
+            ExceptionMessagesContainRawData = false,
+        });
+        long line = columns.FirstLine;
+        try
+        {
+            for (; parser.Read(); line = columns.FirstLine + parser.RawRow)
+            {
+                ReadRow(parser.Record ?? [], line, columns, batch);
+            }
+        }
+        catch (CsvHelperException)
+        {
+            Reject(line, "A quoted value does not end. Add the closing quote.");
+        }
+
+        RequireNoErrors(batch);
+        return _oddIds == 0 ? [] :
+        [
+            $"{Display.Count(_oddIds, "ID has", "IDs have")} 7 or 13 decimal digits. Check that a "
+                + "spreadsheet did not drop a leading zero.",
+        ];
+    }
+
+    private void ReadRow(string[] row, long line, CardColumns columns, CardBatch batch)
+    {
+        if (row.All(string.IsNullOrWhiteSpace) || columns.IsHeader(row))
+        {
+            return;
+        }
+
+        if (batch.Count == cardsMax)
+        {
+            throw new FormatException(
+                $"No card was imported, because the file has more than {cardsMax} cards. That is "
+                + "the limit for one company.");
+        }
+
+        try
+        {
+            CardDetails card = columns.Parse(row, zone);
+            _oddIds += card.Id.Length is 7 or 13 && card.Id.All(char.IsAsciiDigit) ? 1 : 0;
+            if (batch.Stage(card, line) is { } first)
+            {
+                Reject(line, $"The card ID is also on line {first}. Delete one of the lines.");
+            }
+        }
+        catch (FormatException invalid)
+        {
+            Reject(line, invalid.Message);
+        }
+    }
+
+    private void Reject(long line, string why)
+    {
+        if (_errorCount++ < CardLimits.ImportErrorsMax)
+        {
+            _errors.Add($"Line {line}: {why}");
+        }
+    }
+
+    private void RequireNoErrors(CardBatch batch)
+    {
+        if (_errorCount > 0)
+        {
+            throw new FormatException(
+                $"No card was imported, because {Display.Count(_errorCount, "line is", "lines are")}"
+                + $" invalid.\n{string.Join('\n', _errors)}"
+                + (_errorCount > _errors.Count ? $"\n{_errorCount - _errors.Count} more." : ""));
+        }
+
+        if (batch.Count == 0)
+        {
+            throw new FormatException("The file has no cards. Put one card on each line.");
+        }
+    }
+}

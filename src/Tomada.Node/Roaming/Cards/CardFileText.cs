@@ -1,0 +1,107 @@
+using System.Text;
+using System.Text.Unicode;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>
+/// Decodes a file while it arrives, and lets its first lines be inspected. It reads UTF-16, UTF-8,
+/// and Windows-1252 for lines that are not valid UTF-8. Every line ends with a line feed.
+/// </summary>
+internal sealed class CardFileText : TextReader
+{
+    private static readonly Encoding s_windows =
+        CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
+
+    private readonly List<string> _ahead = [];
+    private readonly StringBuilder _line = new();
+    private readonly StreamReader _reader;
+    private readonly Queue<char> _first;
+    private ReadOnlyMemory<char> _rest;
+    private long _lines;
+    private bool _isAfterReturn;
+
+    public CardFileText(Stream file)
+    {
+        byte[] start = new byte[2];
+        int length = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+        // Latin-1 keeps every byte, so that each line can be decoded by itself.
+        Encoding encoding = start[..length] switch
+        {
+            [0xFF, 0xFE] or [_, 0] => new UnicodeEncoding(bigEndian: false, byteOrderMark: false),
+            [0xFE, 0xFF] or [0, _] => new UnicodeEncoding(bigEndian: true, byteOrderMark: false),
+            _ => Encoding.Latin1,
+        };
+        _reader = new StreamReader(file, encoding, false, 64 * 1024, leaveOpen: true);
+        _first = new Queue<char>(encoding.GetString(start, 0, length));
+    }
+
+    /// <summary>Returns a line without consuming it; null after the end.</summary>
+    public string? PeekLine(int index)
+    {
+        while (_ahead.Count <= index && DecodeLine() is { } line)
+        {
+            _ahead.Add(line);
+        }
+
+        return index < _ahead.Count ? _ahead[index] : null;
+    }
+
+    /// <summary>Consumes lines that were inspected.</summary>
+    public void Skip(int lines) => _ahead.RemoveRange(0, lines);
+
+    public override int Read(char[] buffer, int index, int count)
+    {
+        if (_rest.IsEmpty && PeekLine(0) is { } line)
+        {
+            Skip(1);
+            _rest = (line + "\n").AsMemory();
+        }
+
+        int length = Math.Min(count, _rest.Length);
+        _rest.Span[..length].CopyTo(buffer.AsSpan(index));
+        _rest = _rest[length..];
+        return length;
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        _reader.Dispose();
+        base.Dispose(disposing);
+    }
+
+    private string? DecodeLine()
+    {
+        _line.Clear();
+        _lines++;
+        int next = NextCharacter();
+        next = next == '\n' && _isAfterReturn ? NextCharacter() : next;
+        for (; next is not (-1 or '\r' or '\n'); next = NextCharacter())
+        {
+            if (next == 0 || _line.Length == CardLimits.RowLengthMax)
+            {
+                throw new FormatException(
+                    $"Line {_lines} is not text, or has more than {CardLimits.RowLengthMax} "
+                    + "characters. Save the file as CSV.");
+            }
+
+            _line.Append((char)next);
+        }
+
+        _isAfterReturn = next == '\r';
+        return next == -1 && _line.Length == 0 ? null : Decode(_line.ToString());
+    }
+
+    private int NextCharacter() => _first.TryDequeue(out char first) ? first : _reader.Read();
+
+    /// <summary>Also drops a byte order mark, and the end-of-file mark of DOS.</summary>
+    private string Decode(string line)
+    {
+        if (_reader.CurrentEncoding is not UnicodeEncoding && !Ascii.IsValid(line))
+        {
+            byte[] bytes = Encoding.Latin1.GetBytes(line);
+            line = (Utf8.IsValid(bytes) ? Encoding.UTF8 : s_windows).GetString(bytes);
+        }
+
+        return line.Trim('\uFEFF', '\u001A');
+    }
+}

@@ -1,0 +1,51 @@
+using System.Text.RegularExpressions;
+using Tomada.DeviceApi;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Gives a card's ID one form, however a reader or a person wrote it.</summary>
+internal static partial class CardId
+{
+    public static string Allowed { get; } =
+        $"1 to {DeviceLimits.CardMax} ASCII characters, not counting spaces, ':' and '-'";
+
+    /// <summary>
+    /// Returns the ID in upper case, without spaces, colons, hyphens and a hexadecimal prefix. Returns
+    /// null if it cannot be an ID.
+    /// </summary>
+    public static string? Normalize(string text)
+    {
+        Span<char> id = stackalloc char[DeviceLimits.CardMax];
+        int length = 0;
+        foreach (char each in HexPrefix().Replace(text, ""))
+        {
+            if (each is ':' or '-' || char.IsWhiteSpace(each))
+            {
+                continue;
+            }
+
+            if (each is < '!' or > '~' || length == id.Length)
+            {
+                return null;
+            }
+
+            id[length++] = char.ToUpperInvariant(each);
+        }
+
+        return length == 0 ? null : new string(id[..length]);
+    }
+
+    /// <summary>Matches 1.23E+10, 1234.0 and 1,234,567, in which digits may be lost.</summary>
+    public static bool IsSpreadsheetNumber(string text) => SpreadsheetNumber().IsMatch(text);
+
+    /// <summary>Hides all but the last quarter of an ID, and shows at most 4 characters.</summary>
+    public static string Mask(string id) => "****" + id[^Math.Min(4, id.Length / 4)..];
+
+    [GeneratedRegex(@"^\s*0x(?=[0-9a-f]+\s*$)", RegexOptions.IgnoreCase)]
+    private static partial Regex HexPrefix();
+
+    [GeneratedRegex(
+        @"^\s*(\d+([.,]\d+)?E\+\d+|\d[.,]\d+E-?\d+|\d+[.,]0+|\d{1,3}([.,]\d{3})+([.,]0+)?)\s*$",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex SpreadsheetNumber();
+}

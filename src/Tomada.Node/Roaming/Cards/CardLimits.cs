@@ -1,0 +1,65 @@
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Limits of a company's cards and of the card lists between members.</summary>
+public static class CardLimits
+{
+    /// <summary>
+    /// Cards of one company. Adding more is rejected, and so is a longer list from another member.
+    /// </summary>
+    public const int CardsMax = 2_000_000;
+
+    /// <summary>Maximum length of a card's label, in characters. A longer one is rejected.
+    /// </summary>
+    public const int LabelMax = 64;
+
+    /// <summary>Maximum size of a CSV file of cards. A larger one is rejected.</summary>
+    public const int FileBytesMax = 1024 * 1024 * 1024;
+
+    /// <summary>Maximum length of a row in a CSV file of cards. A longer one is rejected.</summary>
+    public const int RowLengthMax = 64 * 1024;
+
+    /// <summary>Rows of a CSV file in which the header is searched.</summary>
+    public const int HeaderRowsMax = 20;
+
+    /// <summary>Invalid rows that a failed import names. Further ones are only counted.</summary>
+    public const int ImportErrorsMax = 20;
+
+    /// <summary>Cards in one page of the control API.</summary>
+    public const int ShownMax = 1_000;
+
+    /// <summary>Cards in one message to a CPO. A larger message is rejected.</summary>
+    public const int PageCardsMax = 2_000;
+
+    /// <summary>Conflicts that are named for each member. Further ones are only counted.</summary>
+    public const int ConflictsNamedMax = 20;
+
+    /// <summary>Cards that are checked in one write when a list is erased or replaced.</summary>
+    public const int SweepCardsMax = 20_000;
+
+    /// <summary>
+    /// Times in a burst that a member can send its list from the start. It regains one a minute.
+    /// </summary>
+    public const int RestartsMax = 10;
+
+    /// <summary>Interval at which an eMSP confirms that a CPO's copy of its list is current.
+    /// </summary>
+    public static readonly TimeSpan ConfirmPeriod = TimeSpan.FromSeconds(10);
+
+    /// <summary>Interval at which a CPO writes the time of the last confirmation to disk.</summary>
+    public static readonly TimeSpan ConfirmationSavePeriod = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How long a list stays fresh after its last confirmation. It is also the longest time that an
+    /// eMSP pays for a blocked card, and that it keeps the ID of a removed card.
+    /// </summary>
+    public static readonly TimeSpan FreshFor = TimeSpan.FromHours(24);
+
+    /// <summary>Timeout for a CPO's response to a part of a list, which is then resent.</summary>
+    public static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>Delay before a list is offered again to a CPO that did not respond.</summary>
+    public static readonly TimeSpan RetryPeriod = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Interval between checks for members that joined or left.</summary>
+    public static readonly TimeSpan MembersPeriod = TimeSpan.FromSeconds(1);
+}

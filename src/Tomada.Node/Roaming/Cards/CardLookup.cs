@@ -1,0 +1,79 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Finds cards for authorizations. A lookup never waits for a write.</summary>
+internal sealed class CardLookup(
+    CompanyId self, CardDatabase database, OwnCards own, CardAliases aliases,
+    Func<CompanyId, bool> isMember, TimeProvider wall) : ICards
+{
+    public event Action<long> Blocked
+    {
+        add => own.Blocked += value;
+        remove => own.Blocked -= value;
+    }
+
+    public ListedCard? Find(string cardId) => CardId.Normalize(cardId) is { } id
+        ? database.Read(db => FindOwn(db, id) ?? FindListed(db, id))
+        : null;
+
+    public OwnCard? Resolve(CompanyId owner, string alias)
+    {
+        if (CardAliases.FromText(alias) is not { } bytes)
+        {
+            return null;
+        }
+
+        (long number, long addedAt) = aliases.Open(owner, bytes);
+        return database.Read(db => db.Select(
+            """
+            SELECT driver, whitelist, expires_at, blocked_at,
+              iif(b.card IS NULL, blocked_at, acknowledged_at), ended_at, erased_at
+            FROM cards
+            LEFT JOIN blocks b ON b.card = number AND b.cpo = ?3
+            LEFT JOIN sent_lists s ON s.cpo = ?3
+            WHERE number = ?1 AND added_at = ?2
+            """,
+            row => ReadOwn(number, row), number, addedAt, owner.Value)).SingleOrDefault();
+    }
+
+    /// <summary>For one CPO, the end of sharing counts as a block of every card.</summary>
+    private static OwnCard ReadOwn(long number, SqliteDataReader row)
+    {
+        DateTimeOffset? expiresAt = row.TimeOrNull(2);
+        DateTimeOffset? blockedAt = row.TimeOrNull(3);
+        DateTimeOffset? endedAt = row.TimeOrNull(5);
+        return new OwnCard(
+            number,
+            row.TextOrNull(0),
+            (Whitelist)row.GetInt32(1),
+            InvalidFrom: Earliest(expiresAt, blockedAt, endedAt),
+            LiableUntil: Earliest(
+                expiresAt, row.TimeOrNull(4), blockedAt + CardLimits.FreshFor,
+                row.TimeOrNull(6), endedAt + CardLimits.FreshFor));
+    }
+
+    private static DateTimeOffset? Earliest(params DateTimeOffset?[] times) => times.Min();
+
+    private ListedCard? FindOwn(SqliteConnection db, string id) => db.Select(
+        """
+        SELECT number, added_at, blocked_at IS NULL AND ifnull(expires_at > ?2, 1), whitelist
+        FROM cards WHERE id = ?1 AND is_removed = 0
+        """,
+        row => new ListedCard(
+            self, CardAliases.ToText(aliases.Create(self, row.GetInt64(0), row.GetInt64(1))),
+            row.GetBoolean(2), (Whitelist)row.GetInt32(3), IsListFresh: true),
+        id, wall.NowMs()).SingleOrDefault();
+
+    private ListedCard? FindListed(SqliteConnection db, string id) => db.Select(
+        """
+        SELECT emsp, alias, NOT is_blocked AND ifnull(expires_at > ?2, 1), whitelist, confirmed_at
+        FROM listed CROSS JOIN lists USING (emsp) WHERE id = ?1 ORDER BY claim
+        """,
+        row => new ListedCard(
+            CompanyId.Parse(row.GetString(0)), CardAliases.ToText(row.Blob(1)), row.GetBoolean(2),
+            (Whitelist)row.GetInt32(3), wall.GetUtcNow() - row.TimeOrNull(4) < CardLimits.FreshFor),
+        id, wall.NowMs()).Find(card => isMember(card.Home));
+}

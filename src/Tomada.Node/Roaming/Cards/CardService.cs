@@ -1,0 +1,189 @@
+using System.Collections.Concurrent;
+using Tomada.Api.Control;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>What the card lists need to know about the network now.</summary>
+/// <param name="Members">All members.</param>
+/// <param name="HasLists">Whether the network's edition lets members exchange lists.</param>
+internal sealed record CardNetwork(IReadOnlyCollection<CompanyId> Members, bool HasLists);
+
+/// <summary>Holds the company's cards, and exchanges card lists with the other members.</summary>
+internal sealed partial class CardService : IAsyncDisposable
+{
+    private readonly ConcurrentDictionary<CompanyId, ListSender> _senders = [];
+    private readonly CardDatabase _database;
+    private readonly CardAliases _aliases;
+    private readonly IPeerCalls _calls;
+    private readonly Func<CardNetwork> _network;
+    private readonly TimeProvider _wall;
+    private readonly ILogger _log;
+    private readonly int _cardsMax;
+
+    public CardService(
+        CompanyId self, string dataDirectory, IPeerCalls calls, Func<CardNetwork> network,
+        TimeProvider wall, ILogger log, int cardsMax = CardLimits.CardsMax)
+    {
+        (Self, _calls, _network, _wall, _log, _cardsMax) =
+            (self, calls, network, wall, log, cardsMax);
+        _database = new CardDatabase(dataDirectory);
+        _aliases = new CardAliases(_database.Read(
+            db => db.Select("SELECT alias_key FROM settings", row => row.Blob(0))[0]));
+        Own = new OwnCards(_database, wall);
+        Sent = new SentLists(_database, _aliases, wall);
+        Received = new ReceivedLists(self, _database, cardsMax, wall, log);
+        Cards = new CardLookup(
+            self, _database, Own, _aliases, company => Others.Contains(company), wall);
+        calls.Handle(CardListCalls.Send, Received.ReceiveAsync);
+        calls.Handle(CardListCalls.Withdraw, (emsp, _, ct) => Received.EraseAsync(emsp, ct));
+    }
+
+    public CompanyId Self { get; }
+
+    public ICards Cards { get; }
+
+    public OwnCards Own { get; }
+
+    public SentLists Sent { get; }
+
+    public ReceivedLists Received { get; }
+
+    /// <summary>The other members; none if this company has left.</summary>
+    public CompanyId[] Others => _network().Members is var members && members.Contains(Self)
+        ? [.. members.Where(each => each != Self)]
+        : [];
+
+    /// <summary>Adds a card. Adding it again with the same values changes nothing.</summary>
+    /// <exception cref="FormatException">The card is rejected.</exception>
+    public OwnCardAnswer Add(AddCardRequest request)
+    {
+        CardDetails card = CardDetails.Parse(request, _wall.LocalTimeZone);
+        using CardBatch batch = new(_database, Own);
+        batch.Stage(card, line: 1);
+        try
+        {
+            batch.Commit(request.Replace, _wall.NowMs(), _cardsMax);
+        }
+        catch (CardsDifferException differ)
+        {
+            throw new FormatException(
+                $"This ID is already card {differ.Cards[0].Number}, with other values. Use "
+                + "--replace to change them.");
+        }
+
+        return Own.List(CardFilter.OfId(card.Id), 0, 1, showsIds: false).SingleOrDefault()
+            ?? throw new FormatException("The card was removed while it was added. Add it again.");
+    }
+
+    /// <summary>Adds all cards of a CSV file, or none.</summary>
+    /// <exception cref="FormatException">The file is rejected.</exception>
+    public ImportCardsAnswer Import(Stream file, CardImportOptions options)
+    {
+        using CardBatch batch = new(_database, Own);
+        string[] warnings = new CardFile(options, _wall.LocalTimeZone, _cardsMax).Read(file, batch);
+        try
+        {
+            ImportCardsAnswer result = batch.Commit(options.Replace, _wall.NowMs(), _cardsMax);
+            _database.Checkpoint();
+            return result with { Warnings = warnings };
+        }
+        catch (CardsDifferException differ)
+        {
+            throw new FormatException(
+                "No card was imported, because some are already registered with other values. Use "
+                + "--replace to change them.\n" + string.Join('\n', differ.Cards.Select(
+                    each => $"Line {each.Line}: this ID is card {each.Number}.")));
+        }
+    }
+
+    /// <summary>Chooses the CPOs that get the list; null for all members.</summary>
+    public void Share(IEnumerable<CompanyId>? cpos)
+    {
+        Sent.Share(cpos);
+        Own.Announce([]);
+    }
+
+    public ListSender SenderTo(CompanyId cpo) =>
+        _senders.GetOrAdd(cpo, _ => new ListSender(cpo, Sent, _calls, _wall, _log));
+
+    public CardStatusAnswer Status() =>
+        new CardStatus(this, _aliases, _network().HasLists, _wall).Read();
+
+    /// <summary>Sends the list to every member, and erases the data of those that leave.</summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        Dictionary<CompanyId, Task> sending = [];
+        using CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        try
+        {
+            while (true)
+            {
+                await RestartSendersAsync(sending, ending.Token);
+                await Task.Delay(await TryTidyAsync(stop), _wall, stop);
+            }
+        }
+        finally
+        {
+            await ending.CancelAsync();
+            await Task.WhenAll(sending.Values)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Erases the lists of former members and the IDs of removed cards.</summary>
+    public async Task TidyAsync(CancellationToken stop)
+    {
+        foreach (CompanyId emsp in Received.Emsps.Except(Others))
+        {
+            await Received.EraseAsync(emsp, stop);
+        }
+
+        Sent.Cpos.Except(Others).ToList().ForEach(Sent.Forget);
+        Sent.EraseRemovedIds();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _database.Dispose();
+        _aliases.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    /// <summary>Gives each member a running sender. A sender ends when its member leaves.</summary>
+    private async Task RestartSendersAsync(
+        Dictionary<CompanyId, Task> sending, CancellationToken stop)
+    {
+        foreach ((CompanyId cpo, Task ended) in sending.Where(x => x.Value.IsCompleted).ToArray())
+        {
+            await ended;
+            sending.Remove(cpo);
+            _senders.TryRemove(cpo, out _);
+        }
+
+        foreach (CompanyId cpo in _network().HasLists ? Others.Except(sending.Keys).ToArray() : [])
+        {
+            sending[cpo] = SenderTo(cpo).RunAsync(Own, () => Others.Contains(cpo), stop);
+        }
+    }
+
+    /// <summary>Returns the time until the next attempt.</summary>
+    private async Task<TimeSpan> TryTidyAsync(CancellationToken stop)
+    {
+        try
+        {
+            await TidyAsync(stop);
+            return CardLimits.MembersPeriod;
+        }
+        catch (StoreFailedException failure)
+        {
+            LogFailed(_log, failure.Message);
+            return CardLimits.ConfirmPeriod;
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot erase old card data. {Why}")]
+    private static partial void LogFailed(ILogger logger, string why);
+}

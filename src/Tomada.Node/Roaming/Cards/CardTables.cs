@@ -1,0 +1,115 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>The tables of <see cref="CardDatabase"/>. Times are Unix milliseconds.</summary>
+internal static class CardTables
+{
+    public const int Version = 1;
+
+    public const string Schema =
+        """
+        PRAGMA user_version = 1;
+
+        -- One row. shared_with lists company IDs with spaces between them; NULL means all members.
+        CREATE TABLE settings (
+          alias_key BLOB NOT NULL, shared_with TEXT, last_change INTEGER NOT NULL,
+          card_count INTEGER NOT NULL) STRICT;
+
+        -- The company's own cards. change is the number of the card's latest change. A removed card
+        -- keeps its row for sessions that are reported late, and its id until the CPOs have erased it.
+        CREATE TABLE cards (
+          number INTEGER PRIMARY KEY, id TEXT, type INTEGER NOT NULL, label TEXT, driver TEXT,
+          expires_at INTEGER, whitelist INTEGER NOT NULL, added_at INTEGER NOT NULL,
+          blocked_at INTEGER, is_removed INTEGER NOT NULL, change INTEGER NOT NULL) STRICT;
+        CREATE UNIQUE INDEX cards_by_id ON cards (id) WHERE is_removed = 0;
+        CREATE INDEX cards_by_change ON cards (change) WHERE id IS NOT NULL;
+        CREATE INDEX cards_by_driver ON cards (driver) WHERE driver IS NOT NULL;
+        CREATE INDEX cards_by_label ON cards (label) WHERE label IS NOT NULL;
+        CREATE INDEX cards_to_erase ON cards (change) WHERE is_removed = 1 AND id IS NOT NULL;
+
+        -- How far each CPO has received this company's list. A stream is one transfer from the
+        -- start and all changes after it. begun, sent and acknowledged are change numbers.
+        CREATE TABLE sent_lists (
+          cpo TEXT PRIMARY KEY, stream INTEGER NOT NULL, begun INTEGER NOT NULL,
+          sent INTEGER NOT NULL, acknowledged INTEGER NOT NULL, ended_at INTEGER,
+          erased_at INTEGER) STRICT, WITHOUT ROWID;
+
+        -- When each CPO acknowledged the block of a card.
+        CREATE TABLE blocks (
+          card INTEGER NOT NULL, cpo TEXT NOT NULL, acknowledged_at INTEGER,
+          PRIMARY KEY (card, cpo)) STRICT, WITHOUT ROWID;
+        CREATE INDEX blocks_to_send ON blocks (cpo, card) WHERE acknowledged_at IS NULL;
+
+        -- The lists of other eMSPs. Each stream has a new generation, and has_stale is set while
+        -- cards of earlier generations remain.
+        CREATE TABLE lists (
+          emsp TEXT PRIMARY KEY, stream INTEGER NOT NULL, position INTEGER NOT NULL,
+          generation INTEGER NOT NULL, has_stale INTEGER NOT NULL, confirmed_at INTEGER,
+          card_count INTEGER NOT NULL DEFAULT 0, conflict_count INTEGER NOT NULL DEFAULT 0
+          ) STRICT, WITHOUT ROWID;
+
+        -- claim orders the eMSPs that list one id by the time at which this node received it.
+        CREATE TABLE listed (
+          id TEXT NOT NULL, emsp TEXT NOT NULL, alias BLOB NOT NULL, type INTEGER NOT NULL,
+          whitelist INTEGER NOT NULL, expires_at INTEGER, is_blocked INTEGER NOT NULL,
+          generation INTEGER NOT NULL, claim INTEGER NOT NULL,
+          PRIMARY KEY (id, emsp)) STRICT, WITHOUT ROWID;
+
+        -- The listed cards whose id is also in another list or among the own cards. The triggers
+        -- keep this table and all counts, so that no status needs a scan.
+        CREATE TABLE conflicts (
+          emsp TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY (emsp, id)) STRICT, WITHOUT ROWID;
+
+        CREATE TRIGGER listed_added AFTER INSERT ON listed BEGIN
+          UPDATE lists SET card_count = card_count + 1 WHERE emsp = new.emsp;
+          INSERT INTO conflicts SELECT emsp, id FROM listed WHERE id = new.id AND (new.claim > 0
+            OR EXISTS (SELECT 1 FROM cards WHERE id = new.id AND is_removed = 0))
+            ON CONFLICT DO NOTHING;
+        END;
+        CREATE TRIGGER listed_erased AFTER DELETE ON listed BEGIN
+          UPDATE lists SET card_count = card_count - 1 WHERE emsp = old.emsp;
+          DELETE FROM conflicts WHERE emsp = old.emsp AND id = old.id;
+          DELETE FROM conflicts WHERE id = old.id
+            AND emsp = (SELECT min(emsp) FROM listed WHERE id = old.id HAVING count(*) = 1)
+            AND NOT EXISTS (SELECT 1 FROM cards WHERE id = old.id AND is_removed = 0);
+        END;
+        CREATE TRIGGER card_added AFTER INSERT ON cards
+        WHEN EXISTS (SELECT 1 FROM listed WHERE id = new.id) BEGIN
+          INSERT INTO conflicts SELECT emsp, id FROM listed WHERE id = new.id
+            ON CONFLICT DO NOTHING;
+        END;
+        CREATE TRIGGER card_removed AFTER UPDATE OF is_removed ON cards
+        WHEN new.is_removed > old.is_removed BEGIN
+          UPDATE settings SET card_count = card_count - 1;
+          DELETE FROM conflicts WHERE id = old.id
+            AND emsp = (SELECT min(emsp) FROM listed WHERE id = old.id HAVING count(*) = 1);
+        END;
+        CREATE TRIGGER conflict_added AFTER INSERT ON conflicts BEGIN
+          UPDATE lists SET conflict_count = conflict_count + 1 WHERE emsp = new.emsp;
+        END;
+        CREATE TRIGGER conflict_ended AFTER DELETE ON conflicts BEGIN
+          UPDATE lists SET conflict_count = conflict_count - 1 WHERE emsp = old.emsp;
+        END;
+        """;
+
+    /// <summary>Runs a query that returns one integer.</summary>
+    public static long Number(
+        this SqliteConnection connection, string sql, params ReadOnlySpan<object> values) =>
+        connection.Select(sql, row => row.GetInt64(0), values)[0];
+
+    public static long? NumberOrNull(this SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetInt64(column);
+
+    public static string? TextOrNull(this SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetString(column);
+
+    public static DateTimeOffset? TimeOrNull(this SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(column));
+
+    /// <summary>Converts an optional value to a statement's parameter.</summary>
+    public static object OrNull(object? value) => value ?? DBNull.Value;
+
+    public static long NowMs(this TimeProvider wall) => wall.GetUtcNow().ToUnixTimeMilliseconds();
+}

@@ -1,0 +1,155 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
+using Tomada.Node.Storage;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>Lists and changes the company's own cards. Thread-safe.</summary>
+internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
+{
+    private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Raised with a card's number once its block or removal is on disk.</summary>
+    public event Action<long>? Blocked;
+
+    /// <summary>Completes at the next change that CPOs must receive.</summary>
+    public Task Changed => Volatile.Read(ref _changed).Task;
+
+    public long Count => database.Read(db => db.Number("SELECT card_count FROM settings"));
+
+    /// <summary>Returns the matching cards with a number above <paramref name="after"/>.</summary>
+    public List<OwnCardAnswer> List(CardFilter filter, long after, int count, bool showsIds) =>
+        database.Read(db => db.Select(
+            $"""
+            SELECT number, id, type, label, driver, expires_at, whitelist, blocked_at FROM cards
+            WHERE {filter.Condition} AND is_removed = 0 AND number > ?2 ORDER BY number LIMIT ?3
+            """,
+            row => Describe(row, showsIds), filter.Value, after, count));
+
+    /// <summary>Blocks the matching cards, and returns their numbers.</summary>
+    public List<long> Block(CardFilter filter) => Change(filter, Block);
+
+    /// <summary>Unblocks the matching cards, and returns their numbers.</summary>
+    public List<long> Unblock(CardFilter filter) => Change(filter, (db, number) =>
+    {
+        if (db.Execute(
+            "UPDATE cards SET blocked_at = NULL WHERE number = ?1 AND blocked_at IS NOT NULL",
+            number) > 0)
+        {
+            db.Execute("DELETE FROM blocks WHERE card = ?1", number);
+            NumberChange(db, number);
+        }
+
+        return false;
+    });
+
+    /// <summary>Blocks and removes the matching cards, and returns their numbers.</summary>
+    public List<long> Remove(CardFilter filter) => Change(filter, (db, number) =>
+    {
+        bool isNewBlock = Block(db, number);
+        db.Execute("UPDATE cards SET is_removed = 1, label = NULL WHERE number = ?1", number);
+        NumberChange(db, number);
+        return isNewBlock;
+    });
+
+    /// <summary>Removes a driver's cards and their link to the driver. False if there is none.
+    /// </summary>
+    public bool Erase(string driver)
+    {
+        Remove(CardFilter.OfDriver(driver));
+        int erased = database.Write(db => db.Execute(
+            "UPDATE cards SET driver = NULL WHERE driver = ?1 AND is_removed = 1", driver));
+        database.Checkpoint();
+        return erased > 0;
+    }
+
+    /// <summary>Blocks a card within a write. Returns false if it was blocked already.</summary>
+    public bool Block(SqliteConnection db, long number)
+    {
+        if (db.Execute(
+            "UPDATE cards SET blocked_at = ?2 WHERE number = ?1 AND blocked_at IS NULL",
+            number, wall.NowMs()) == 0)
+        {
+            return false;
+        }
+
+        db.Execute(
+            "INSERT INTO blocks SELECT ?1, cpo, NULL FROM sent_lists WHERE erased_at IS NULL",
+            number);
+        NumberChange(db, number);
+        return true;
+    }
+
+    /// <summary>Announces a write that is on disk, and the cards that it blocked.</summary>
+    public void Announce(IEnumerable<long> blocked)
+    {
+        Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously))
+            .SetResult();
+        foreach (long number in blocked)
+        {
+            Blocked?.Invoke(number);
+        }
+    }
+
+    private static void NumberChange(SqliteConnection db, long number)
+    {
+        db.Execute("UPDATE settings SET last_change = last_change + 1");
+        db.Execute(
+            "UPDATE cards SET change = (SELECT last_change FROM settings) WHERE number = ?1",
+            number);
+    }
+
+    /// <summary>Applies a change, which returns whether it blocked the card.</summary>
+    private List<long> Change(CardFilter filter, Func<SqliteConnection, long, bool> change)
+    {
+        List<long> blocked = [];
+        List<long> numbers = database.Write(db =>
+        {
+            List<long> found = db.Select(
+                $"SELECT number FROM cards WHERE {filter.Condition} AND is_removed = 0",
+                row => row.GetInt64(0), filter.Value);
+            blocked.AddRange(found.Where(number => change(db, number)));
+            return found;
+        });
+        Announce(blocked);
+        return numbers;
+    }
+
+    private OwnCardAnswer Describe(SqliteDataReader row, bool showsId)
+    {
+        string id = row.GetString(1);
+        string? label = row.TextOrNull(3);
+        DateTimeOffset? expiresAt = row.TimeOrNull(5);
+        DateTimeOffset? blockedAt = row.TimeOrNull(7);
+        string unblocked = expiresAt <= wall.GetUtcNow() ? "EXPIRED" : "VALID";
+        // Some cards have their ID printed on them.
+        bool hidesLabel = !showsId && label is not null && CardId.Normalize(label) == id;
+        return new OwnCardAnswer(
+            row.GetInt64(0),
+            showsId ? id : CardId.Mask(id),
+            EnumNames.UpperSnake(((CardType)row.GetInt32(2)).ToString()),
+            blockedAt is null ? unblocked : "BLOCKED",
+            EnumNames.UpperSnake(((Whitelist)row.GetInt32(6)).ToString()),
+            hidesLabel ? CardId.Mask(id) : label,
+            row.TextOrNull(4),
+            expiresAt,
+            blockedAt);
+    }
+}
+
+/// <summary>Selects own cards by one indexed column.</summary>
+/// <param name="Condition">An SQL condition with the parameter ?1.</param>
+/// <param name="Value">The value of that parameter.</param>
+internal sealed record CardFilter(string Condition, object Value)
+{
+    public static CardFilter All { get; } = new("?1", 1);
+
+    public static CardFilter OfId(string normalized) => new("id = ?1", normalized);
+
+    public static CardFilter OfNumber(long number) => new("number = ?1", number);
+
+    public static CardFilter OfLabel(string label) => new("label = ?1", label);
+
+    public static CardFilter OfDriver(string driver) => new("driver = ?1", driver);
+}
