@@ -10,13 +10,7 @@ public sealed record TariffContent(Tariff? Simple, OcpiTariff? Ocpi)
 {
     public static Codec<TariffContent> Codec { get; } = RecordCodec<TariffContent>.Part()
         .Optional(1, "simple", x => x.Simple, Tariff.Codec)
-        .Optional(2, "ocpi", x => x.Ocpi, OcpiTariff.Codec)
-        .Convert(
-            content => (content.Simple is null) != (content.Ocpi is null)
-                ? content
-                : throw new FormatException("Give either 'simple' or 'ocpi'."),
-            content => content,
-            "an object with either 'simple' or 'ocpi'");
+        .Optional(2, "ocpi", x => x.Ocpi, OcpiTariff.Codec);
 
     public Currency Currency => Simple?.Currency ?? Ocpi!.Currency;
 
@@ -25,6 +19,9 @@ public sealed record TariffContent(Tariff? Simple, OcpiTariff? Ocpi)
         state.Tariffs.GetValueOrDefault(hash), state.OcpiTariffs.GetValueOrDefault(hash));
 
     public Digest Hash() => Simple?.Hash() ?? Ocpi!.Hash();
+
+    /// <summary>Returns whether this is exactly one tariff, and has this hash.</summary>
+    internal bool Matches(Digest hash) => (Simple is null) != (Ocpi is null) && Hash() == hash;
 
     internal static TariffContent? Of(Tariff? simple, OcpiTariff? ocpi) =>
         simple is null && ocpi is null ? null : new TariffContent(simple, ocpi);

@@ -82,7 +82,7 @@ internal static class ReportRules
             return Outcome.Refused(ReasonCode.OwnVoucher, voucher.Home);
         }
 
-        if (tariff is null || (body.Content is { } content && content.Hash() != body.Tariff))
+        if (tariff is null || body.Content?.Matches(body.Tariff) == false)
         {
             return Outcome.Refused(ReasonCode.TariffContentMissing, body.Tariff.ToString());
         }

@@ -130,6 +130,9 @@ public class ReportChargeTests
         };
         Rejected(ReasonCode.TariffContentMissing, report with { Content = null });
         Rejected(ReasonCode.TariffContentMissing, report with { Content = new(Price, null) });
+        Rejected(ReasonCode.TariffContentMissing, report with { Content = new(null, null) });
+        Rejected(
+            ReasonCode.TariffContentMissing, _session.Report with { Content = new(Price, s_ocpi) });
         Rejected(
             ReasonCode.ZonesOfOtherVersion,
             _session.With(new TariffContent(null, s_ocpi with { TimeZones = "1999a" })));

@@ -110,6 +110,7 @@ internal static class VoucherMoves
         report with { End = turn.In(Turn.DayMs) },
         report with { Attempt = SessionId.AttemptMax },
         report with { Content = null },
+        report with { Content = new TariffContent(null, null) },
         report with { Content = new TariffContent(RandomTariffs.Simple(turn), null) },
         report with { Periods = [report.Periods[0] with { Activity = Activity.Reserved }] });
 

@@ -51,6 +51,16 @@ public class QuotaTests
     public void A_member_at_its_quota_adds_nothing() => Assert.All(s_additions, body =>
         Assert.Equal(ReasonCode.QuotaExceeded, Send(Rules.Default, s_full, body).Reason?.Code));
 
+    [Theory]
+    [InlineData(0, ReasonCode.QuotaExceeded)]
+    [InlineData(1, ReasonCode.NotOwn)]
+    public void The_quota_of_reports_is_checked_before_the_report(int room, ReasonCode reason)
+    {
+        Footprint has = s_full with { Reports = VoucherLimits.ReportsPerMemberMax - room };
+        ReportCharge report = new AdHoc.AdHocSession(WithStations()).Report;
+        Assert.Equal(reason, Send(Rules.Default, has, report).Reason?.Code);
+    }
+
     [Fact]
     public void A_member_one_below_its_quota_does() => Assert.All(s_additions, body =>
     {

@@ -14,7 +14,7 @@ public class TablesTests
             "trip", "calendar", "broken-leg", "session", "cdr", "session-readings",
             "cdr-price", "charged-until", "hold", "account", "period", "gross-debt",
             "payment-contest", "write-off-votes", "credit-limit", "dispute", "deadline",
-            "free-for-waiting", "conduct", "pending-offer", "upgraded-to", "parked",
+            "free-for-waiting", "conduct", "pending-offer", "upgraded-to", "parked", "report",
         ],
         Tables.All.Where(table => table.IsProven).Select(table => table.Name));
 

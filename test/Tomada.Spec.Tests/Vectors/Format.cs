@@ -314,7 +314,7 @@ internal static class Format
         typeof(PartyStatus), typeof(ProposalEnd),
         typeof(ConnectorStandard), typeof(PowerType), typeof(Availability),
         typeof(TariffDimension), typeof(PriorityClass), typeof(Ledger.RefusalReason),
-        typeof(BreakReason), typeof(EndReason),
+        typeof(BreakReason), typeof(EndReason), typeof(Activity), typeof(ChargeWitness),
         typeof(OutcomeCode), typeof(ReasonCode), typeof(TripState), typeof(LegState),
         typeof(SessionState),
         typeof(CdrState), typeof(PeriodState), typeof(PaymentState), typeof(PaymentKind),

@@ -192,9 +192,9 @@ internal sealed class StateVectors
         rows.Add(Tables.FreeForWaiting, Sample.Evse, Sample.Window);
         rows.Add(Tables.Conducts, ConductId.Of(Sample.B, Sample.Start), new Conduct(1, 2, 3));
         rows.Add(Tables.PendingOffers, Sample.Evse, Offer);
-        rows.Add(Tables.Reports, AdHoc.Report.Session, AdHoc.Reported);
         rows.Add(Tables.UpgradedTo, Tables.OnlyRow, 3);
         rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
+        rows.Add(Tables.Reports, AdHoc.Report.Session, AdHoc.Reported);
         return rows;
     }
 

@@ -18,6 +18,7 @@ public partial class LimitReferenceTests
         ("Public API", "Node", "PublicApiLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
+        ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
