@@ -132,6 +132,20 @@ public sealed class ControlClient : IDisposable
         PostAsync<CpoSessionAnswer>(
             $"cpo-sessions/{Uri.EscapeDataString(id)}/{action}", Json(request), stop);
 
+    /// <summary>Gets the result of checking a session's signed meter values.</summary>
+    public Task<SignedValuesAnswer> SignedValuesAsync(string session, CancellationToken stop) =>
+        GetAsync<SignedValuesAnswer>(
+            $"signed-values?session={Uri.EscapeDataString(session)}", stop);
+
+    /// <summary>Gets a session's signed meter values as XML for transparency software.</summary>
+    public async Task<string> ExportSignedValuesAsync(string session, CancellationToken stop) =>
+        (await GetAsync<TextAnswer>(
+            $"signed-values/export?session={Uri.EscapeDataString(session)}", stop)).Text;
+
+    /// <summary>Stores a meter's public key in the node.</summary>
+    public Task<MeterKeyAnswer> AddMeterKeyAsync(string key, CancellationToken stop) =>
+        PostAsync<MeterKeyAnswer>("meter-keys", Json(new MeterKeyRequest(key)), stop);
+
     /// <summary>Lists the latest trips of one of the company's cars.</summary>
     public Task<string[]> TripsOfAsync(string car, CancellationToken stop) =>
         GetAsync<string[]>($"cars/{Uri.EscapeDataString(car)}/trips", stop);

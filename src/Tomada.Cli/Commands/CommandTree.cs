@@ -34,6 +34,7 @@ internal static class CommandTree
         RebuildCommand.Create(),
         StationCommand.Create(),
         OcppCommand.Create(),
+        MeterCommand.Create(),
         CarCommand.Create(),
         CarsCommand.Create(),
         FleetCommand.Create(),

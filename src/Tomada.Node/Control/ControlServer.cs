@@ -50,6 +50,7 @@ internal static class ControlServer
         routes.MapCards(status);
         routes.MapChargers(status, dataDirectory);
         routes.MapRules(status);
+        routes.MapSignedValues(status);
         routes.MapMembership(status);
         routes.MapSignIns(status, signIns, logger);
         return app;

@@ -58,6 +58,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The public page; null until it is served.</summary>
     public Uri? Explorer { get; set; }
 
+    /// <summary>The signed meter values; null until the node runs.</summary>
+    public Roaming.SignedValues.SignedValueService? SignedValues { get; set; }
+
     /// <summary>Whose node it is.</summary>
     public CompanyId Company => company;
 

@@ -7,6 +7,7 @@ using Tomada.Node.Control.Chargers;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting;
@@ -65,7 +66,10 @@ public static class NodeHost
         .AddSingleton(settings.Config)
         .AddSingleton(TimeProvider.System)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
-        .AddSingleton(_ => NodeStore.Open(settings.DataDirectory, DeviceStore.Extension))
+        .AddSingleton(_ => NodeStore.Open(
+            settings.DataDirectory,
+            DeviceStore.Extension,
+            SignedValueStore.Extension))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
@@ -76,6 +80,7 @@ public static class NodeHost
         .AddFeature<BootstrapFeature>() // waits until the network exists
         .AddFeature<LedgerFeature>()
         .AddFeature<CardFeature>()
+        .AddFeature<SignedValueFeature>()
         .AddFeature<DeviceFeature>()
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()

@@ -1,0 +1,104 @@
+using System.Text.RegularExpressions;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Control;
+
+/// <summary>Shows and exports signed meter values, and stores the keys of meters.</summary>
+internal static partial class SignedValueEndpoints
+{
+    // A trip has far fewer sessions than this, so a search with its ID finds them all.
+    private const int MatchesMax = 200;
+    private const int MatchesNamedMax = 5;
+
+    private static readonly ControlParameter s_session = new(
+        "session", typeof(string),
+        "The ID of the session or CDR, or at least its first 8 characters.");
+
+    public static void MapSignedValues(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/signed-values", "getSignedValues", StaffRole.Look,
+                "Get the result of checking a session's signed meter values.", s_session)
+            {
+                Needs = node => node.SignedValues,
+            },
+            async context => AnswerOf(await FindAsync(status, context)));
+
+        // The signed text can contain the card's ID, so it needs more than the role "look".
+        routes.Get(
+            new("/signed-values/export", "exportSignedValues", StaffRole.Money,
+                "Get a session's signed meter values as XML for transparency software.", s_session)
+            {
+                Needs = node => node.SignedValues,
+            },
+            async context => await FindAsync(status, context) switch
+            {
+                { Bundle: { } bundle } => new TextAnswer(TransparencyFile.Of(bundle)),
+                var missing => throw ControlProblem.NotFound(
+                    $"{missing.Verdict.Why} Ask {missing.Evse.Company} for them."),
+            });
+
+        routes.Post(
+            new("/meter-keys", "addMeterKey", StaffRole.Operate, "Store a meter's public key.")
+            {
+                Needs = node => node.SignedValues,
+            },
+            (MeterKeyRequest request, HttpContext _) =>
+            {
+                if (!MeterKey.TryParse(request.Key, out MeterKey? key))
+                {
+                    throw ControlProblem.BadRequest($"Invalid key. Use {MeterKey.Allowed}.");
+                }
+
+                status.SignedValues!.Store.AddKey(key);
+                return new MeterKeyAnswer(key.Hash, key.Curve);
+            });
+    }
+
+    private static async Task<SignedSession> FindAsync(NodeStatus status, HttpContext context)
+    {
+        string text = s_session.Text(context) ?? "";
+        if (!SessionForm().IsMatch(text))
+        {
+            throw ControlProblem.Invalid(
+                "session", text, "the ID of a session or CDR, or at least its first 8 characters");
+        }
+
+        SignedValueService service = status.SignedValues!;
+        string[] parts = text.Split('/', 2);
+        SignedSession[] found = [.. service.Store.Search(parts[0], MatchesMax).Where(
+            each => parts.Length == 1 || each.Session.ToString().Split('/', 2)[1] == parts[1])];
+        SignedSession session = found switch
+        {
+            [var only] => only,
+            [] => throw ControlProblem.NotFound(
+                $"This node has no signed meter values for session '{text}'. Its meter signed "
+                + "none, or they have not arrived yet. Check the ID with 'tomada company cdrs'."),
+            _ => throw ControlProblem.BadRequest(
+                $"'{text}' matches {found.Length} sessions. Use one of these IDs:\n  "
+                + string.Join("\n  ", found.Take(MatchesNamedMax).Select(each => each.Session))),
+        };
+
+        // The CPO may be reachable again by now.
+        return session.Bundle is null
+            && status.RequireLedger().State.Cdrs.TryGetValue(session.Session, out Cdr? cdr)
+            && await service.FetchAsync(cdr, context.RequestAborted)
+                ? service.Store.Find(session.Session) ?? session
+                : session;
+    }
+
+    private static SignedValuesAnswer AnswerOf(SignedSession kept) => new(
+        kept.Session.ToString(), kept.Home.Value, kept.Evse.ToString(),
+        EnumNames.UpperSnake(kept.Verdict.Status.ToString()), kept.Verdict.Why, kept.EnergyWh,
+        kept.Verdict.SignedWh, [.. (kept.Bundle?.Values ?? []).Select(each => each.Format)],
+        SignedValueCheck.KeysOf(kept.Bundle?.Values ?? []).FirstOrDefault()?.Hash,
+        kept.Bundle?.Hash);
+
+    [GeneratedRegex(@"^[0-9a-f]{8,64}(/[0-9]{1,2}/[0-9])?\z")]
+    private static partial Regex SessionForm();
+}
