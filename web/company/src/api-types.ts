@@ -264,6 +264,126 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/cpo-sessions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the ad hoc sessions at this company's EVSEs, newest first.
+         * @description Role: `look`.
+         */
+        get: operations["listCpoSessions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cpo-sessions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a session at one of this company's EVSEs.
+         * @description Role: `look`.
+         */
+        get: operations["getCpoSession"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cpo-sessions/{id}/bill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Bill a session. If it has a CDR, that is revoked and replaced.
+         * @description Role: `money`.
+         */
+        post: operations["billSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cpo-sessions/{id}/write-off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give up the money of a session. If it has a CDR, that is revoked.
+         * @description Role: `money`.
+         */
+        post: operations["writeOffSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cpo-sessions/{id}/dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take a session off the review list without changing its CDR.
+         * @description Role: `money`.
+         */
+        post: operations["dismissSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cpo-sessions/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop a running ad hoc session.
+         * @description Role: `operate`.
+         */
+        post: operations["stopSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/money": {
         parameters: {
             query?: never;
@@ -442,6 +562,166 @@ export interface paths {
          * @description Role: `operate`.
          */
         post: operations["eraseDevice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the state of the card lists that are exchanged with each member.
+         * @description Role: `look`.
+         */
+        get: operations["getCardStatus"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the company's cards.
+         * @description Role: `look`.
+         */
+        post: operations["listCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a card.
+         * @description Role: `operate`.
+         */
+        post: operations["addCard"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add all cards of a CSV file, or none.
+         * @description Role: `operate`.
+         */
+        post: operations["importCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/sharing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Choose the members that get the company's card list.
+         * @description Role: `operate`.
+         */
+        post: operations["shareCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/blocked": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Block cards.
+         * @description Role: `operate`.
+         */
+        post: operations["blockCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/unblocked": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Unblock cards.
+         * @description Role: `operate`.
+         */
+        post: operations["unblockCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/cards/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove cards.
+         * @description Role: `operate`.
+         */
+        post: operations["removeCards"];
         delete?: never;
         options?: never;
         head?: never;
@@ -791,6 +1071,26 @@ export interface components {
             /** @description Its cost so far; absent before the first meter reading. */
             cost?: components["schemas"]["Money"];
         };
+        /** @description A card to add. */
+        AddCardRequest: {
+            /** @description The ID that a reader reports. Case, spaces, colons and hyphens are ignored. */
+            id: string;
+            /** @description RFID (the default), APP_USER, AD_HOC_USER or OTHER. */
+            type?: string;
+            /** @description A name for staff, or the number printed on the card. */
+            label?: string;
+            /** @description The ID of the holder's car device. */
+            driver?: string;
+            /** @description The last valid day in the node's time zone, such as 2030-12-31, or a time in ISO 8601. Omit it for a card that does not expire. */
+            expires?: string;
+            /** @description ALLOWED_OFFLINE (the default) lets a CPO accept the card while this node is unreachable. NEVER does not. */
+            whitelist?: string;
+            /**
+             * @description Whether these values replace those of a known card.
+             * @default false
+             */
+            replace: boolean;
+        };
         /** @description An OCPP charging station to add. Adding a known one replaces its settings. */
         AddChargerRequest: {
             /** @description The identity that the charging station sends when it connects. */
@@ -820,6 +1120,18 @@ export interface components {
             /** @description A connected candidate to admit. */
             company?: string;
         };
+        /** @description Bills a session, or corrects its CDR. */
+        BillSessionRequest: {
+            /**
+             * Format: int64
+             * @description The energy, in Wh. Default: the reported energy.
+             */
+            energyWh?: number;
+            /** @description The end, in ledger time. Default: the time of the last reading. */
+            end?: components["schemas"]["Time"];
+            /** @description The reason, for this company's records. At most 500 characters. */
+            note?: string;
+        };
         /** @description A connected company that is not a member. */
         Candidate: {
             /** @description Its ID. */
@@ -828,6 +1140,44 @@ export interface components {
             name: string;
             /** @description Its public identity key. Verify it before you approve the company. */
             identityKey: string;
+        };
+        /** @description A page of cards, in the order of their numbers. */
+        CardPage: {
+            /** @description The cards. */
+            cards: components["schemas"]["OwnCard"][];
+            /**
+             * Format: int64
+             * @description The value that gets the next page; null on the last page.
+             */
+            after: null | number;
+        };
+        /** @description Selects cards by exactly one of its fields. */
+        CardSelection: {
+            /** @description A card's ID. */
+            id: null | string;
+            /**
+             * Format: int64
+             * @description A card's number in this node.
+             */
+            number: null | number;
+            /** @description A label. It selects every card that has it. */
+            label: null | string;
+            /** @description The ID of a car device. It selects all cards of that driver. */
+            driver: null | string;
+        };
+        /** @description The exchange of card lists with the other members. */
+        CardStatus: {
+            /**
+             * Format: int64
+             * @description The number of the company's own cards.
+             */
+            cards: number;
+            /** @description False until the network is upgraded to edition 3. */
+            hasLists: boolean;
+            /** @description The members that get the company's list; null for all. */
+            sharedWith: null | string[];
+            /** @description The other members. */
+            members: components["schemas"]["MemberCards"][];
         };
         /** @description A page of charge detail records (CDRs), newest trip first. */
         CdrPage: {
@@ -887,6 +1237,11 @@ export interface components {
              */
             height: number;
         };
+        /** @description The cards that a request selected. */
+        ChangedCards: {
+            /** @description Their numbers. */
+            numbers: number[];
+        };
         /** @description An OCPP charging station that may connect, and what it last reported. */
         Charger: {
             /** @description Its identity. */
@@ -929,6 +1284,69 @@ export interface components {
             status: number;
             /** @description What failed and what to do. The wording may change between releases. */
             detail: string;
+        };
+        /** @description An ad hoc session at one of this company's EVSEs, or a reserved one whose energy is in doubt. */
+        CpoSession: {
+            /** @description Its ID in this node. Any unique beginning of it identifies it in routes. */
+            id: string;
+            /** @description charging, held, reporting, billed, recorded, revoking, written-off or reserved. */
+            state: string;
+            /** @description The EVSE. */
+            evse: string;
+            /**
+             * Format: int32
+             * @description The connector's number, if the station reported it.
+             */
+            connector: null | number;
+            /** @description The eMSP, if one is known. */
+            home: null | string;
+            /** @description Whether the operator let the car charge without paying. */
+            free: boolean;
+            /** @description The start, in ledger time. */
+            startedAt: components["schemas"]["Time"];
+            /** @description The end, or the time of the latest reading. */
+            lastAt: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The energy that is billed, in Wh.
+             */
+            energyWh: number;
+            /**
+             * Format: int64
+             * @description The energy that the station reported, in Wh.
+             */
+            reportedWh: number;
+            /**
+             * Format: int64
+             * @description The energy if the meter's doubtful readings were true, in Wh.
+             */
+            claimedWh: null | number;
+            /** @description The price under the pinned tariff, before the cap is applied. */
+            cost: null | components["schemas"]["Money"];
+            /** @description The most that the eMSP has promised to pay. */
+            cap: null | components["schemas"]["Money"];
+            /** @description The last time at which it can be billed or corrected. */
+            reportBy: null | components["schemas"]["Time"];
+            /** @description The ID of the authorization and of its voucher. */
+            authorization: null | string;
+            /** @description The ID of its newest CDR, or of the reserved session. */
+            cdr: null | string;
+            /** @description Why the node or the eMSP stopped it. */
+            stopReason: null | string;
+            /** @description Why staff must look at it. Absent if they need not. */
+            review: null | string;
+            /** @description The latest note of staff. */
+            note: null | string;
+        };
+        /** @description A page of sessions at this company's EVSEs. */
+        CpoSessionPage: {
+            /** @description The sessions, the most recently opened first. */
+            items: components["schemas"]["CpoSession"][];
+            /**
+             * Format: int64
+             * @description Pass it as `before` to get the next page. Absent on the last page.
+             */
+            before: null | number;
         };
         /** @description A credit limit in one currency, and how much of it is used. */
         CreditLimit: {
@@ -997,6 +1415,26 @@ export interface components {
             energyWh: number;
             /** @description Its cost, including taxes. */
             total: components["schemas"]["Money"];
+        };
+        /** @description The result of an import. */
+        ImportCards: {
+            /**
+             * Format: int32
+             * @description The number of new cards.
+             */
+            added: number;
+            /**
+             * Format: int32
+             * @description The number of known cards that got other values or were blocked.
+             */
+            changed: number;
+            /**
+             * Format: int32
+             * @description The number of known cards that already had the file's values.
+             */
+            unchanged: number;
+            /** @description Things to check, one sentence each. */
+            warnings: string[];
         };
         /** @description A request to join an existing network. */
         JoinRequest: {
@@ -1141,6 +1579,14 @@ export interface components {
             body: components["schemas"]["LedgerEndSession"];
         } | {
             /** @enum {string} */
+            kind: "ReportCharge";
+            body: components["schemas"]["LedgerReportCharge"];
+        } | {
+            /** @enum {string} */
+            kind: "RevokeCharge";
+            body: components["schemas"]["LedgerRevokeCharge"];
+        } | {
+            /** @enum {string} */
             kind: "AcknowledgeCdr";
             body: components["schemas"]["LedgerAcknowledgeCdr"];
         } | {
@@ -1271,6 +1717,10 @@ export interface components {
             acceptedAt?: components["schemas"]["Time"];
             /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, and if that period was full. An integer from 1 to 1000000. */
             dueIn?: number;
+            /** @description A salted hash of the values that the meter signed. The CPO sends the values to the eMSP outside the ledger. */
+            signedData?: components["schemas"]["Digest"];
+            /** @description The id of the voucher that pays for an ad hoc session. Such a CDR has no trip, and its total is limited to the voucher's cap. */
+            voucher?: components["schemas"]["Digest"];
         };
         /** @description One priced line of a CDR. */
         LedgerCdrLine: {
@@ -1313,9 +1763,9 @@ export interface components {
         LedgerConnector: {
             /** @description The connector's number within its EVSE. An integer from 1 to 8. */
             number: number;
-            /** @description The connector type. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO. */
+            /** @description The connector type. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO, CHAOJI, DOMESTIC_A, DOMESTIC_B, DOMESTIC_C, DOMESTIC_D, DOMESTIC_E, DOMESTIC_F, DOMESTIC_G, DOMESTIC_H, DOMESTIC_I, DOMESTIC_J, DOMESTIC_K, DOMESTIC_L, DOMESTIC_M, DOMESTIC_N, DOMESTIC_O, GBT_AC, GBT_DC, IEC_60309_2_single_16, IEC_60309_2_three_16, IEC_60309_2_three_32, IEC_60309_2_three_64, IEC_62196_T1, IEC_62196_T1_COMBO, IEC_62196_T3A, IEC_62196_T3C, MCS, NEMA_5_20, NEMA_6_30, NEMA_6_50, NEMA_10_30, NEMA_10_50, NEMA_14_30, NEMA_14_50, PANTOGRAPH_BOTTOM_UP, PANTOGRAPH_TOP_DOWN, SAE_J3400, TESLA_R, TESLA_S. */
             standard: string;
-            /** @description The type of current. One of AC_1_PHASE, AC_3_PHASE, DC. */
+            /** @description The type of current. One of AC_1_PHASE, AC_3_PHASE, DC, AC_2_PHASE, AC_2_PHASE_SPLIT. */
             powerType: string;
             /** @description The maximum power (OCPI max_electric_power), in W. An integer from 1 to 10000000. */
             maxPowerW: number;
@@ -1371,6 +1821,8 @@ export interface components {
             endedAt?: components["schemas"]["Time"];
             /** @description The period that netted the credit. An integer from 1 to 1000000. */
             settledIn?: number;
+            /** @description True if the CPO revoked the CDR, which credits all of it. If the eMSP had no open dispute, the reason is OTHER_SIDE and the evidence is all zeros. True or false. */
+            revoked?: boolean;
         };
         /** @description The debtor disputes all or part of a CDR, a penalty or a no-show fee. Until the creditor responds, the debtor can submit this again with a higher admitted amount. */
         LedgerDisputeCdr: {
@@ -1392,9 +1844,12 @@ export interface components {
         };
         /** @description The CPO reports the end of a session. The ledger computes the CDR in the same block. */
         LedgerEndSession: {
+            /** @description The end of the session. */
             end: components["schemas"]["LedgerSessionEnd"];
-            /** @description 64 bytes. */
+            /** @description The charging station's signature of the end. 64 bytes. */
             stationSignature: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
         };
         /** @description Two signed votes that no honest member would both sign. Anyone can verify them offline with the signer's voting key. */
         LedgerEvidence: {
@@ -1702,6 +2157,10 @@ export interface components {
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff: string;
+            /** @description The number or name printed on the EVSE (OCPI physical_reference). Text of 1 to 64 UTF-8 bytes without control characters. */
+            label?: string;
+            /** @description The SHA-256 hash of the meter's public key, in DER encoding (SubjectPublicKeyInfo). Signed meter values count only if this key signed them. */
+            meterKey?: components["schemas"]["Digest"];
         };
         /** @description Publishes or updates one of the sender's locations (OCPI Location). */
         LedgerPutLocation: {
@@ -1761,6 +2220,27 @@ export interface components {
             /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
+        /** @description The CPO reports a finished ad hoc session with the eMSP's voucher. The ledger computes the CDR in the same block. */
+        LedgerReportCharge: {
+            /** @description The voucher, which must name one of the sender's locations. */
+            voucher: components["schemas"]["LedgerSignedVoucher"];
+            /** @description 1 for the first report with this voucher id. Each revocation allows the next number. An integer from 1 to 9. */
+            attempt: number;
+            /** @description The EVSE. It may have been withdrawn since. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            evse: string;
+            /** @description The hash of the tariff, which the voucher must list. */
+            tariff: components["schemas"]["Digest"];
+            /** @description The periods, in order of time. The first one starts the session. A list of 1 to 200 items. */
+            periods: components["schemas"]["LedgerReportedPeriod"][];
+            /** @description The end of the session, in ledger time. */
+            end: components["schemas"]["Time"];
+            /** @description The source of the energy and the times. One of STATION, GATEWAY, BACKEND. */
+            witness: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
+            /** @description The tariff itself. Required if the state no longer contains it. */
+            content?: components["schemas"]["LedgerTariffContent"];
+        };
         /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
             evidence: components["schemas"]["LedgerEvidence"];
@@ -1786,6 +2266,20 @@ export interface components {
             evidence: components["schemas"]["LedgerTwoHeads"];
             /** @description The key that signed both checkpoints. */
             identityKey: components["schemas"]["Digest"];
+        };
+        /** @description A part of a reported session. It lasts until the next period starts or the session ends. */
+        LedgerReportedPeriod: {
+            /** @description The start of the period, in ledger time. */
+            from: components["schemas"]["Time"];
+            /** @description CHARGING or PARKING. One of RESERVED, CHARGING, PARKING. */
+            activity: string;
+            /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
+            energyWh: number;
+        };
+        /** @description The CPO cancels the CDR of a session that it reported. The whole amount is credited, and the session can be reported again with the next attempt number. */
+        LedgerRevokeCharge: {
+            /** @description The session of the CDR. Trip/number/attempt. */
+            session: string;
         };
         /** @description A member changes one of its keys. */
         LedgerRotate: {
@@ -1829,6 +2323,8 @@ export interface components {
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
+            /** @description How long a CPO can report an ad hoc session after its voucher was issued. If absent, it is 30 days. It needs edition 3. An integer from 86400000 to 7776000000. */
+            reportMs?: number;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -1848,6 +2344,8 @@ export interface components {
             lastMeterWh: number;
             /** @description The state of the session. One of ACTIVE, COMPLETED. */
             state: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
         };
         /** @description The end of a session, as signed by the charging station. */
         LedgerSessionEnd: {
@@ -1931,6 +2429,13 @@ export interface components {
             /** @description The Ed25519 signature. 64 bytes. */
             signature: string;
         };
+        /** @description A voucher with its eMSP's signature. */
+        LedgerSignedVoucher: {
+            /** @description The voucher. */
+            voucher: components["schemas"]["LedgerVoucher"];
+            /** @description The Ed25519 signature of the eMSP's identity key. 64 bytes. */
+            signature: string;
+        };
         /** @description Pauses a trip on the waiting list. It skips offers until the given time, but keeps its place. To leave the list, use CancelTrip. */
         LedgerSnoozeTrip: {
             /** @description One of the sender's waiting trips. */
@@ -1957,6 +2462,13 @@ export interface components {
             currency: string;
             /** @description A list of 1 to 32 items. */
             elements: components["schemas"]["LedgerTariffElement"][];
+        };
+        /** @description A tariff of either kind. Exactly one of the two fields is present. */
+        LedgerTariffContent: {
+            /** @description A tariff without restrictions or taxes. */
+            simple?: components["schemas"]["LedgerTariff"];
+            /** @description A complete OCPI tariff. */
+            ocpi?: components["schemas"]["LedgerOcpiTariff"];
         };
         /** @description An OCPI TariffElement: price components that apply together. */
         LedgerTariffElement: {
@@ -2028,6 +2540,27 @@ export interface components {
             /** @description 64 bytes. */
             proof: string;
         };
+        /** @description An eMSP's capped promise to pay for one ad hoc session. It is not a transaction: the CPO brings it to the ledger with the finished session. It says nothing about the driver or the card. */
+        LedgerVoucher: {
+            /** @description A random id. A voucher with a higher cap keeps the id. */
+            id: components["schemas"]["Digest"];
+            /** @description The eMSP, which signs and pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            home: string;
+            /** @description The location at which it is valid. Its company is the CPO. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            location: string;
+            /** @description The location's time zone, in which the tariffs are applied. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone: string;
+            /** @description The hashes of the tariffs that the eMSP accepts. A list of 1 to 8 items. */
+            tariffs: components["schemas"]["Digest"][];
+            /** @description The time within which the session must start. */
+            start: components["schemas"]["Window"];
+            /** @description The most that the eMSP pays, taxes included. */
+            cap: components["schemas"]["Money"];
+            /** @description The ledger time of signing. The eMSP's key of that time signs. */
+            issuedAt: components["schemas"]["Time"];
+            /** @description The last block time at which the session can be reported. */
+            reportBy: components["schemas"]["Time"];
+        };
         /** @description The time limit and the alternatives for a trip on the waiting list. */
         LedgerWaitRequest: {
             /** @description The block time at which the trip expires. It expires earlier if it is too late for every choice. */
@@ -2072,6 +2605,22 @@ export interface components {
             /** @description Any of `look`, `operate` and `money`. An empty list grants all three. */
             roles: string[];
         };
+        /** @description A request for a page of cards. */
+        ListCardsRequest: {
+            /** @description The cards to list. Omit it for all. */
+            cards?: components["schemas"]["CardSelection"];
+            /**
+             * Format: int64
+             * @description The `after` field of the previous page. Omit it for the first.
+             * @default 0
+             */
+            after: number;
+            /**
+             * @description Whether IDs are returned in full. It needs the role operate.
+             * @default false
+             */
+            showIds: boolean;
+        };
         /** @description The size and root of the log, for verifying the receipt of an entry. */
         LogHead: {
             /**
@@ -2081,6 +2630,15 @@ export interface components {
             size: number;
             /** @description The root of the Merkle tree. */
             root: components["schemas"]["Digest"];
+        };
+        /** @description The exchange of card lists with one member. */
+        MemberCards: {
+            /** @description The member. */
+            company: string;
+            /** @description Its copy of this company's list. */
+            sent: components["schemas"]["SentCards"];
+            /** @description This node's copy of its list; null if it has sent none. */
+            received: null | components["schemas"]["ReceivedCards"];
         };
         /** @description A member's software version. */
         MemberProgram: {
@@ -2210,6 +2768,36 @@ export interface components {
             /** @description The members that voted to write it off; absent before edition 3. */
             writeOffVotes?: string[];
         };
+        /** @description One of the company's cards. */
+        OwnCard: {
+            /**
+             * Format: int64
+             * @description Its number in this node. Logs name a card by this number.
+             */
+            number: number;
+            /** @description Its ID, masked unless the request asked for full IDs. */
+            id: string;
+            /** @description RFID, APP_USER, AD_HOC_USER or OTHER. */
+            type: string;
+            /** @description VALID, BLOCKED or EXPIRED. */
+            status: string;
+            /** @description ALLOWED_OFFLINE or NEVER. */
+            whitelist: string;
+            /** @description A name for staff, or the number printed on the card. */
+            label: null | string;
+            /** @description The ID of the holder's car device. */
+            driver: null | string;
+            /**
+             * Format: date-time
+             * @description The time from which it is expired.
+             */
+            expiresAt: null | string;
+            /**
+             * Format: date-time
+             * @description The time at which it was blocked.
+             */
+            blockedAt: null | string;
+        };
         /** @description A company that no longer votes. */
         Party: {
             /** @description Its ID. */
@@ -2263,6 +2851,35 @@ export interface components {
             /** @description The members that voted for them. */
             votes: string[];
         };
+        /** @description This node's copy of another eMSP's card list. */
+        ReceivedCards: {
+            /**
+             * Format: int64
+             * @description The cards in the copy.
+             */
+            cards: number;
+            /**
+             * Format: date-time
+             * @description When the eMSP last confirmed it, to the minute; null until the first transfer is complete.
+             */
+            confirmedAt: null | string;
+            /** @description Whether its cards can be accepted while the eMSP is unreachable. */
+            isFresh: boolean;
+            /**
+             * Format: int64
+             * @description The cards whose ID another company claims too.
+             */
+            conflictCount: number;
+            /** @description The first of those cards. */
+            conflicts: components["schemas"]["ReceivedConflict"][];
+        };
+        /** @description A listed card whose ID several companies claim. */
+        ReceivedConflict: {
+            /** @description Its masked ID. */
+            id: string;
+            /** @description The company whose claim stands at this node. */
+            holder: string;
+        };
         /** @description An OCPP charging station to remove. */
         RemoveChargerRequest: {
             /** @description Its identity, in upper or lower case. */
@@ -2298,6 +2915,60 @@ export interface components {
             votesNeeded: number;
             /** @description The proposed changes. */
             asked: components["schemas"]["ProposedRules"][];
+        };
+        /** @description A CPO's copy of this company's card list. */
+        SentCards: {
+            /** @description CURRENT, SENDING, UNREACHABLE, OVER_QUOTA, THROTTLED, WITHDRAWING or NOT_SHARED. */
+            state: string;
+            /**
+             * Format: int64
+             * @description The cards in the copy; null if the CPO has not responded since this node started.
+             */
+            cards: null | number;
+            /**
+             * Format: int64
+             * @description The changed cards that the CPO has not acknowledged.
+             */
+            pending: number;
+            /**
+             * Format: date-time
+             * @description When the copy was last current; null if it has not been since this node started.
+             */
+            confirmedAt: null | string;
+            /**
+             * Format: int64
+             * @description The cards whose ID another company claims at this CPO.
+             */
+            conflictCount: number;
+            /** @description The first of those cards. */
+            conflicts: components["schemas"]["SentConflict"][];
+        };
+        /** @description One of the company's cards whose ID another company claims at a CPO. */
+        SentConflict: {
+            /**
+             * Format: int64
+             * @description The card's number.
+             */
+            number: number;
+            /** @description Its masked ID. */
+            id: string;
+            /** @description Whether the CPO treats the card as this company's. */
+            stands: boolean;
+        };
+        /** @description Stops, writes off or dismisses a session. */
+        SessionNoteRequest: {
+            /** @description The reason, for this company's records. At most 500 characters. */
+            note?: string;
+        };
+        /** @description The members that get the company's card list. */
+        ShareCardsRequest: {
+            /**
+             * @description True for all present and future members.
+             * @default false
+             */
+            all: boolean;
+            /** @description Otherwise, the members' IDs. An empty list ends all sharing. */
+            companies?: string[];
         };
         /** @description The current sign-in. */
         SignIn: {
@@ -2907,6 +3578,186 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    listCpoSessions: {
+        parameters: {
+            query?: {
+                /** @description Only sessions in this state. */
+                state?: string;
+                /** @description If true, only sessions that need review. */
+                review?: number;
+                /** @description Only sessions of this eMSP. */
+                home?: string;
+                /** @description Only sessions at this EVSE, with or without its company. */
+                evse?: string;
+                /** @description Only sessions that started at or after this time. */
+                from?: number;
+                /** @description Only sessions that started before this time. */
+                until?: number;
+                /** @description The most sessions in the page, up to 500. Default: 100. */
+                limit?: number;
+                /** @description The `before` field of the previous page. Omit it for the first. */
+                before?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSessionPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getCpoSession: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The session's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    billSession: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The session's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BillSessionRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    writeOffSession: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The session's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    dismissSession: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The session's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    stopSession: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The session's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getMoney: {
         parameters: {
             query?: never;
@@ -3156,6 +4007,217 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getCardStatus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardStatus"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listCards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListCardsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    addCard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddCardRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnCard"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importCards: {
+        parameters: {
+            query?: {
+                /** @description Whether the file's values replace those of known cards. */
+                replace?: number;
+                /** @description Whether unknown columns are skipped, not rejected. */
+                ignoreOtherColumns?: number;
+                /** @description `dmy` or `mdy`, for dates that end with the year. */
+                dateOrder?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportCards"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    shareCards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShareCardsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardStatus"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    blockCards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CardSelection"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedCards"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    unblockCards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CardSelection"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedCards"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeCards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CardSelection"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedCards"];
                 };
             };
             "4XX": components["responses"]["Problem"];

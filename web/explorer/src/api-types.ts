@@ -924,6 +924,16 @@ export interface components {
             acknowledgedAt?: components["schemas"]["Time"];
             /** @description The settlement period that netted it. */
             settledIn?: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
+            /** @description The voucher id of an ad hoc session. Such a CDR has no trip. */
+            voucher?: components["schemas"]["Digest"];
+            /** @description The voucher's cap, which limits the total. */
+            cap?: components["schemas"]["Money"];
+            /** @description The source of an ad hoc session's energy and times. One of STATION, GATEWAY, BACKEND, or what later rules add. */
+            witness?: string;
+            /** @description The block time at which the CPO revoked the CDR of an ad hoc session. */
+            revokedAt?: components["schemas"]["Time"];
             /** @description The id of its session. */
             id: string;
             /** @description The price, including taxes. */
@@ -935,7 +945,7 @@ export interface components {
             energyWh: number;
             /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession transaction that issued it. Absent if the rules ended the session. */
+            /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
         };
         /** @description The ledger's clock. */
@@ -1321,6 +1331,10 @@ export interface components {
             stationKey: components["schemas"]["Digest"];
             /** @description The connectors. */
             connectors: components["schemas"]["Connector"][];
+            /** @description The number or name printed on the EVSE (OCPI physical_reference). */
+            label?: string;
+            /** @description The SHA-256 hash of the meter's public key. */
+            meterKey?: components["schemas"]["Digest"];
         };
         /** @description The totals that an export of the same range of the log must match. */
         ExportManifest: {
@@ -1471,6 +1485,10 @@ export interface components {
             acceptedAt?: components["schemas"]["Time"];
             /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, and if that period was full. An integer from 1 to 1000000. */
             dueIn?: number;
+            /** @description A salted hash of the values that the meter signed. The CPO sends the values to the eMSP outside the ledger. */
+            signedData?: components["schemas"]["Digest"];
+            /** @description The id of the voucher that pays for an ad hoc session. Such a CDR has no trip, and its total is limited to the voucher's cap. */
+            voucher?: components["schemas"]["Digest"];
         };
         /** @description A CDR was accepted, either by the eMSP or automatically at its deadline. */
         LedgerCdrAccepted: {
@@ -1524,6 +1542,11 @@ export interface components {
             /** @description The signatures of exactly a quorum, ordered by company. A list of 1 to 100 items. */
             seals: components["schemas"]["LedgerVoteSeal"][];
         };
+        /** @description The CPO revoked a CDR. If it has an amount, a DisputeEnded effect credits it. */
+        LedgerChargeRevoked: {
+            /** @description Trip/number/attempt. */
+            session: string;
+        };
         /** @description Defines the ledger clock: ledger time = Ledger + (wall clock time − Wall) × Factor. Initially, both anchors are the genesis time and the factor comes from the initial rules. A change of the factor sets new anchors at the time of its block. */
         LedgerClockAnchor: {
             ledger: components["schemas"]["Time"];
@@ -1561,9 +1584,9 @@ export interface components {
         LedgerConnector: {
             /** @description The connector's number within its EVSE. An integer from 1 to 8. */
             number: number;
-            /** @description The connector type. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO. */
+            /** @description The connector type. One of IEC_62196_T2, IEC_62196_T2_COMBO, CHADEMO, CHAOJI, DOMESTIC_A, DOMESTIC_B, DOMESTIC_C, DOMESTIC_D, DOMESTIC_E, DOMESTIC_F, DOMESTIC_G, DOMESTIC_H, DOMESTIC_I, DOMESTIC_J, DOMESTIC_K, DOMESTIC_L, DOMESTIC_M, DOMESTIC_N, DOMESTIC_O, GBT_AC, GBT_DC, IEC_60309_2_single_16, IEC_60309_2_three_16, IEC_60309_2_three_32, IEC_60309_2_three_64, IEC_62196_T1, IEC_62196_T1_COMBO, IEC_62196_T3A, IEC_62196_T3C, MCS, NEMA_5_20, NEMA_6_30, NEMA_6_50, NEMA_10_30, NEMA_10_50, NEMA_14_30, NEMA_14_50, PANTOGRAPH_BOTTOM_UP, PANTOGRAPH_TOP_DOWN, SAE_J3400, TESLA_R, TESLA_S. */
             standard: string;
-            /** @description The type of current. One of AC_1_PHASE, AC_3_PHASE, DC. */
+            /** @description The type of current. One of AC_1_PHASE, AC_3_PHASE, DC, AC_2_PHASE, AC_2_PHASE_SPLIT. */
             powerType: string;
             /** @description The maximum power (OCPI max_electric_power), in W. An integer from 1 to 10000000. */
             maxPowerW: number;
@@ -1642,15 +1665,18 @@ export interface components {
         };
         /** @description A change that a log entry caused, beyond what its transaction states. Nodes and auditors follow the log through these effects. The numbers of the kinds are never reused. */
         LedgerEffect: {
-            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, SessionStarted, CdrIssued, CdrPriced, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
+            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, SessionStarted, CdrIssued, CdrPriced, ChargeRevoked, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerChargeRevoked"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
         };
         /** @description The CPO reports the end of a session. The ledger computes the CDR in the same block. */
         LedgerEndSession: {
+            /** @description The end of the session. */
             end: components["schemas"]["LedgerSessionEnd"];
-            /** @description 64 bytes. */
+            /** @description The charging station's signature of the end. 64 bytes. */
             stationSignature: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
         };
         /** @description A member is proven to have signed two conflicting messages. */
         LedgerEquivocationProven: {
@@ -2123,6 +2149,10 @@ export interface components {
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff: string;
+            /** @description The number or name printed on the EVSE (OCPI physical_reference). Text of 1 to 64 UTF-8 bytes without control characters. */
+            label?: string;
+            /** @description The SHA-256 hash of the meter's public key, in DER encoding (SubjectPublicKeyInfo). Signed meter values count only if this key signed them. */
+            meterKey?: components["schemas"]["Digest"];
         };
         /** @description Publishes or updates one of the sender's locations (OCPI Location). */
         LedgerPutLocation: {
@@ -2182,6 +2212,27 @@ export interface components {
             /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
         };
+        /** @description The CPO reports a finished ad hoc session with the eMSP's voucher. The ledger computes the CDR in the same block. */
+        LedgerReportCharge: {
+            /** @description The voucher, which must name one of the sender's locations. */
+            voucher: components["schemas"]["LedgerSignedVoucher"];
+            /** @description 1 for the first report with this voucher id. Each revocation allows the next number. An integer from 1 to 9. */
+            attempt: number;
+            /** @description The EVSE. It may have been withdrawn since. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            evse: string;
+            /** @description The hash of the tariff, which the voucher must list. */
+            tariff: components["schemas"]["Digest"];
+            /** @description The periods, in order of time. The first one starts the session. A list of 1 to 200 items. */
+            periods: components["schemas"]["LedgerReportedPeriod"][];
+            /** @description The end of the session, in ledger time. */
+            end: components["schemas"]["Time"];
+            /** @description The source of the energy and the times. One of STATION, GATEWAY, BACKEND. */
+            witness: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
+            /** @description The tariff itself. Required if the state no longer contains it. */
+            content?: components["schemas"]["LedgerTariffContent"];
+        };
         /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
             evidence: components["schemas"]["LedgerEvidence"];
@@ -2207,6 +2258,20 @@ export interface components {
             evidence: components["schemas"]["LedgerTwoHeads"];
             /** @description The key that signed both checkpoints. */
             identityKey: components["schemas"]["Digest"];
+        };
+        /** @description A part of a reported session. It lasts until the next period starts or the session ends. */
+        LedgerReportedPeriod: {
+            /** @description The start of the period, in ledger time. */
+            from: components["schemas"]["Time"];
+            /** @description CHARGING or PARKING. One of RESERVED, CHARGING, PARKING. */
+            activity: string;
+            /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
+            energyWh: number;
+        };
+        /** @description The CPO cancels the CDR of a session that it reported. The whole amount is credited, and the session can be reported again with the next attempt number. */
+        LedgerRevokeCharge: {
+            /** @description The session of the CDR. Trip/number/attempt. */
+            session: string;
         };
         /** @description A member changes one of its keys. */
         LedgerRotate: {
@@ -2250,6 +2315,8 @@ export interface components {
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
+            /** @description How long a CPO can report an ad hoc session after its voucher was issued. If absent, it is 30 days. It needs edition 3. An integer from 86400000 to 7776000000. */
+            reportMs?: number;
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -2368,6 +2435,13 @@ export interface components {
             /** @description The Ed25519 signature. 64 bytes. */
             signature: string;
         };
+        /** @description A voucher with its eMSP's signature. */
+        LedgerSignedVoucher: {
+            /** @description The voucher. */
+            voucher: components["schemas"]["LedgerVoucher"];
+            /** @description The Ed25519 signature of the eMSP's identity key. 64 bytes. */
+            signature: string;
+        };
         /** @description Pauses a trip on the waiting list. It skips offers until the given time, but keeps its place. To leave the list, use CancelTrip. */
         LedgerSnoozeTrip: {
             /** @description One of the sender's waiting trips. */
@@ -2401,6 +2475,13 @@ export interface components {
             currency: string;
             /** @description A list of 1 to 32 items. */
             elements: components["schemas"]["LedgerTariffElement"][];
+        };
+        /** @description A tariff of either kind. Exactly one of the two fields is present. */
+        LedgerTariffContent: {
+            /** @description A tariff without restrictions or taxes. */
+            simple?: components["schemas"]["LedgerTariff"];
+            /** @description A complete OCPI tariff. */
+            ocpi?: components["schemas"]["LedgerOcpiTariff"];
         };
         /** @description An OCPI TariffElement: price components that apply together. */
         LedgerTariffElement: {
@@ -2526,6 +2607,27 @@ export interface components {
             /** @description 64 bytes. */
             proof: string;
         };
+        /** @description An eMSP's capped promise to pay for one ad hoc session. It is not a transaction: the CPO brings it to the ledger with the finished session. It says nothing about the driver or the card. */
+        LedgerVoucher: {
+            /** @description A random id. A voucher with a higher cap keeps the id. */
+            id: components["schemas"]["Digest"];
+            /** @description The eMSP, which signs and pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            home: string;
+            /** @description The location at which it is valid. Its company is the CPO. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            location: string;
+            /** @description The location's time zone, in which the tariffs are applied. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone: string;
+            /** @description The hashes of the tariffs that the eMSP accepts. A list of 1 to 8 items. */
+            tariffs: components["schemas"]["Digest"][];
+            /** @description The time within which the session must start. */
+            start: components["schemas"]["Window"];
+            /** @description The most that the eMSP pays, taxes included. */
+            cap: components["schemas"]["Money"];
+            /** @description The ledger time of signing. The eMSP's key of that time signs. */
+            issuedAt: components["schemas"]["Time"];
+            /** @description The last block time at which the session can be reported. */
+            reportBy: components["schemas"]["Time"];
+        };
         /** @description The time limit and the alternatives for a trip on the waiting list. */
         LedgerWaitRequest: {
             /** @description The block time at which the trip expires. It expires earlier if it is too late for every choice. */
@@ -2609,7 +2711,7 @@ export interface components {
             energyWh: number;
             /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession transaction that issued it. Absent if the rules ended the session. */
+            /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
         };
         /** @description A summary of a charging session. */
@@ -2751,7 +2853,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -2930,6 +3032,8 @@ export interface components {
             lastAt: components["schemas"]["Time"];
             /** @description The id of its CDR, once it is issued. */
             cdr?: string;
+            /** @description The voucher id of an ad hoc session. Such a session has no trip, and its meter starts at 0. */
+            voucher?: components["schemas"]["Digest"];
             /** @description The session id, in the form trip/number/attempt. */
             id: string;
             /** @description The state of the session. One of ACTIVE, COMPLETED, or what later rules add. */
@@ -3170,7 +3274,7 @@ export interface components {
             /** @description The time of its block. */
             time: components["schemas"]["Time"];
             /** @description The content, which depends on `kind`. */
-            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | Record<string, unknown>;
             /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
         };
