@@ -66,13 +66,24 @@ public static class EnergyCheck
             return null;
         }
 
-        Money admitted = cdr.Voucher is null
-            ? CostWith(state, cdr, mostWh)
-            : ReportedCostWith(state, cdr, mostWh);
+        Money admitted = CostOf(state, cdr, mostWh);
         return admitted.Amount < cdr.Total.Amount
             ? new DisputeCdr(
                 cdr.Session, DisputeReason.LessEnergy, EvidenceOf(cdr.Session), admitted)
             : null;
+    }
+
+    /// <summary>Returns what a CDR in the state would cost with less energy.</summary>
+    public static Money CostOf(LedgerState state, Cdr cdr, long energyWh)
+    {
+        if (energyWh >= cdr.EnergyWh)
+        {
+            return cdr.Total;
+        }
+
+        return cdr.Voucher is null
+            ? CostWith(state, cdr, energyWh)
+            : ReportedCostWith(state, cdr, energyWh);
     }
 
     /// <summary>Returns whether a dispute names this check as its evidence.</summary>

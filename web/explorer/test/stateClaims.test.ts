@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Rows } from '../../shared/proof/state';
 import type { Trip } from '../src/api';
 import { billClaim, tripClaim } from '../src/stateClaims';
-import type { WholeBill } from '../src/wholeBill';
+import { readBill, type WholeBill } from '../src/wholeBill';
 
 const evse = 'br-bbb/dc-1';
 const bill = { cdr: { id: 'ab/1/1' }, prices: null, leg: {} } as WholeBill;
@@ -26,4 +26,32 @@ test.each([
   expect(await billClaim.truth(rows, bill)).toMatchObject({ state: proven, settledIn });
   expect(await tripClaim('ab').truth(rows, {} as Trip))
     .toMatchObject({ legs: [{ cdr: { state: proven } }] });
+});
+
+test('The bill of an ad hoc session is checked against the cap of its voucher', async () => {
+  const cap = { amount: 1_500, currency: 'BRL' };
+  const period = { from: '2026-11-23T12:00:00.000Z', until: '2026-11-23T12:30:00.000Z' };
+  const line = { type: 'ENERGY', volume: 20_000, priceMicros: 2_000_000 };
+  const cdr = {
+    id: 'ab/1/1', evse, voucher: 'cd', cap, total: cap, period, energyWh: 20_000, lines: [line],
+    price: null, transaction: null,
+  };
+  const node = {
+    cdr: () => Promise.resolve(cdr),
+    cdrRow: () => Promise.resolve({ idlePermille: null }),
+    pinnedPrices: () => Promise.resolve({ elements: [{ components: [{ ...line, stepSize: 1 }] }] }),
+    trip: () => Promise.reject(new Error('An ad hoc session has no trip.')),
+  } as unknown as Parameters<typeof readBill>[0];
+  const signed = { amount: 1_000, currency: 'BRL' };
+  const rows: Rows = (table) => Promise.resolve(
+    table === 'cdr' ? cdr
+    : table === 'report' ? { report: { voucher: { voucher: { cap: signed } } } }
+    : null,
+  );
+
+  const shown = await readBill(node, cdr.id);
+
+  expect(shown.check).toMatchObject({ verdict: 'same', sum: 4_000, owed: 1_500 });
+  expect(billClaim.said(shown)).toMatchObject({ voucher: 'cd', priceCap: cap });
+  expect(await billClaim.truth(rows, shown)).toMatchObject({ voucher: 'cd', priceCap: signed });
 });

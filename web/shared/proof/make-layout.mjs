@@ -50,7 +50,10 @@ const take = (name) => {
 };
 ['Entry', 'Transaction'].forEach(take);
 // What state.ts reads beside those.
-['StateAnswer', 'MemberProposal', 'Evse', 'Trip', 'Session', 'Dispute', 'DeadlineKind'].forEach(take);
+[
+  'StateAnswer', 'MemberProposal', 'Evse', 'Trip', 'Session', 'ReportedSession', 'Dispute',
+  'DeadlineKind',
+].forEach(take);
 
 const content = `${JSON.stringify(layout, null, 1)}\n`;
 if (!process.argv.includes('--check')) {

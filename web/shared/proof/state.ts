@@ -20,6 +20,7 @@ const tables = {
   'ocpi-tariff-content': [true, 'OcpiTariff'],
   'trip': [true, 'Trip'],
   'session': [false, 'Session'],
+  'report': [false, 'ReportedSession'],
   'cdr': [false, 'Cdr'],
   'period': [false, 'Period'],
   'dispute': [false, 'Dispute'],
