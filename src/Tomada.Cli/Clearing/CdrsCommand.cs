@@ -165,7 +165,7 @@ internal static class CdrsCommand
         Console.WriteLine(Display.Count(cdrs.Count, "CDR") + (sums.Length > 0 ? $", {sums}" : ""));
     }
 
-    private static async Task WriteAsync(string file, string text, CancellationToken stop)
+    internal static async Task WriteAsync(string file, string text, CancellationToken stop)
     {
         try
         {
@@ -178,7 +178,7 @@ internal static class CdrsCommand
         }
     }
 
-    private static Option<Timestamp?> Day(string name, string what) => new(name)
+    internal static Option<Timestamp?> Day(string name, string what) => new(name)
     {
         HelpName = "date",
         Description = what,

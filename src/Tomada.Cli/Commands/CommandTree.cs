@@ -30,6 +30,7 @@ internal static class CommandTree
         CompanyCommand.Create(),
         DeviceCommand.Create(),
         CardCommand.Create(),
+        Sessions.SessionCommands.Create(),
         BrokerCommand.Create(),
         RebuildCommand.Create(),
         StationCommand.Create(),

@@ -14,7 +14,8 @@ internal static class Screen
         }
     }
 
-    private static IEnumerable<string> Wrap(string line)
+    /// <summary>Wraps one line at spaces, keeping its indentation.</summary>
+    public static IEnumerable<string> Wrap(string line)
     {
         string indent = line[..^line.TrimStart(' ').Length];
         while (line.Length > Columns && line.LastIndexOf(' ', Columns) is var end

@@ -7,6 +7,7 @@ using Tomada.Node.Control.Chargers;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 
@@ -60,16 +61,20 @@ public static class NodeHost
         }
     }
 
+    /// <summary>Opens the node's database with the tables of all features.</summary>
+    internal static NodeStore OpenStore(string dataDirectory) => NodeStore.Open(
+        dataDirectory,
+        DeviceStore.Extension,
+        CpoStore.Extension,
+        SignedValueStore.Extension);
+
     /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
     private static void AddFeatures(IServiceCollection services, NodeSettings settings) => services
         .AddSingleton(settings)
         .AddSingleton(settings.Config)
         .AddSingleton(TimeProvider.System)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
-        .AddSingleton(_ => NodeStore.Open(
-            settings.DataDirectory,
-            DeviceStore.Extension,
-            SignedValueStore.Extension))
+        .AddSingleton(_ => OpenStore(settings.DataDirectory))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(

@@ -62,7 +62,7 @@ public static class Rebuild
             throw new DataDirectoryException(why);
         }
 
-        using NodeStore store = NodeStore.Open(dataDirectory, DeviceStore.Extension);
+        using NodeStore store = NodeHost.OpenStore(dataDirectory);
         List<Rebuilt> results = [];
         if (parts.HasFlag(RebuildParts.Index))
         {

@@ -4,7 +4,9 @@ using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Handlers;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
 using Tomada.Routing;
 
@@ -14,7 +16,10 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
+    NodeStatus status,
+    PeerFeature peers,
     LedgerFeature ledger,
+    CardFeature cards,
     NodeTasks tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature
 {
@@ -43,11 +48,19 @@ internal sealed class DeviceFeature(
                 Receipts = new TripReceipts(ledger.Client, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = Roads,
+                Cpo = CreateCpo,
             },
             tasks.Stopping));
+        status.Cpo = Handlers.Cpo;
         tasks.Add(Handlers.RunAsync);
         tasks.Add(stop => loop.Outlooks.RunAsync(Handlers.StationsAsync, stop));
     }
+
+    private CpoService CreateCpo(ICpoStations stations) => new(
+        new CpoParts(
+            HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards, stations,
+            TimeProvider.System, logger),
+        store);
 
     /// <summary>Reads the road graph of a folder; null if it has none.</summary>
     private static RoadGraph? ReadGraph(string folder)

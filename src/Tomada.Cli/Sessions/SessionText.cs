@@ -1,0 +1,100 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Tomada.Api.Control;
+using Tomada.Cli.Publish;
+using Tomada.Common;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Cli.Sessions;
+
+/// <summary>Formats the sessions at a company's EVSEs.</summary>
+internal static class SessionText
+{
+    private const int ShownDigits = 10;
+    private const int LabelWidth = 11;
+
+    public static string Json<T>(T value, JsonTypeInfo<T> type) =>
+        JsonSerializer.SerializeToNode(value, type)!.ToJsonString(new() { WriteIndented = true })
+        + "\n";
+
+    public static string Table(CpoSessionPageAnswer page)
+    {
+        string[][] rows =
+        [
+            ["ID", "Started", "EVSE", "eMSP", "kWh", "Cost", "State"],
+            .. page.Items.Select(each => (string[])
+            [
+                each.Id[..ShownDigits], Display.Time(each.StartedAt), each.Evse, PayerOf(each),
+                Kwh(each.EnergyWh), $"{each.Cost}", each.State,
+            ]),
+        ];
+        int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
+        StringBuilder text = new();
+        for (int i = 0; i < rows.Length && page.Items.Length > 0; i++)
+        {
+            text.AppendLine(
+                string.Join("  ", rows[i].Zip(widths, (cell, width) => cell.PadRight(width)))
+                    .TrimEnd());
+            Field(text, "  Review", i == 0 ? null : page.Items[i - 1].Review);
+        }
+
+        return text.Append(Display.Count(page.Items.Length, "session"))
+            .AppendLine(page.Before is null ? "" : ". There are more: raise --limit or filter.")
+            .ToString();
+    }
+
+    public static string Details(CpoSessionAnswer session)
+    {
+        StringBuilder text = new();
+        bool isRunning = session.State == "charging";
+        Field(text, "Session", session.Id);
+        Field(text, "State", session.State);
+        Field(text, "EVSE", session.Evse + (session.Connector is { } n ? $", connector {n}" : ""));
+        Field(text, "eMSP", PayerOf(session));
+        Field(text, "Started", Display.Time(session.StartedAt));
+        Field(text, isRunning ? "Last read" : "Ended", Display.Time(session.LastAt));
+        Field(text, "Energy", $"{Kwh(session.EnergyWh)} kWh");
+        Field(
+            text, "Reported",
+            session.ReportedWh == session.EnergyWh ? null : $"{Kwh(session.ReportedWh)} kWh");
+        Field(text, "Claimed", session.ClaimedWh is { } claimed ? $"{Kwh(claimed)} kWh" : null);
+        Field(text, "Cost", session.Cost?.ToString());
+        Field(text, "Cap", session.Cap?.ToString());
+        Field(text, "Report by", session.ReportBy is { } by ? Display.Time(by) : null);
+        Field(text, "CDR", session.Cdr);
+        Field(text, "Stopped", session.StopReason);
+        Field(text, "Review", session.Review);
+        Field(text, "Note", session.Note);
+        return text.ToString();
+    }
+
+    public static string Csv(IEnumerable<CpoSessionAnswer> sessions) =>
+        "id,state,evse,connector,home,free,from,until,energyWh,cost,currency,cdr,review,note\r\n"
+        + string.Concat(sessions.Select(each => Common.Csv.GuardedRow(
+            each.Id, each.State, each.Evse, each.Connector, each.Home, each.Free ? "true" : "false",
+            each.StartedAt, each.LastAt, each.EnergyWh,
+            each.Cost is { } cost ? StatementCsv.Plain(cost) : null, each.Cost?.Currency, each.Cdr,
+            each.Review, each.Note)));
+
+    private static string PayerOf(CpoSessionAnswer session) =>
+        session.Home ?? (session.Free ? "free" : "none");
+
+    private static string Kwh(long energyWh) =>
+        string.Create(CultureInfo.InvariantCulture, $"{energyWh / 1_000m:0.0##}");
+
+    /// <summary>Adds a labeled value, unless it is null. A station's text may hold any character.
+    /// </summary>
+    private static void Field(StringBuilder text, string label, string? value)
+    {
+        if (value is null)
+        {
+            return;
+        }
+
+        string plain = string.Concat(value.Select(each => char.IsControl(each) ? ' ' : each));
+        string lines = string.Join('\n', Screen.Wrap(new string(' ', LabelWidth) + plain));
+        text.Append(label).Append(lines.AsSpan(label.Length)).AppendLine();
+    }
+}
