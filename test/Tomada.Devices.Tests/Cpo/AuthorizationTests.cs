@@ -22,7 +22,7 @@ public sealed class AuthorizationTests : IAsyncDisposable
         Emsp.Cards["stranger"] = Emsp.Cards[CpoWorld.Card] with { Home = CompanyId.Parse("br-zzz") };
         Emsp.Rejects = "no contract";
 
-        CardDecision[] decisions = await Task.WhenAll(
+        CardVerdict[] decisions = await Task.WhenAll(
             ((string[])["nobody", "blocked", "stranger", CpoWorld.Card])
             .Select(card => _world.TapAsync(card)));
 
@@ -112,7 +112,7 @@ public sealed class AuthorizationTests : IAsyncDisposable
         _world.Ledger.Submit(new SetCreditLimit(CpoWorld.Home, Currency.Brl, 1));
         ReportRequest report = _world.Charge(_world.Begin(null), 10, 5_000);
 
-        CardDecision late = await _world.TapAsync(startedAt: report.StartedAt);
+        CardVerdict late = await _world.TapAsync(startedAt: report.StartedAt);
         report = report with { Authorization = late.Reply!.Authorization };
 
         Assert.NotNull((await _world.SendAsync(report)).Stop);

@@ -65,7 +65,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     public void Pass(TimeSpan time) => _clock.Advance(time);
 
-    public Task<CardDecision> TapAsync(string card = Card, Timestamp? startedAt = null) =>
+    public Task<CardVerdict> TapAsync(string card = Card, Timestamp? startedAt = null) =>
         Cpo.Cards.AuthorizeAsync(
             "one", [Evse], new(card, null, startedAt), TestContext.Current.CancellationToken);
 
@@ -73,7 +73,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// </summary>
     public async Task<ReportRequest> BeginAsync(string card = Card)
     {
-        CardDecision decision = await TapAsync(card);
+        CardVerdict decision = await TapAsync(card);
         Assert.Null(decision.Why);
         return Begin(decision.Reply!.Authorization);
     }

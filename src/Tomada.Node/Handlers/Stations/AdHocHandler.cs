@@ -192,7 +192,7 @@ internal sealed class AdHocHandler : ICpoStations
 
         async Task<Reply> DecideAsync()
         {
-            CardDecision decision = await Cpo.Cards.AuthorizeAsync(from.Id, evses, request, ct);
+            CardVerdict decision = await Cpo.Cards.AuthorizeAsync(from.Id, evses, request, ct);
             return decision.Reply is { } accepted
                 ? Reply.Done(id, accepted)
                 : Reply.Refused(id, decision.Code, decision.Why!);

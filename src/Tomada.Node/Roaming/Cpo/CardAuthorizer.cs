@@ -14,7 +14,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Reply">Present if it may.</param>
 /// <param name="Code">The code of a rejection.</param>
 /// <param name="Why">The reason for a rejection. It never contains the card.</param>
-internal sealed record CardDecision(
+internal sealed record CardVerdict(
     string Result, AuthorizeReply? Reply, ReplyCode Code = ReplyCode.Ok, string? Why = null);
 
 /// <summary>Decides whether a card may charge, by asking its eMSP.</summary>
@@ -31,18 +31,18 @@ internal sealed class CardAuthorizer(
     /// <param name="evses">The station's EVSEs at which the session may start.</param>
     /// <param name="request">The card, and the start if the session is already running.</param>
     /// <param name="ct">Canceled when the node stops.</param>
-    public async Task<CardDecision> AuthorizeAsync(
+    public async Task<CardVerdict> AuthorizeAsync(
         string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
     {
-        CardDecision decision = await DecideAsync(station, evses, request, ct);
+        CardVerdict decision = await DecideAsync(station, evses, request, ct);
         CpoMetrics.Authorized(decision.Result);
         return decision;
     }
 
-    private static CardDecision Rejected(string result, ReplyCode code, string why) =>
+    private static CardVerdict Rejected(string result, ReplyCode code, string why) =>
         new(result, null, code, CpoParts.Brief(why));
 
-    private async Task<CardDecision> DecideAsync(
+    private async Task<CardVerdict> DecideAsync(
         string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
     {
         if (IsPaused(station))
@@ -79,7 +79,7 @@ internal sealed class CardAuthorizer(
         return await AskAsync(card, grant, request.StartedAt, ct);
     }
 
-    private async Task<CardDecision> AskAsync(
+    private async Task<CardVerdict> AskAsync(
         ListedCard card, Grant grant, Timestamp? startedAt, CancellationToken ct)
     {
         ImmutableArray<EvseId> evses = [.. grant.Offers.Select(each => each.Evse).Distinct()];
@@ -91,7 +91,7 @@ internal sealed class CardAuthorizer(
         {
             return VoucherChecks.WhyNot(state, card.Home, leg, evses) is { } wrong
                 ? Invalid(card.Home, wrong)
-                : new CardDecision("reservation", new(Evse: leg.Evse, Secret: leg.Secret));
+                : new CardVerdict("reservation", new(Evse: leg.Evse, Secret: leg.Secret));
         }
 
         if (result is { Voucher: null })
@@ -122,7 +122,7 @@ internal sealed class CardAuthorizer(
 
         // A session that already runs is stopped, but the energy so far can still be billed.
         await store.SaveAsync(grant with { Stop = stop });
-        return new CardDecision(
+        return new CardVerdict(
             result is null ? "offline" : "accepted", new(grant.Id, grant.StartBy));
     }
 
@@ -131,7 +131,7 @@ internal sealed class CardAuthorizer(
             ? null
             : $"the card's provider {card.Home} is unreachable; try again later";
 
-    private CardDecision Invalid(CompanyId home, string why)
+    private CardVerdict Invalid(CompanyId home, string why)
     {
         CpoMetrics.LogInvalid(parts.Logger, home, why);
         return Rejected(
