@@ -28,7 +28,8 @@ internal static class RoamingCalls
     public static PeerCall<StopCall, OrderResult> Stop { get; } =
         new(13, StopCall.Codec, OrderResult.Codec);
 
-    internal static Codec<string> Text { get; } = Codecs.Text(1, DeviceLimits.TextMax);
+    // Not stored: the codecs above use it while this class is still being initialized.
+    internal static Codec<string> Text => Codecs.Text(1, DeviceLimits.TextMax);
 }
 
 /// <summary>The means to start a reserved session.</summary>

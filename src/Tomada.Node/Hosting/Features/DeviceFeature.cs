@@ -20,6 +20,7 @@ internal sealed class DeviceFeature(
     PeerFeature peers,
     LedgerFeature ledger,
     CardFeature cards,
+    SignedValueFeature signed,
     NodeTasks tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature
 {
@@ -59,7 +60,11 @@ internal sealed class DeviceFeature(
     private CpoService CreateCpo(ICpoStations stations) => new(
         new CpoParts(
             HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards, stations,
-            TimeProvider.System, logger),
+            TimeProvider.System, logger)
+        {
+            CheckSigned = (evse, wh, values) => signed.Service.Check(evse, wh, values).Failure,
+            KeepSigned = signed.Service.Keep,
+        },
         store);
 
     /// <summary>Reads the road graph of a folder; null if it has none.</summary>

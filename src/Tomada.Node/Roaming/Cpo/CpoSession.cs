@@ -73,7 +73,7 @@ internal sealed record CpoSession(
     SessionId? Reservation = null,
     CompanyId? Home = null)
 {
-    internal static Codec<string> Text { get; } = Codecs.Text(0, 16_384);
+    private static readonly Codec<string> s_text = Codecs.Text(0, 16_384);
 
     private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
         json => JsonSerializer.Deserialize(json, ReportRequest.Json)!,
@@ -91,12 +91,12 @@ internal sealed record CpoSession(
         .Field(4, "heardAt", x => x.HeardAt, Timestamp.Codec)
         .Optional(5, "grant", x => x.Grant, Grant.Codec)
         .Optional(6, "offer", x => x.Offer, Offer.Codec)
-        .Field(7, "timeZone", x => x.TimeZone, Text)
+        .Field(7, "timeZone", x => x.TimeZone, s_text)
         .OptionalValue(8, "cost", x => x.Cost, Money.Codec)
-        .Optional(9, "stop", x => x.Stop, Text)
-        .Optional(10, "review", x => x.Review, Text)
+        .Optional(9, "stop", x => x.Stop, s_text)
+        .Optional(10, "review", x => x.Review, s_text)
         .Optional(11, "decided", x => x.Decided, s_reading)
-        .Optional(12, "note", x => x.Note, Text)
+        .Optional(12, "note", x => x.Note, s_text)
         .Field(13, "attempt", x => x.Attempt, Codecs.Int(1, SessionId.AttemptMax))
         .Field(14, "isEndSent", x => x.IsEndSent, Codecs.Bool)
         .OptionalValue(15, "cdr", x => x.Cdr, SessionId.Codec)
@@ -120,7 +120,7 @@ internal sealed record CpoSession(
     public EnergyReading Total => Decided ?? Last;
 
     public static Digest IdOf(EvseId evse, string session) => Digest.Tagged(
-        "tomada/v1/cpo-session", EvseId.Codec.Encode(evse), Text.Encode(session));
+        "tomada/v1/cpo-session", EvseId.Codec.Encode(evse), s_text.Encode(session));
 
     public static EnergyReading LastOf(ReportRequest report) => report.Readings.IsDefaultOrEmpty
         ? new EnergyReading(report.StartedAt, 0)

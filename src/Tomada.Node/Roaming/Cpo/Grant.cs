@@ -61,17 +61,19 @@ internal sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
     SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null)
 {
+    private static readonly Codec<string> s_text = Codecs.Text(1, 1_024);
+
     public static Codec<Grant> Codec { get; } = RecordCodec<Grant>.Versioned(1)
         .Field(1, "id", x => x.Id, Digest.Codec)
         .Field(2, "home", x => x.Home, CompanyId.Codec)
         .Field(
             3, "offers", x => x.Offers,
             Codecs.List(Offer.Codec, 1, DeviceLimits.EvsesMax * LedgerLimits.ConnectorsMax))
-        .Field(4, "timeZone", x => x.TimeZone, CpoSession.Text)
+        .Field(4, "timeZone", x => x.TimeZone, s_text)
         .Field(5, "startBy", x => x.StartBy, Timestamp.Codec)
         .Optional(6, "voucher", x => x.Voucher, SignedVoucher.Codec)
-        .Optional(7, "alias", x => x.Alias, CpoSession.Text)
-        .Optional(8, "stop", x => x.Stop, CpoSession.Text);
+        .Optional(7, "alias", x => x.Alias, s_text)
+        .Optional(8, "stop", x => x.Stop, s_text);
 
     /// <summary>The ledger time after which no session can be billed with it.</summary>
     public Timestamp ReportBy => Voucher?.Voucher.ReportBy ?? StartBy.Plus(CpoLimits.VoucherWait);

@@ -28,6 +28,19 @@ internal sealed class SessionBilling(CpoParts parts, SessionBook book, SessionPr
     /// <summary>Returns the state that a session enters with its final report.</summary>
     public CpoSession End(CpoSession session)
     {
+        CpoSession ended = Decide(session);
+        if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
+        {
+            // It has no CDR, so 'tomada meter show' finds the values by the session's own id.
+            SessionId id = new(new LegId(new TripId(ended.Id), 1), 1);
+            parts.KeepSigned(id, parts.Ledger.Self, ended.Report.Evse, ended.Last.EnergyWh, values);
+        }
+
+        return ended;
+    }
+
+    private CpoSession Decide(CpoSession session)
+    {
         bool isFree = session is { Grant: null, Report.Free: true };
         bool isEmpty = session is { Last.EnergyWh: 0, Report.Doubt: null };
         if (isFree || isEmpty)
