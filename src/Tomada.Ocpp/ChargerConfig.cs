@@ -55,8 +55,4 @@ public sealed record ChargerConfig(
 
     /// <summary>What a reading is multiplied with.</summary>
     public int MeterFactor => MeterUnitWh ?? 1;
-
-    /// <summary>Whose connector it is; the first EVSE's when nobody has that number.</summary>
-    public ChargerEvse EvseOf(int connector) =>
-        Evses.FirstOrDefault(each => each.Connectors.Contains(connector)) ?? Evses[0];
 }

@@ -39,6 +39,21 @@ public static class OcppLimits
     /// </summary>
     public const int NotedMax = 100;
 
+    /// <summary>
+    /// OCPP 2.0.1 transactions per station that wait for their token or EVSE. At the limit, the
+    /// oldest is closed.
+    /// </summary>
+    public const int PendingTransactionsMax = 128;
+
+    /// <summary>Readings kept for such a transaction: the first and the newest.</summary>
+    public const int PendingReadingsMax = 32;
+
+    /// <summary>Energy in Wh that a meter may count before a transaction is authorized.</summary>
+    public const int StandbyWh = 10;
+
+    /// <summary>Energy in Wh below which no parking follows the end of a transaction.</summary>
+    public const int ParkingEnergyMinWh = 100;
+
     /// <summary>Maximum length of an idTag in OCPP 1.6, and the length of a plug code.</summary>
     public const int TagLength = 20;
 
@@ -89,9 +104,28 @@ public static class OcppLimits
     public static TimeSpan PlugInMax { get; } = TimeSpan.FromMinutes(3);
 
     /// <summary>
-    /// How long the response to a transaction start waits for the session to be accepted.
+    /// How long the response to an authorization or a start waits for the decision.
     /// </summary>
-    public static TimeSpan StartAnswerMax { get; } = TimeSpan.FromSeconds(8);
+    public static TimeSpan TagAnswerMax { get; } = TimeSpan.FromMilliseconds(2_950);
+
+    /// <summary>
+    /// How long the gateway waits after a stop for a status that shows a parked car.
+    /// </summary>
+    public static TimeSpan ParkingStatusMax { get; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>
+    /// Time without a message after which a parked car's session ends, at the last message.
+    /// </summary>
+    public static TimeSpan ParkingSilenceMax { get; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>Longest parking that is billed after the end of a transaction.</summary>
+    public static TimeSpan ParkingMax { get; } = TimeSpan.FromHours(12);
+
+    /// <summary>Shortest pause between requests for a reading near the planned energy.</summary>
+    public static TimeSpan ReadingPauseMin { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Time after which the same warning about a station is logged again.</summary>
+    public static TimeSpan WarningPause { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Age above which a message counts as having been queued while the station was offline.

@@ -23,6 +23,9 @@ public sealed record Patience
     /// </summary>
     public TimeSpan QuietMax { get; init; } = OcppLimits.QuietMax;
 
+    /// <summary>How long after a stop a status can show that the car is parked.</summary>
+    public TimeSpan ParkingStatusMax { get; init; } = OcppLimits.ParkingStatusMax;
+
     /// <summary>How long a charger may take to say what had flowed when it was stopped.</summary>
     public TimeSpan LastWordMax { get; init; } = OcppLimits.LastWordMax;
 

@@ -83,6 +83,10 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private TlsFiles? Tls { get; init; }
 
+    private bool IsFree { get; init; }
+
+    private int EvseCount { get; init; }
+
     private Patience Patience { get; init; } = new();
 
     public static EvseId Evse { get; } = EvseId.Parse("br-aaa/dc-1");
@@ -95,11 +99,20 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <param name="passwordOf">Which.</param>
     /// <param name="tls">Its certificate; null for none.</param>
     /// <param name="patience">How long it waits for chargers; default: as usual.</param>
+    /// <param name="isFree">Whether unknown cards may charge.</param>
+    /// <param name="evses">EVSEs per charging station. The second is dc-1-2, at connector 2.
+    /// </param>
     public static async Task<GatewayWorld> StartAsync(
         int chargers = 1, string? password = null, int passwordOf = 1, TlsFiles? tls = null,
-        Patience? patience = null)
+        Patience? patience = null, bool isFree = false, int evses = 1)
     {
-        GatewayWorld world = new() { Tls = tls, Patience = patience ?? new Patience() };
+        GatewayWorld world = new()
+        {
+            Tls = tls,
+            Patience = patience ?? new Patience(),
+            IsFree = isFree,
+            EvseCount = evses,
+        };
         await world.StartNodeAsync(new IPEndPoint(IPAddress.Loopback, 0));
         Digest? hash = password is null ? null : ChargerPassword.HashOf(password);
         world.Save([.. Enumerable.Range(1, chargers).Select(
@@ -308,15 +321,21 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <summary>Puts a charger on the ledger and enrols it as a station.</summary>
     private ChargerConfig Enrol(int number, Digest? password)
     {
-        EvseId evse = EvseId.Parse($"br-aaa/dc-{number}");
+        ImmutableArray<ChargerEvse> evses = [.. Enumerable.Range(1, EvseCount).Select(
+            each => new ChargerEvse(
+                EvseId.Parse(each == 1 ? $"br-aaa/dc-{number}" : $"br-aaa/dc-{number}-{each}"),
+                PowerMaxW, [each]))];
         ChargerConfig charger = new(
             $"CP-{number}", $"cp-{number}",
             _desks.Registry.Enroll(DeviceKind.Station, $"cp-{number}"),
-            [new ChargerEvse(evse, PowerMaxW, [1])],
-            password);
+            evses, password, FreeCharging: IsFree ? true : null);
         using StationKey key = StationKey.LoadOrCreate(
             Gateway.FolderOf(GatewayFolder, charger.Station));
-        Ledger.Offer(evse, key.Public, Ledger.Now().Plus(TimeSpan.FromDays(10)));
+        foreach (ChargerEvse evse in evses)
+        {
+            Ledger.Offer(evse.Id, key.Public, Ledger.Now().Plus(TimeSpan.FromDays(10)));
+        }
+
         return charger;
     }
 

@@ -29,7 +29,7 @@ public class LoadTests
         Assert.SkipUnless(
             Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long does it.");
         await using GatewayWorld world =
-            await GatewayWorld.StartAsync(Chargers + 1, "secret", Chargers + 1);
+            await GatewayWorld.StartAsync(Chargers + 1, "secret", Chargers + 1, isFree: true);
         string config = await world.HandOverAsync();
         using Process gateway = await KillTests.StartAsync(config);
         TestCharger[] lines = [];

@@ -41,7 +41,7 @@ public class NewerVersionTests
     [Fact]
     public async Task Who_charges_without_a_name_is_somebody_without_a_reservation()
     {
-        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
         await using NewerCharger charger = await ConnectAsync(world);
         Told turn = Told.Now("", 100);
         await charger.EventAsync(

@@ -9,7 +9,7 @@ public sealed class QuirkWorld : IAsyncLifetime
     internal GatewayWorld World { get; private set; } = null!;
 
     public async ValueTask InitializeAsync() => World = await GatewayWorld.StartAsync(
-        Quirks.All.Keys.Max(), Password, PasswordRow);
+        Quirks.All.Keys.Max(), Password, PasswordRow, isFree: true);
 
     /// <summary>However odd a charger is, what it hears is by the official schemas.</summary>
     public async ValueTask DisposeAsync()

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Net;
 using System.Text;
-using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
@@ -107,6 +106,7 @@ internal sealed class Charger
         _parts.Progress.Report(
             new ChargerEvent.Connected(Config.Id, version.Subprotocol, from));
         _parts.Profile.Connected(version.Subprotocol);
+        _parts.Contact.Connected();
         _reservations.Connected();
         NoteHeard();
         Task greeting = new ChargerGreeting(_parts, _reservations, line).RunAsync();
@@ -125,7 +125,7 @@ internal sealed class Charger
     private async Task RunStationAsync(CancellationToken ct)
     {
         FrozenDictionary<EvseId, ChargerPlugs> plugs = Config.Evses.ToFrozenDictionary(
-            each => each.Id, _ => new ChargerPlugs { Runs = Runs });
+            each => each.Id, _ => new ChargerPlugs(_transactions));
         await using Station station = new(
             new StationOptions
             {
@@ -163,13 +163,6 @@ internal sealed class Charger
         _connectors.Say();
         _ready.TrySetResult();
         await RunUntilAsync(station, ct).ConfigureAwait(false);
-    }
-
-    /// <summary>Whether the station has not had all of a transaction with this secret.</summary>
-    private bool Runs(byte[] secret)
-    {
-        string text = Convert.ToHexStringLower(secret);
-        return _transactions.Has(each => !each.IsDone && each.Secret == text);
     }
 
     /// <summary>
@@ -262,10 +255,7 @@ internal sealed class Charger
     {
         // What a charger says of itself counts more than the subprotocol that it named, or did not.
         line.Version = OcppVersions.OfBoot(call) ?? line.Version;
-        JsonObject? answer = await line.Version.AnswerAsync(call, _desk).ConfigureAwait(false);
-        return answer is null
-            ? OcppMessages.Failure(call.Id, "NotImplemented", string.Empty)
-            : OcppMessages.Result(call.Id, answer);
+        return await _desk.AnswerAsync(line.Version, call).ConfigureAwait(false);
     }
 
     private void Heard(bool isFromCharger, byte[] message)
@@ -274,6 +264,7 @@ internal sealed class Charger
         {
             NoteHeard();
             _parts.Profile.Heard();
+            _parts.Contact.Heard();
         }
 
         Keep(isFromCharger, message);
@@ -320,8 +311,11 @@ internal sealed class Charger
                 }
 
                 break;
+            case StationEvent.Warned warned:
+                _parts.Odd(warned.Text);
+                break;
             case StationEvent.Invited invited:
-                _ = _parts.Starts.InviteAsync(EvseOf(invited.Evse));
+                _ = _parts.Starts.InviteAsync(EvseOf(invited.Evse), invited);
                 break;
             default:
                 break;

@@ -22,6 +22,9 @@ internal sealed class ChargerClock
 
     private static readonly TimeSpan s_worthKeeping = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan s_zoneStep = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_zoneMax = TimeSpan.FromHours(12);
+
     private readonly TimeProvider _wall;
     private readonly TimeSpan _liveFor;
     private readonly string _path;
@@ -85,6 +88,28 @@ internal sealed class ChargerClock
         return said is { } time && time > s_neverSet && IsLate(time + _behind)
             ? time + _behind
             : now;
+    }
+
+    /// <summary>
+    /// Like <see cref="When"/>, but also trusts a recent timestamp from before the connection
+    /// opened, because that message was queued.
+    /// </summary>
+    public DateTimeOffset WhenQueued(DateTimeOffset? said, DateTimeOffset connectedAt) =>
+        said is { } time && time > s_neverSet && time + _behind < connectedAt - s_paceOff
+            ? time + _behind
+            : When(said);
+
+    /// <summary>Returns true if a timestamp is the present in a time zone behind UTC.</summary>
+    public bool IsZoneOffset(DateTimeOffset? said)
+    {
+        if (said is not { } time)
+        {
+            return false;
+        }
+
+        TimeSpan behind = _wall.GetUtcNow() - time;
+        TimeSpan zone = s_zoneStep * Math.Round(behind / s_zoneStep);
+        return zone > TimeSpan.Zero && zone <= s_zoneMax && (behind - zone).Duration() < s_paceOff;
     }
 
     /// <summary>Whether a time is so long ago that nobody heard of it then.</summary>

@@ -7,6 +7,7 @@ namespace Tomada.Ocpp;
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(OcppTransaction))]
+[JsonSerializable(typeof(PendingTransaction[]))]
 [JsonSerializable(typeof(ExpectedStart[]))]
 [JsonSerializable(typeof(HeldReservation[]))]
 [JsonSerializable(typeof(ChargerSeen))]

@@ -14,6 +14,8 @@ internal sealed class ChargerParts
     private volatile FrozenDictionary<EvseId, ChargerPlugs>? _plugs;
     private volatile ChargerLine? _line;
     private readonly Lock _gate = new();
+    private readonly HashSet<string> _warned = [];
+    private DateTimeOffset _warnedSince;
 
     /// <param name="config">Of the charger.</param>
     /// <param name="folder">Its own; created when missing.</param>
@@ -30,6 +32,7 @@ internal sealed class ChargerParts
         Progress = progress;
         Directory.CreateDirectory(folder);
         Profile = new ChargerProfile(this);
+        Contact = new ChargerContact(Wall);
         Starts = new StartOrders(this);
     }
 
@@ -46,6 +49,8 @@ internal sealed class ChargerParts
     public Patience Patience { get; }
 
     public IProgress<ChargerEvent> Progress { get; }
+
+    public ChargerContact Contact { get; }
 
     /// <summary>Who may start, because the gateway has said so.</summary>
     public StartOrders Starts { get; }
@@ -119,6 +124,26 @@ internal sealed class ChargerParts
 
     public void Odd(string why) => Progress.Report(new ChargerEvent.Odd(Config.Id, why));
 
+    /// <summary>Logs a cause that can recur with every message, at most once a minute.</summary>
+    public void Warn(string why)
+    {
+        lock (_gate)
+        {
+            if (Wall.GetUtcNow() - _warnedSince > OcppLimits.WarningPause)
+            {
+                _warnedSince = Wall.GetUtcNow();
+                _warned.Clear();
+            }
+
+            if (_warned.Count == OcppLimits.NotedMax || !_warned.Add(why))
+            {
+                return;
+            }
+        }
+
+        Odd(why);
+    }
+
     /// <summary>
     /// The secret of a leg that a tag opens now; null for somebody without a reservation.
     /// </summary>
@@ -154,6 +179,18 @@ internal sealed class ChargerParts
     /// <summary>A time of this machine's clock by the ledger's, which may run faster.</summary>
     public Timestamp ToLedger(DateTimeOffset at) => new(Clock.Now.UnixMs
         - ((Clock.WallNow.UnixMs - at.ToUnixTimeMilliseconds()) * Clock.Factor));
+
+    /// <summary>Converts a ledger time to this machine's clock.</summary>
+    public DateTimeOffset? ToWall(Timestamp? at) =>
+        Wall.GetUtcNow() + (at?.Since(Clock.Now) / Clock.Factor);
+
+    /// <summary>Returns the group ID of the reservation that holds an EVSE now, if any.</summary>
+    public string? GroupAt(EvseId evse) =>
+        Station.TurnOf(evse) is { } turn ? TagOf("group", turn.Leg) : null;
+
+    /// <summary>Returns the EVSE of a connector number, or null if it has none.</summary>
+    public ChargerEvse? EvseAt(int connector) =>
+        Config.Evses.FirstOrDefault(each => each.Connectors.Contains(connector));
 
     /// <summary>
     /// A tag that only this gateway can know, the same each time: what a connector is reserved for.

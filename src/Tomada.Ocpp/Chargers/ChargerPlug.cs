@@ -4,17 +4,14 @@ using Tomada.Devices;
 
 namespace Tomada.Ocpp;
 
-/// <summary>
-/// A transaction of a charger as its station has it: a plug that says what the charger's messages
-/// say.
-/// </summary>
+/// <summary>Presents one transaction to the station as the lines of a plug.</summary>
 internal sealed class ChargerPlug : IPlug
 {
     private readonly OcppTransaction _transaction;
     private readonly ChargerParts _parts;
-    private readonly TransactionHandler _desk;
+    private readonly Action<ChargerPlug, CableLine> _receive;
 
-    // Readings only add up: of too many, the newest are enough.
+    // Readings are cumulative, so the oldest can be dropped.
     private readonly Channel<CableLine> _draws = Channel.CreateBounded<CableLine>(
         new BoundedChannelOptions(OcppLimits.ReadingsKept)
         {
@@ -25,58 +22,84 @@ internal sealed class ChargerPlug : IPlug
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private volatile CableLine? _unplug;
-    private volatile bool _isOff;
     private bool _isIn;
-    private bool _isOut;
 
-    /// <param name="transaction">As it stands now.</param>
-    /// <param name="parts">Of the charger.</param>
-    /// <param name="desk">Told what the station wants.</param>
-    public ChargerPlug(OcppTransaction transaction, ChargerParts parts, TransactionHandler desk)
+    /// <param name="transaction">Its present state, which is replayed to the station.</param>
+    /// <param name="parts">The charging station's shared state.</param>
+    /// <param name="receive">Handles the station's lines.</param>
+    public ChargerPlug(
+        OcppTransaction transaction, ChargerParts parts, Action<ChargerPlug, CableLine> receive)
     {
         _transaction = transaction;
         _parts = parts;
-        _desk = desk;
+        _receive = receive;
         foreach (LateReading each in transaction.Readings)
         {
-            Draw(each.At, each.FlowedWh);
+            Draw(each);
         }
 
-        if (transaction.End is { } end)
+        if (transaction.Latest is { } latest && latest != transaction.Readings.LastOrDefault())
         {
-            End(end);
+            Draw(latest);
         }
+
+        Follow(transaction);
     }
 
     public int Number => _transaction.Number;
 
     public bool IsPast => _transaction is { IsLate: true, End: not null };
 
-    /// <summary>Why the station lets no power flow; null when it does.</summary>
+    /// <summary>The station's reason to reject the start, or null if it accepts it.</summary>
     public Task<string?> Answered => _answered.Task;
 
-    /// <summary>So much has flowed.</summary>
-    public void Draw(DateTimeOffset at, long flowedWh, MeterReport? reading = null)
+    /// <summary>The energy that the driver has reserved, if any.</summary>
+    public long? PlannedWh { get; set; }
+
+    /// <summary>The power in the last reading. Null before the first.</summary>
+    public int? PowerW { get; private set; }
+
+    /// <summary>Reports the energy so far.</summary>
+    public void Draw(LateReading energy, MeterSample? reading = null, bool isParked = false)
     {
-        if (!_isOff)
+        PowerW = reading?.PowerW;
+        _draws.Writer.TryWrite(new CableLine(
+            CableKind.Draw,
+            EnergyWh: energy.FlowedWh,
+            PowerW: isParked ? 0 : reading?.PowerW,
+            SocPermille: reading?.SocPermille,
+            VoltageMv: reading?.VoltageMv,
+            AtMs: ToLedger(energy.At))
         {
-            _draws.Writer.TryWrite(new CableLine(
-                CableKind.Draw,
-                EnergyWh: flowedWh,
-                PowerW: reading?.PowerW,
-                SocPermille: reading?.SocPermille,
-                VoltageMv: reading?.VoltageMv,
-                AtMs: ToLedger(at)));
-        }
+            IsParked = isParked,
+        });
     }
 
-    /// <summary>The transaction is over.</summary>
-    public void End(TransactionEnd end)
+    /// <summary>Reports that the car parks or has left, if the transaction has ended.</summary>
+    public void Follow(OcppTransaction transaction)
     {
+        if (transaction.End is not { } end)
+        {
+            return;
+        }
+
+        if (transaction.ParkedUntil is not null)
+        {
+            Draw(new LateReading(end.At, end.FlowedWh), isParked: true);
+        }
+
+        if (transaction.MayBeParked)
+        {
+            return;
+        }
+
         _unplug ??= new CableLine(
-            CableKind.Unplug, EnergyWh: end.FlowedWh, AtMs: ToLedger(end.At))
+            CableKind.Unplug, EnergyWh: end.FlowedWh,
+            AtMs: ToLedger(transaction.ParkedUntil ?? end.At))
         {
             Reason = end.IsFault ? SessionEndReason.Fault : SessionEndReason.Driver,
+            Doubt = end.Doubt,
+            SignedValues = end.SignedValues,
         };
         _draws.Writer.TryComplete();
     }
@@ -87,56 +110,43 @@ internal sealed class ChargerPlug : IPlug
         {
             _isIn = true;
             return new CableLine(
-                CableKind.Plug,
-                Secret: _transaction.Secret,
-                AtMs: ToLedger(_transaction.StartedAt));
+                CableKind.Plug, Secret: _transaction.Secret, AtMs: ToLedger(_transaction.StartedAt))
+            {
+                Transaction = new MessageId(_transaction.Session!.Value),
+                Card = _transaction.Secret is null ? _transaction.Card : null,
+                IsFree = _transaction.IsFree,
+                Connector = ConnectorInEvse(),
+            };
         }
 
-        if (await _draws.Reader.WaitToReadAsync(ct).ConfigureAwait(false)
-            && _draws.Reader.TryRead(out CableLine? draw))
-        {
-            return draw;
-        }
-
-        _isOut = true;
-        return _unplug;
+        return await _draws.Reader.WaitToReadAsync(ct).ConfigureAwait(false)
+            && _draws.Reader.TryRead(out CableLine? draw)
+            ? draw
+            : _unplug;
     }
 
     public Task SendAsync(CableLine line, CancellationToken ct)
     {
-        switch (line.Kind)
+        // The decision is on disk before the charging station gets it.
+        _receive(this, line);
+        if (line.Kind is CableKind.Started or CableKind.Refused)
         {
-            case CableKind.Started:
-                _answered.TrySetResult(null);
-                break;
-            case CableKind.Refused:
-                _answered.TrySetResult(line.Why);
-                _desk.Refused(this, line.Why);
-                break;
-            case CableKind.Stop:
-                // What still flows is in the charger's last word.
-                _isOff = true;
-                _desk.Stop(this);
-                break;
-            case CableKind.Ended:
-                _desk.Done(this);
-                break;
-            default:
-                break;
+            _answered.TrySetResult(line.Kind == CableKind.Started ? null : line.Why ?? "rejected");
         }
 
         return Task.CompletedTask;
     }
 
-    public ValueTask DisposeAsync()
-    {
-        _desk.Out(this);
-        if (_isOut && _transaction.Secret is null)
-        {
-            _desk.Done(this);
-        }
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-        return ValueTask.CompletedTask;
+    /// <summary>OCPP 1.6 numbers connectors per charging station, not per EVSE.</summary>
+    private int? ConnectorInEvse()
+    {
+        int? number = _transaction.Name is null
+            && _parts.EvseAt(_transaction.Connector) is { Connectors.Length: > 1 } evse
+            ? evse.Connectors.IndexOf(_transaction.Connector) + 1
+            : _transaction.ConnectorId;
+        return number is > 0 and <= DeviceLimits.ConnectorMax ? number : null;
     }
 
     private long ToLedger(DateTimeOffset at) => _parts.ToLedger(at).UnixMs;

@@ -29,36 +29,40 @@ internal sealed record StatusReport(
     int Connector, ConnectorState? State, string? Error, DateTimeOffset? At,
     int? ConnectorId = null);
 
-/// <summary>One reading of a meter.</summary>
-/// <param name="At">By the charger's clock; null when it does not say.</param>
-/// <param name="RegisterWh">What the meter shows in all; null when it says other things only.
-/// </param>
-/// <param name="PowerW">What flows now.</param>
-/// <param name="VoltageMv">At the plug.</param>
-/// <param name="SocPermille">The car's state of charge.</param>
-internal sealed record MeterReport(
-    DateTimeOffset? At, long? RegisterWh, int? PowerW, int? VoltageMv, int? SocPermille);
-
-/// <summary>A transaction has begun.</summary>
-/// <param name="Connector">From 1.</param>
-/// <param name="Tag">Who started it: an idTag, or an idToken.</param>
-/// <param name="RegisterWh">What the meter showed then.</param>
-/// <param name="At">By the charger's clock.</param>
-/// <param name="Name">The charger's own id of it; OCPP 1.6 has none.</param>
+/// <summary>A transaction has started.</summary>
+/// <param name="Connector">The connector number in OCPP 1.6, or the EVSE number in 2.0.1.</param>
+/// <param name="Tag">The idTag or idToken. Empty if there is none.</param>
+/// <param name="Register">The meter's register at the start.</param>
+/// <param name="At">By the charging station's clock.</param>
+/// <param name="Name">The charging station's own transaction ID, in OCPP 2.0.1.</param>
 internal sealed record StartReport(
-    int Connector, string Tag, long? RegisterWh, DateTimeOffset? At, string? Name = null);
+    int Connector, string Tag, RegisterValue? Register, DateTimeOffset? At, string? Name = null)
+{
+    public int? ConnectorId { get; init; }
 
-/// <summary>Readings while power may flow.</summary>
-/// <param name="Connector">0 when the charger does not say.</param>
-/// <param name="Transaction">Its id; null when the charger does not say.</param>
+    public int? RemoteStartId { get; init; }
+
+    /// <summary>Whether it is known to have happened earlier than it was reported.</summary>
+    public bool IsOffline { get; init; }
+
+    public EventSequence? Events { get; init; }
+}
+
+/// <summary>A MeterValues of OCPP 1.6.</summary>
+/// <param name="Connector">0 for the main meter. Null if the message names none.</param>
+/// <param name="Transaction">The transaction ID, if the message has one.</param>
 /// <param name="Readings">The oldest first.</param>
 internal sealed record ReadingsReport(
-    int Connector, string? Transaction, ImmutableArray<MeterReport> Readings);
+    int? Connector, string? Transaction, ImmutableArray<MeterSample> Readings);
 
-/// <summary>A transaction is over.</summary>
+/// <summary>A transaction has ended.</summary>
 internal sealed record StopReport(
-    string? Transaction, long? RegisterWh, DateTimeOffset? At, bool IsFault,
-    ImmutableArray<MeterReport> Readings);
+    string? Transaction, RegisterValue? Register, DateTimeOffset? At, bool IsFault,
+    ImmutableArray<MeterSample> Readings)
+{
+    /// <summary>Whether the message shows that the cable is out.</summary>
+    public bool HasLeft { get; init; }
+}
 
 /// <summary>Whether a tag may charge.</summary>
 /// <param name="IsAccepted">Whether it may.</param>
@@ -71,6 +75,11 @@ internal sealed record TagAnswer(
     public static TagAnswer No { get; } = new(false);
 
     public static TagAnswer Yes { get; } = new(true);
+
+    /// <summary>For a tag that did not start the transaction, and was not checked.</summary>
+    public static TagAnswer Unknown { get; } = new(false) { IsUnknown = true };
+
+    public bool IsUnknown { get; init; }
 }
 
 /// <summary>The answer to a start.</summary>

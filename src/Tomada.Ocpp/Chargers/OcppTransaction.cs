@@ -1,64 +1,141 @@
 using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json.Serialization;
+using Tomada.DeviceApi;
 
 namespace Tomada.Ocpp;
 
-/// <summary>What had flowed at a time while nobody heard it.</summary>
+/// <summary>The energy that a transaction had delivered at one time.</summary>
 internal sealed record LateReading(DateTimeOffset At, long FlowedWh);
 
 /// <summary>How a transaction ended.</summary>
-internal sealed record TransactionEnd(DateTimeOffset At, long FlowedWh, bool IsFault);
+/// <param name="At">By the gateway's clock.</param>
+/// <param name="FlowedWh">The energy that is certain.</param>
+/// <param name="IsFault">Whether a fault ended it.</param>
+internal sealed record TransactionEnd(DateTimeOffset At, long FlowedWh, bool IsFault)
+{
+    /// <summary>True if the charging station has not reported the end.</summary>
+    public bool IsAssumed { get; init; }
+
+    /// <summary>Recognizes a repeated stop that has no usable transaction ID.</summary>
+    public string? Key { get; init; }
+
+    public EnergyDoubt? Doubt { get; init; }
+
+    public ImmutableArray<SignedValue>? SignedValues { get; init; }
+}
 
 /// <summary>
-/// One transaction of a charger, as it lies on disk from before its start is answered: a message
-/// that comes again is known, and a gateway that is started again goes on.
+/// One transaction of a charging station. It is on disk before its start is answered, so that the
+/// gateway recognizes repeated messages and continues after a restart.
 /// </summary>
-/// <param name="Number">The gateway's id of it, unique at the charger, from 1.</param>
-/// <param name="Name">The charger's own id; null in OCPP 1.6.</param>
-/// <param name="Connector">From 1.</param>
-/// <param name="Evse">Whose connector that is.</param>
-/// <param name="Tag">Who started it.</param>
-/// <param name="Secret">Of the leg that it belongs to, 64 hexadecimal digits; null for somebody
-/// without a reservation.</param>
-/// <param name="Key">What the start said, to know it when it comes again.</param>
+/// <param name="Number">The gateway's ID, unique for the charging station, from 1.</param>
+/// <param name="Name">The charging station's own ID. Null in OCPP 1.6.</param>
+/// <param name="Connector">The connector number in OCPP 1.6, or the EVSE number in 2.0.1.</param>
+/// <param name="Evse">The connector's EVSE. Empty if it has none.</param>
+/// <param name="Tag">The idTag or idToken that started it. Empty once it is done.</param>
+/// <param name="Secret">The reservation's secret as 64 hexadecimal digits, if it has one.</param>
+/// <param name="Key">Recognizes a repeated start in OCPP 1.6.</param>
 /// <param name="StartedAt">By the gateway's clock.</param>
-/// <param name="HeardAt">When the charger last said something of it.</param>
+/// <param name="HeardAt">When the last message about it arrived.</param>
 internal sealed record OcppTransaction(
     int Number, string? Name, int Connector, string Evse, string Tag, string? Secret, string Key,
     DateTimeOffset StartedAt, DateTimeOffset HeardAt)
 {
-    /// <summary>Whether nobody heard of it when it began, and the station knows nothing of it.
-    /// </summary>
+    /// <summary>Identifies its session at the station and the node. Null in older files.</summary>
+    public Guid? Session { get; init; }
+
+    /// <summary>The card that must be authorized for it. Null once it is done.</summary>
+    public string? Card { get; init; }
+
+    /// <summary>Whether it charges without paying if it has no valid card.</summary>
+    public bool IsFree { get; init; }
+
+    /// <summary>Whether its tag was accepted before the station decided on its start.</summary>
+    public bool IsApproved { get; init; }
+
+    /// <summary>The group ID that lets the reservation's other tags stop it.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The connector within the EVSE, in OCPP 2.0.1.</summary>
+    public int? ConnectorId { get; init; }
+
+    /// <summary>Which events have arrived, in OCPP 2.0.1.</summary>
+    public EventSequence? Events { get; init; }
+
+    /// <summary>Whether it started offline and is not known to be still running.</summary>
     public bool IsLate { get; init; }
 
-    /// <summary>Whether the station let no power flow for it.</summary>
+    /// <summary>Whether it was denied authorization.</summary>
     public bool IsRefused { get; init; }
 
-    public EnergyCount Energy { get; init; } = new();
+    /// <summary>Whether charging was stopped, but it lasts until the cable is out.</summary>
+    public bool IsHalted { get; init; }
 
-    /// <summary>What its meter meant when it began: who sets that right helps the next one. Null in
-    /// files of before.</summary>
+    public TransactionMeter? Meter { get; init; }
+
+    /// <summary>Older files have this in place of <see cref="Meter"/>.</summary>
+    public EnergyCount? Energy { get; init; }
+
+    /// <summary>The meter's unit when it started. Null in older files.</summary>
     public int? MeterFactor { get; init; }
 
-    /// <summary>Of one that began late, until the station takes it up.</summary>
+    /// <summary>The readings of a late transaction, until the station has them.</summary>
     public ImmutableArray<LateReading> Readings { get; init; } = [];
+
+    /// <summary>The newest accepted reading.</summary>
+    public LateReading? Latest { get; init; }
 
     public TransactionEnd? End { get; init; }
 
-    /// <summary>Whether there is nothing more for the station.</summary>
+    /// <summary>Whether it has ended, but the car may still be at the connector.</summary>
+    public bool MayBeParked { get; init; }
+
+    /// <summary>The last time after its end at which the car is known to have been there.</summary>
+    public DateTimeOffset? ParkedUntil { get; init; }
+
+    /// <summary>Whether the station needs nothing more of it.</summary>
     public bool IsDone { get; init; }
 
     /// <summary>Whether power may flow for it, as far as is known.</summary>
+    [JsonIgnore]
     public bool IsOpen => !IsDone && End is null;
 
-    /// <summary>Whether a charger means this one.</summary>
-    public bool IsCalled(string? id) => id is not null && (id == Name || id == $"{Number}");
+    /// <summary>Returns true if a message with this transaction ID means this one.</summary>
+    /// <param name="id">The ID in the message.</param>
+    /// <param name="isName">Whether the charging station chose it, as in OCPP 2.0.1.</param>
+    public bool IsCalled(string? id, bool isName) => isName
+        ? Name is not null && id == Name
+        : Name is null && id == Number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>With what had flowed at a time; of too many readings every second one goes.
-    /// </summary>
+    /// <summary>Returns true if the tag started it, or is the code of its reservation.</summary>
+    public bool BelongsTo(string tag) =>
+        (tag.Length > 0 && Tag.Equals(tag, StringComparison.OrdinalIgnoreCase))
+        || string.Equals(Card, tag, StringComparison.OrdinalIgnoreCase)
+        || (PlugCode.TryParse(tag, out string? code)
+            && Convert.ToHexStringLower(PlugCode.SecretOf(code)) == Secret);
+
+    /// <summary>Adds a late reading. At the limit, every second one is dropped.</summary>
     public OcppTransaction With(LateReading reading) => this with
     {
         Readings = Readings.Length < OcppLimits.ReadingsKept
             ? Readings.Add(reading)
             : [.. Readings.Where((_, at) => at % 2 == 0), reading],
+    };
+
+    /// <summary>Marks it as done, and erases everything that can identify a card.</summary>
+    public OcppTransaction Finished() => this with
+    {
+        IsDone = true,
+        MayBeParked = false,
+        Tag = string.Empty,
+        Card = null,
+        Readings = [],
+
+        // The meter is needed only while the stop can still arrive.
+        Meter = Meter is null || End is { IsAssumed: false }
+            ? null
+            : Meter with { SignedValues = [] },
+        End = End is null ? null : End with { SignedValues = null },
     };
 }

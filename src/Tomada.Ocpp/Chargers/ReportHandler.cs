@@ -1,16 +1,43 @@
-using Tomada.Devices;
-
 namespace Tomada.Ocpp;
 
-/// <summary>What a charger says, in the same words for every version of OCPP.</summary>
+/// <summary>Handles a charging station's messages, whatever its version of OCPP.</summary>
 internal sealed class ReportHandler(
     ChargerParts parts, TransactionHandler transactions, ConnectorHandler connectors,
     ReservationOrders reservations)
 {
+    private const int ActionMax = 50;
+
     private readonly HashSet<string> _noted = [];
 
-    /// <summary>What the clock of a charger shall be.</summary>
+    /// <summary>The time to which charging stations set their clocks.</summary>
     public DateTimeOffset Now => parts.Wall.GetUtcNow();
+
+    public TransactionHandler Transactions => transactions;
+
+    /// <summary>The connector of a start that names none. 0 if there are several.</summary>
+    public int OnlyConnector => parts.Config.Evses is [{ Connectors: [int only] }] ? only : 0;
+
+    /// <summary>Returns the response to a call.</summary>
+    public async Task<byte[]> AnswerAsync(IOcppVersion version, OcppFrame.Call call)
+    {
+        try
+        {
+            if (await version.AnswerAsync(call, this).ConfigureAwait(false) is { } answer)
+            {
+                return OcppMessages.Result(call.Id, answer);
+            }
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            // The charging station repeats a transaction message after an error.
+            parts.Warn($"cannot store {call.Action}: {failed.Message}");
+            return OcppMessages.Failure(call.Id, "InternalError", string.Empty);
+        }
+
+        string action = string.Concat(call.Action.Where(char.IsAsciiLetterOrDigit).Take(ActionMax));
+        parts.Warn($"'{action}' is not a request of a charging station in {version.Subprotocol}");
+        return OcppMessages.Failure(call.Id, "NotImplemented", string.Empty);
+    }
 
     /// <summary>Handles a BootNotification. One that was not requested means a reboot.</summary>
     public void Hear(BootReport word)
@@ -21,35 +48,28 @@ internal sealed class ReportHandler(
         }
     }
 
-    public void Hear(StatusReport word) => connectors.Hear(word);
-
-    public void Hear(ReadingsReport word) => transactions.Hear(word);
-
-    public Task<StartAnswer> StartAsync(StartReport word) => transactions.StartAsync(word);
-
-    public void Stop(StopReport word) => transactions.Stop(word);
-
-    /// <summary>It keeps a reservation no longer.</summary>
-    public void Dropped(int reservation) => reservations.Dropped(reservation);
-
-    /// <summary>What it was told to start with, by the number of that order.</summary>
-    public string? TagOf(int? order) => order is null ? null : parts.Starts.TagOf(order);
-
-    /// <summary>
-    /// Whether a tag may charge somewhere at this charger: OCPP does not say at which connector.
-    /// </summary>
-    public async Task<TagAnswer> AuthorizeAsync(string tag)
+    public void Hear(StatusReport status)
     {
-        TagAnswer answer = await AnswerAsync(tag).ConfigureAwait(false);
-        if (answer.IsAccepted)
-        {
-            transactions.CameIn(tag);
-        }
-
-        return answer;
+        connectors.Hear(status);
+        transactions.StatusChanged();
     }
 
-    /// <summary>Something that no session depends on; the same kind is told once.</summary>
+    /// <summary>Handles a reservation that the charging station no longer holds.</summary>
+    public void Dropped(int reservation) => reservations.Dropped(reservation);
+
+    /// <summary>Logs a malformed message. It is still answered, or it would be repeated.</summary>
+    /// <param name="call">The message.</param>
+    /// <param name="required">The fields that its schema requires and the gateway uses.</param>
+    public void Check(OcppFrame.Call call, params string[] required)
+    {
+        string[] missing = Array.FindAll(required, name => !IsUsable(call, name));
+        if (missing.Length > 0)
+        {
+            parts.Warn($"{call.Action} has no valid {string.Join(", ", missing)}");
+        }
+    }
+
+    /// <summary>Reports a message that no session depends on, once for each kind.</summary>
     public void Note(OcppFrame.Call call)
     {
         string kind = $"{call.Action} {call.Payload.Text("vendorId")}";
@@ -60,38 +80,15 @@ internal sealed class ReportHandler(
         }
     }
 
-    private async Task<TagAnswer> AnswerAsync(string tag)
+    private static bool IsUsable(OcppFrame.Call call, string name) => name switch
     {
-        // Who charges may also end that.
-        if (parts.Starts.IsExpected(tag)
-            || transactions.Has(each => each.IsOpen && each.Tag == tag))
-        {
-            return TagAnswer.Yes;
-        }
-
-        foreach (ChargerEvse evse in parts.Config.Evses)
-        {
-            if (parts.SecretOf(tag, evse.Id) is not null)
-            {
-                string? group = parts.Station.TurnOf(evse.Id) is { } turn
-                    ? parts.TagOf("group", turn.Leg)
-                    : null;
-                return new TagAnswer(true, Group: group);
-            }
-        }
-
-        foreach (ChargerEvse evse in parts.Config.Evses)
-        {
-            WalkInAnswer answer = await parts.Station.AskWalkInAsync(
-                evse.Id, CancellationToken.None).ConfigureAwait(false);
-            if (answer.Why is null)
-            {
-                return new TagAnswer(true, answer.LeaveBy is { } leaveBy
-                    ? Now + (leaveBy.Since(parts.Clock.Now) / parts.Clock.Factor)
-                    : null);
-            }
-        }
-
-        return TagAnswer.No;
-    }
+        "timestamp" => call.Payload.Time(name) is not null,
+        "meterStart" or "meterStop" => MeterValues.ParseRegister(call.Payload, name) is not null,
+        "connectorId" or "evseId" or "seqNo" => call.Payload.Int(name) >= 0,
+        "meterValue" => call.Payload.Items(name).Any(),
+        "eventType" => call.Payload.Text(name) is "Started" or "Updated" or "Ended",
+        "idToken" => call.Payload.Field(name)?.Text(name) is not null,
+        "transactionInfo" => Ocpp201.NameOf(call.Payload) is not null,
+        _ => call.Payload.Text(name) is not null,
+    };
 }

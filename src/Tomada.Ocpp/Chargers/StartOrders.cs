@@ -6,15 +6,21 @@ using Tomada.Primitives;
 
 namespace Tomada.Ocpp;
 
-/// <summary>Who may start at an EVSE, because the gateway has told the charger so.</summary>
-/// <param name="Evse">Where.</param>
-/// <param name="Tag">What the charger will say.</param>
-/// <param name="Secret">Of the leg, 64 hexadecimal digits; null for somebody without a reservation.
-/// </param>
-/// <param name="Until">When nobody waits any more.</param>
-/// <param name="Number">Of the order to start, as OCPP 2.0.1 has it.</param>
+/// <summary>A remote start that the gateway has requested.</summary>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Tag">The tag that the charging station will report.</param>
+/// <param name="Secret">The reservation's secret as 64 hexadecimal digits, if it has one.</param>
+/// <param name="Until">The time by which the transaction must start.</param>
+/// <param name="Number">The remoteStartId in OCPP 2.0.1.</param>
 internal sealed record ExpectedStart(
-    string Evse, string Tag, string? Secret, DateTimeOffset Until, int Number = 0);
+    string Evse, string Tag, string? Secret, DateTimeOffset Until, int Number = 0)
+{
+    /// <summary>The card that pays, if an operator named one.</summary>
+    public string? Card { get; init; }
+
+    /// <summary>Whether an operator started it without a payer.</summary>
+    public bool IsFree { get; init; }
+}
 
 /// <summary>What became of a secret that was shown.</summary>
 public enum PlugState
@@ -40,10 +46,13 @@ public enum PlugState
 /// <param name="Why">For people.</param>
 public sealed record PlugAnswer(PlugState State, string Why);
 
-/// <summary>Starts transactions for drivers who show their secret at the gateway.</summary>
+/// <summary>Requests remote starts, and recognizes the transactions that follow.</summary>
 internal sealed class StartOrders(ChargerParts parts)
 {
     private static readonly TimeSpan s_startMax = TimeSpan.FromSeconds(5);
+    private static readonly PlugAnswer s_offline =
+        new(PlugState.Unreachable, "The charging station is offline. Try again.");
+
     private readonly Lock _gate = new();
     private readonly string _path = Path.Combine(parts.Folder, "expected.json");
     private readonly List<ExpectedStart> _expected = [.. JsonFile.Read(
@@ -63,31 +72,37 @@ internal sealed class StartOrders(ChargerParts parts)
         }
     }
 
-    /// <summary>What a charger was told to start with; null for no such order.</summary>
-    public string? TagOf(int? number)
+    /// <summary>Finds a remote start by its remoteStartId or its tag.</summary>
+    public ExpectedStart? Find(int? number, string? tag)
     {
         lock (_gate)
         {
-            return _expected.Find(each => each.Number == number)?.Tag;
+            return _expected.Find(each => each.Number == number)
+                ?? _expected.Find(each => each.Tag.Equals(tag, StringComparison.OrdinalIgnoreCase));
         }
     }
 
-    /// <summary>The start that a charger says; it counts once.</summary>
-    public ExpectedStart? Take(string tag, EvseId evse)
+    /// <summary>Removes and returns the remote start that a transaction belongs to.</summary>
+    /// <param name="start">The start as it was reported, possibly after an outage.</param>
+    /// <param name="evse">Its EVSE.</param>
+    /// <param name="at">Its time by the gateway's clock.</param>
+    public ExpectedStart? Take(StartReport start, EvseId evse, DateTimeOffset at) =>
+        Find(start.RemoteStartId, start.Tag) is { } found && found.Evse == evse.ToString()
+            && at < found.Until + OcppLimits.ClockOffMax && Remove(found)
+            ? found
+            : null;
+
+    /// <summary>Erases expired remote starts. Those with a card are not kept for outages.</summary>
+    public void Look()
     {
         lock (_gate)
         {
-            ExpectedStart? found = _expected.Find(
-                each => IsFor(each, tag) && each.Evse == evse.ToString());
-            if (found is not null)
+            DateTimeOffset now = parts.Wall.GetUtcNow();
+            if (_expected.RemoveAll(each => now - each.Until
+                > (each.Card is null ? OcppLimits.LateMax : OcppLimits.ClockOffMax)) > 0)
             {
-                _expected.Remove(found);
                 Save();
-                _taken.TrySetResult();
-                _taken = New();
             }
-
-            return found;
         }
     }
 
@@ -96,7 +111,7 @@ internal sealed class StartOrders(ChargerParts parts)
     {
         if (!parts.IsConnected)
         {
-            return new(PlugState.Unreachable, "The charging station is offline. Try again.");
+            return s_offline;
         }
 
         await parts.Station.WaitWhileHeldAsync(evse.Id, parts.Stopping).ConfigureAwait(false);
@@ -109,13 +124,82 @@ internal sealed class StartOrders(ChargerParts parts)
                     : new PlugAnswer(PlugState.Refused, why);
         }
 
-        EvseTurn? now = parts.Station.TurnOf(evse.Id);
-        string tag = now is null ? NewTag() : parts.TagOf("reserved", now.Leg);
-        return await StartAsync(evse, tag, Convert.ToHexStringLower(secret)).ConfigureAwait(false);
+        return await StartAsync(evse, Expect(evse, secret)).ConfigureAwait(false);
     }
 
-    /// <summary>The company lets somebody without a reservation charge.</summary>
-    public Task<PlugAnswer> InviteAsync(ChargerEvse evse) => StartAsync(evse, NewTag(), null);
+    /// <summary>Starts the session that a driver has requested through the node.</summary>
+    public async Task<PlugAnswer> InviteAsync(ChargerEvse evse, StationEvent.Invited invited)
+    {
+        if (invited.Secret is { } early
+            && parts.Station.WhyNot(evse.Id, early, parts.Clock.Now) is not null)
+        {
+            return await ShowAsync(evse, early).ConfigureAwait(false);
+        }
+
+        int? connector = invited.Connector is > 0 and int chosen && chosen <= evse.Connectors.Length
+            ? evse.Connectors[chosen - 1]
+            : null;
+        return await StartAsync(evse, Expect(evse, invited.Secret), connector)
+            .ConfigureAwait(false);
+    }
+
+    /// <summary>Starts a session for an operator.</summary>
+    /// <param name="evse">The EVSE.</param>
+    /// <param name="card">The card that pays. Null starts a free session.</param>
+    public async Task<PlugAnswer> StartForOperatorAsync(ChargerEvse evse, string? card)
+    {
+        if (!parts.IsConnected)
+        {
+            return s_offline;
+        }
+
+        ExpectedStart expected = Expect(evse, null) with { Card = card, IsFree = card is null };
+        if (card is null)
+        {
+            WalkInAnswer free = await parts.Station.AskWalkInAsync(evse.Id, parts.Stopping)
+                .ConfigureAwait(false);
+            return free.Why is { } busy
+                ? new PlugAnswer(PlugState.Refused, busy)
+                : await StartAsync(evse, expected).ConfigureAwait(false);
+        }
+
+        CardAnswer answer = await parts.Station.AuthorizeAsync(card, evse.Id, parts.Stopping)
+            .ConfigureAwait(false);
+        if (answer.Why is { } why)
+        {
+            return new PlugAnswer(PlugState.Refused, why);
+        }
+
+        return await (answer.Secret is { } secret
+            ? ShowAsync(evse, secret)
+            : StartAsync(evse, expected)).ConfigureAwait(false);
+    }
+
+    /// <summary>A reserved start uses the tag of ReserveNow, which unlocks the connector.</summary>
+    private ExpectedStart Expect(ChargerEvse evse, byte[]? secret) => new(
+        evse.Id.ToString(),
+        secret is not null && parts.Station.TurnOf(evse.Id) is { } turn
+            ? parts.TagOf("reserved", turn.Leg)
+            : NewTag(),
+        secret is null ? null : Convert.ToHexStringLower(secret),
+        parts.Wall.GetUtcNow() + OcppLimits.PlugInMax,
+        Random.Shared.Next(1, int.MaxValue));
+
+    private bool Remove(ExpectedStart expected)
+    {
+        lock (_gate)
+        {
+            if (!_expected.Remove(expected))
+            {
+                return false;
+            }
+
+            Save();
+            _taken.TrySetResult();
+            _taken = New();
+            return true;
+        }
+    }
 
     private PlugAnswer Wait(ChargerEvse evse, byte[] secret, EvseTurn turn)
     {
@@ -151,28 +235,30 @@ internal sealed class StartOrders(ChargerParts parts)
         }
     }
 
-    private async Task<PlugAnswer> StartAsync(ChargerEvse evse, string tag, string? secret)
+    private async Task<PlugAnswer> StartAsync(
+        ChargerEvse evse, ExpectedStart expected, int? connector = null)
     {
-        int number = Random.Shared.Next(1, int.MaxValue);
-        ExpectedStart expected = new(
-            evse.Id.ToString(), tag, secret, parts.Wall.GetUtcNow() + OcppLimits.PlugInMax,
-            number);
         Task taken;
         lock (_gate)
         {
-            _expected.RemoveAll(each => each.Evse == expected.Evse || !IsFor(each, each.Tag));
+            _expected.RemoveAll(each => each.Evse == expected.Evse);
             _expected.Add(expected);
             Save();
             taken = _taken.Task;
         }
 
-        CallEnd end = await parts.CallAsync(
-            version => version.Start(ConnectorOf(evse), tag, number)).ConfigureAwait(false);
+        CallEnd end = await parts.CallAsync(version => version.Start(
+            connector ?? ConnectorOf(evse), expected.Tag, expected.Number)).ConfigureAwait(false);
         parts.Progress.Report(
             new ChargerEvent.Answered(parts.Config.Id, "start", end.ToString()));
         if (!end.IsAccepted && !taken.IsCompleted)
         {
-            Take(tag, evse.Id);
+            // A request that got no response may still have started the transaction.
+            if (end.IsAnswered)
+            {
+                Remove(expected);
+            }
+
             return end.Payload is null
                 ? new(PlugState.Unreachable, "The station did not respond. Try again.")
                 : new(

@@ -1,388 +1,319 @@
-using Tomada.Primitives;
+using System.Collections.Immutable;
+using System.Globalization;
 
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// What a charger says of its transactions, brought to its station: each once, however often and
-/// late it is said. What the station must know is on disk before the charger has its answer.
+/// Handles the starts, readings and stops that a charging station reports. Each counts once,
+/// however often and however late it arrives, and is on disk before it is answered.
 /// </summary>
-/// <param name="parts">Of the charger.</param>
-/// <param name="clock">When something happened there.</param>
-/// <param name="connectors">What its plugs show.</param>
-/// <param name="book">Its transactions on disk.</param>
-internal sealed class TransactionHandler(
-    ChargerParts parts, ChargerClock clock, ConnectorHandler connectors, TransactionStore book)
+internal sealed class TransactionHandler
 {
-    private readonly Lock _gate = new();
-    private readonly TransactionStarts _starts = new(parts, clock, book);
-    private readonly List<ChargerPlug> _plugs = [];
-    private readonly TransactionOrders _orders = new(parts);
-    private DateTimeOffset? _rebootedAt;
+    private readonly ChargerParts _parts;
+    private readonly ChargerClock _clock;
+    private readonly ConnectorHandler _connectors;
+    private readonly TransactionStore _store;
+    private readonly TransactionFlow _flow;
+    private readonly TransactionStarts _starts;
+    private readonly TransactionWatch _watch;
 
-    /// <summary>Whether there is such a transaction.</summary>
-    public bool Has(Func<OcppTransaction, bool> which)
+    public TransactionHandler(
+        ChargerParts parts, ChargerClock clock, ConnectorHandler connectors, TransactionStore store)
     {
-        lock (_gate)
+        _parts = parts;
+        _clock = clock;
+        _connectors = connectors;
+        _store = store;
+        _flow = new TransactionFlow(parts, store);
+        Tags = new TagAuthorizer(parts, store);
+        _starts = new TransactionStarts(parts, clock, connectors, store, Tags);
+        _watch = new TransactionWatch(parts, clock, connectors, store, _flow);
+        Events = new TransactionEvents(parts, connectors, store, _flow, this);
+    }
+
+    public TagAuthorizer Tags { get; }
+
+    /// <summary>Handles the events of OCPP 2.0.1.</summary>
+    public TransactionEvents Events { get; }
+
+    private DateTimeOffset Now => _parts.Wall.GetUtcNow();
+
+    /// <summary>Searches the transactions that are not done. It takes no lock.</summary>
+    public bool Has(Func<OcppTransaction, bool> which) => _store.Active.Any(which);
+
+    /// <summary>Offers every unfinished transaction to a station that has just started.</summary>
+    public void Begin() => Locked(_flow.Resume);
+
+    /// <summary>Ends the running transactions, unless the charging station continues.</summary>
+    public void Rebooted() => Locked(_watch.Rebooted);
+
+    public void StatusChanged() => Locked(_watch.LookAtParking);
+
+    /// <summary>Applies the timeouts. Call it about once a second.</summary>
+    public void Look() => Locked(() =>
+    {
+        _parts.Starts.Look();
+        Events.Look();
+        _watch.Look();
+    });
+
+    /// <summary>Requests a stop. Returns false if no transaction is open there.</summary>
+    public bool StopAt(int connector)
+    {
+        lock (_flow.Gate)
         {
-            return book.All.Any(which);
+            OcppTransaction[] open =
+                [.. _store.Active.Where(each => each.IsOpen && each.Connector == connector)];
+            Array.ForEach(open, _flow.Orders.Stop);
+            return open.Length > 0;
         }
     }
 
-    /// <summary>Somebody stands at the charger with his tag: what he starts now is live.</summary>
-    public void CameIn(string tag)
+    /// <summary>Handles a StartTransaction of OCPP 1.6.</summary>
+    public async Task<StartAnswer> StartAsync(StartReport start)
     {
-        lock (_gate)
+        OcppTransaction transaction;
+        lock (_flow.Gate)
         {
-            _starts.CameIn(tag);
+            transaction = _starts.Known(start) ?? Open(start);
+        }
+
+        return new StartAnswer(
+            transaction.Number, await DecideAsync(transaction).ConfigureAwait(false));
+    }
+
+    /// <summary>Stores a new transaction. The caller holds the gate.</summary>
+    public OcppTransaction Open(StartReport start)
+    {
+        if (_parts.EvseAt(start.Connector) is not { } evse)
+        {
+            _parts.Odd($"rejected a start at connector {start.Connector}, which has no EVSE. "
+                + "Assign it with 'tomada ocpp add --evse'.");
+            OcppTransaction unassigned = _starts.Blank(start, _clock.When(start.At));
+            _store.Save(unassigned.Finished() with { IsRefused = true });
+            _flow.Orders.SendStop(unassigned);
+            return _store[unassigned.Number];
+        }
+
+        OcppTransaction started = _flow.Energy.Start(_starts.Create(start, evse), start);
+        if (!started.IsLate && Has(each => IsChargingBeside(each, started)))
+        {
+            _parts.Odd($"transaction {started.Number} rejected: another connector of {evse.Id} is "
+                + "charging. Connectors that charge at the same time need separate EVSEs.");
+            started = started with { IsRefused = true, Secret = null, Card = null, IsFree = false };
+        }
+
+        _flow.Open(started);
+        return started;
+    }
+
+    /// <summary>Returns whether a transaction may charge, within 3 s.</summary>
+    public async Task<TagAnswer> DecideAsync(OcppTransaction transaction)
+    {
+        using CancellationTokenSource timeout = new(OcppLimits.TagAnswerMax, _parts.Wall);
+        CancellationToken ct = timeout.Token;
+        ChargerPlug? plug;
+        lock (_flow.Gate)
+        {
+            transaction = _store[transaction.Number];
+            plug = _flow.PlugOf(transaction.Number);
+        }
+
+        bool isAccepted = transaction switch
+        {
+            { IsRefused: true } => false,
+            { IsDone: true } => true,
+            { IsLate: true, IsApproved: false, Card: { } card }
+                when _parts.EvseAt(transaction.Connector) is { } evse =>
+                await Tags.CheckAsync(card, evse, ct).ConfigureAwait(false),
+            _ when plug is null || transaction.IsLate => transaction.IsApproved,
+            _ => await IsAcceptedAsync(plug, ct).ConfigureAwait(false) ?? transaction.IsApproved,
+        };
+        return isAccepted ? new TagAnswer(true, Group: transaction.Group) : TagAnswer.No;
+    }
+
+    /// <summary>Handles a MeterValues of OCPP 1.6.</summary>
+    public void Hear(ReadingsReport report) => Locked(() =>
+    {
+        // Connector 0 is the main meter of the whole charging station.
+        if (report.Connector == 0 || report.Readings.IsEmpty)
+        {
+            return;
+        }
+
+        if (Find(report.Transaction, report.Connector, report.Readings[^1].At) is not
+            { IsOpen: true } open)
+        {
+            return;
+        }
+
+        if (open.Connector != (report.Connector ?? open.Connector))
+        {
+            _parts.Warn($"ignored readings of connector {report.Connector} for transaction "
+                + $"{open.Number}, which is at connector {open.Connector}");
+            return;
+        }
+
+        Read(open, report.Readings);
+    });
+
+    /// <summary>Counts readings and saves the transaction. The caller holds the gate.</summary>
+    public void Read(OcppTransaction open, ImmutableArray<MeterSample> readings, bool isLive = true)
+    {
+        DateTimeOffset? newest = readings.LastOrDefault()?.At;
+        _clock.Follow(isLive ? newest : null);
+        open = _store.Save(Count(open, readings) with { HeardAt = Now });
+        if (open.IsLate && isLive && !readings.IsEmpty && !_clock.IsLate(_clock.When(newest)))
+        {
+            _flow.TakeUp(open);
         }
     }
 
-    /// <summary>Gives a station that was started everything that it has not had.</summary>
-    public void Begin()
+    /// <summary>Handles a StopTransaction of OCPP 1.6.</summary>
+    /// <returns>The transaction as it was before, or null if it is unknown.</returns>
+    public OcppTransaction? Stop(StopReport stop)
     {
-        lock (_gate)
+        lock (_flow.Gate)
         {
-            _plugs.Clear();
-            foreach (OcppTransaction each in book.All.Where(each => !each.IsDone
-                && !each.IsRefused && (!each.IsLate || each.End is not null)).ToArray())
+            OcppTransaction? transaction = _store.Find(stop.Transaction, isName: false)
+                ?? _store.All.LastOrDefault(each => KeyOf(stop) is { } key && each.End?.Key == key)
+                ?? Find(null, null, stop.At);
+            if (transaction is null)
             {
-                PutIn(each);
+                _parts.Odd("ignored the stop of an unknown transaction. Its energy is not billed.");
+                return null;
             }
 
-            foreach (OcppTransaction each in book.All.Where(each =>
-                each is { IsRefused: true, IsOpen: true }))
-            {
-                _orders.Stop(each);
-            }
+            Stop(transaction, stop);
+            return transaction;
         }
     }
 
-    /// <summary>A transaction has begun, perhaps long ago, perhaps said before.</summary>
-    public async Task<StartAnswer> StartAsync(StartReport word)
+    /// <summary>Ends a transaction. The caller holds the gate.</summary>
+    public void Stop(OcppTransaction transaction, StopReport stop)
     {
-        ChargerPlug plug;
-        lock (_gate)
+        if (transaction.End is { IsAssumed: false })
         {
-            if (_starts.Known(word) is { } known)
-            {
-                return new(known.Number, known.IsRefused ? TagAnswer.No : TagAnswer.Yes);
-            }
-
-            OcppTransaction begun = Open(word);
-            if (begun.IsLate)
-            {
-                return new StartAnswer(begun.Number, TagAnswer.Yes);
-            }
-
-            plug = PutIn(begun);
+            return;
         }
 
+        DateTimeOffset at = TimeOf(stop.At);
+        if (transaction.Evse.Length == 0)
+        {
+            _parts.Odd($"transaction {transaction.Number} ended at connector "
+                + $"{transaction.Connector}, which has no EVSE. Its energy is not billed.");
+            _flow.End(transaction, new TransactionEnd(at, 0, stop.IsFault));
+            return;
+        }
+
+        OcppTransaction counted = Count(transaction, stop.Readings) with { HeardAt = Now };
+        TransactionEnd end = _flow.Energy.Finish(counted, stop, at) with { Key = KeyOf(stop) };
+        if (transaction.End is not null || transaction.IsDone)
+        {
+            ReportRest(transaction, end);
+            return;
+        }
+
+        bool mayBeParked = MayBeParked(counted, stop, end);
+        _flow.End(counted, end, mayBeParked);
+        _watch.LookAtParking();
+        if (mayBeParked && _store[counted.Number] is { MayBeParked: true, ParkedUntil: null })
+        {
+            _parts.Tell(
+                "status", version => version.Trigger("StatusNotification", counted.Connector));
+        }
+    }
+
+    private static async Task<bool?> IsAcceptedAsync(ChargerPlug plug, CancellationToken ct)
+    {
         try
         {
-            string? why = await plug.Answered.WaitAsync(OcppLimits.StartAnswerMax, parts.Wall)
-                .ConfigureAwait(false);
-            if (why is not null)
-            {
-                parts.Odd($"transaction {plug.Number} rejected: {why}");
-            }
-
-            return new StartAnswer(plug.Number, why is null ? TagAnswer.Yes : TagAnswer.No);
+            return await plug.Answered.WaitAsync(ct).ConfigureAwait(false) is null;
         }
-        catch (TimeoutException)
+        catch (OperationCanceledException)
         {
-            // It is stopped when the station refuses it later.
-            return new StartAnswer(plug.Number, TagAnswer.Yes);
+            // If the station rejects the transaction later, it is stopped then.
+            return null;
         }
     }
 
-    /// <summary>Readings; those that belong to no transaction are nobody's.</summary>
-    public void Hear(ReadingsReport word)
+    private static string? KeyOf(StopReport stop) => stop.At is null
+        ? null
+        : string.Create(CultureInfo.InvariantCulture, $"{stop.At:O} {stop.Register?.Wh}");
+
+    private void Locked(Action action)
     {
-        lock (_gate)
+        lock (_flow.Gate)
         {
-            clock.Follow(word.Readings.LastOrDefault()?.At);
-            foreach (MeterReport reading in word.Readings)
-            {
-                if (Find(word.Transaction, word.Connector, reading.At) is { IsOpen: true }
-                    transaction)
-                {
-                    _rebootedAt = null;
-                    Take(transaction, reading);
-                }
-            }
+            action();
         }
     }
 
-    /// <summary>A transaction is over.</summary>
-    public void Stop(StopReport word)
+    private DateTimeOffset TimeOf(DateTimeOffset? said) =>
+        _clock.WhenQueued(said, _parts.Contact.ConnectedAt);
+
+    private bool IsChargingBeside(OcppTransaction other, OcppTransaction started) =>
+        other.IsOpen && other.Evse == started.Evse && other.Connector != started.Connector
+        && _connectors.StatusOf(other.Connector) is { IsCharging: true };
+
+    /// <summary>A failed attempt does not park, so that the driver can try again at once.</summary>
+    private bool MayBeParked(OcppTransaction transaction, StopReport stop, TransactionEnd end) =>
+        stop is { IsFault: false, HasLeft: false }
+        && transaction is { IsRefused: false, IsLate: false }
+        && end.FlowedWh >= OcppLimits.ParkingEnergyMinWh
+        && !_clock.IsLate(end.At)
+        && !_connectors.IsFree(transaction.Connector, transaction.ConnectorId);
+
+    private OcppTransaction Count(OcppTransaction open, ImmutableArray<MeterSample> readings) =>
+        readings.Aggregate(open, (counted, each) => _flow.Read(counted, each, TimeOf(each.At)));
+
+    /// <summary>Finds a transaction by its ID, or else as the only one that can be meant.</summary>
+    private OcppTransaction? Find(string? id, int? connector, DateTimeOffset? said)
     {
-        lock (_gate)
-        {
-            if (Find(word.Transaction, 0, word.At) is not { } transaction)
-            {
-                parts.Odd($"ignored the end of unknown transaction '{word.Transaction}'");
-                return;
-            }
-
-            if (transaction.End is not null)
-            {
-                // Said again.
-                return;
-            }
-
-            foreach (MeterReport reading in word.Readings)
-            {
-                if (transaction.IsLate && reading is { At: { } at, RegisterWh: { } shown })
-                {
-                    transaction = Count(transaction, shown);
-                    transaction = transaction.With(
-                        new LateReading(clock.When(at), transaction.Energy.FlowedWh));
-                }
-            }
-
-            long? last = word.RegisterWh ?? word.Readings.LastOrDefault()?.RegisterWh;
-            End(Count(transaction, last), clock.When(word.At), word.IsFault);
-        }
-    }
-
-    /// <summary>The charger started anew: what ran is over unless it goes on with it.</summary>
-    public void Rebooted()
-    {
-        lock (_gate)
-        {
-            _rebootedAt = parts.Wall.GetUtcNow();
-        }
-    }
-
-    /// <summary>Looks whether what runs still does; called once in a while.</summary>
-    public void Look()
-    {
-        lock (_gate)
-        {
-            if (!parts.IsConnected)
-            {
-                return;
-            }
-
-            DateTimeOffset now = parts.Wall.GetUtcNow();
-            bool isOver = now - _rebootedAt > parts.Patience.QuietMax;
-            _orders.Look();
-            foreach (OcppTransaction each in book.All.Where(each => each.IsOpen).ToArray())
-            {
-                if (_orders.HasNotStopped(each.Number))
-                {
-                    End(each, now, isFault: true);
-                    connectors.DoesNotStop(each.Connector);
-                }
-                else if (isOver && each.StartedAt < _rebootedAt)
-                {
-                    End(each, now, isFault: true);
-                }
-                else if (each.IsLate && now - each.HeardAt > parts.Patience.QuietMax)
-                {
-                    GoOn(each);
-                }
-                else
-                {
-                    _orders.AskForReading(each);
-                }
-            }
-
-            _rebootedAt = isOver ? null : _rebootedAt;
-        }
-    }
-
-    /// <summary>The station lets no power flow.</summary>
-    public void Refused(ChargerPlug plug, string? why)
-    {
-        lock (_gate)
-        {
-            OcppTransaction refused = book[plug.Number];
-            book.Save(refused with { IsRefused = true, IsDone = refused.End is not null });
-        }
-
-        parts.Odd($"stopping transaction {plug.Number}: {why}");
-        Stop(plug);
-    }
-
-    /// <summary>
-    /// The station wants the power off. Until the charger says that it is, what was metered counts.
-    /// </summary>
-    public void Stop(ChargerPlug plug)
-    {
-        lock (_gate)
-        {
-            if (book[plug.Number] is { End: null } transaction)
-            {
-                _orders.Stop(transaction);
-            }
-        }
-    }
-
-    /// <summary>The station has signed the end, or somebody without a reservation has left.
-    /// </summary>
-    public void Done(ChargerPlug plug)
-    {
-        lock (_gate)
-        {
-            book.Save(book[plug.Number] with { IsDone = true, Readings = [] });
-        }
-
-        // Nobody pays for what flows after a session that the station ended by itself.
-        Stop(plug);
-    }
-
-    /// <summary>The plug is out of the station's socket.</summary>
-    public void Out(ChargerPlug plug)
-    {
-        lock (_gate)
-        {
-            _plugs.Remove(plug);
-        }
-    }
-
-    private OcppTransaction Open(StartReport word)
-    {
-        OcppTransaction begun = _starts.Make(word);
-        foreach (OcppTransaction before in book.All.Where(each => each.IsOpen
-            && each.Evse == begun.Evse && each.StartedAt <= begun.StartedAt).ToArray())
-        {
-            // Its end was lost: a socket has one car.
-            End(before, begun.StartedAt, isFault: true);
-        }
-
-        book.Save(begun);
-        return begun;
-    }
-
-    /// <summary>
-    /// By its id; without one that is known, the only one that ran at that time.
-    /// </summary>
-    private OcppTransaction? Find(string? id, int connector, DateTimeOffset? said)
-    {
-        if (book.All.LastOrDefault(each => each.IsCalled(id)) is { } named)
+        if (_store.Find(id, isName: false) is { } named)
         {
             return named;
         }
 
-        DateTimeOffset at = clock.When(said);
-        OcppTransaction[] open = [.. book.All.Where(each => each.IsOpen && each.StartedAt <= at
-            && (connector == 0 || each.Connector == connector))];
-        return open is [{ } only] ? only : null;
-    }
+        DateTimeOffset at = _clock.When(said);
+        OcppTransaction[] open = [.. _store.Active.Where(each => each.IsOpen
+            && each.StartedAt <= at && each.Connector == (connector ?? each.Connector))];
 
-    private void Take(OcppTransaction before, MeterReport reading)
-    {
-        DateTimeOffset at = clock.When(reading.At);
-        if (at < before.StartedAt - parts.Patience.LiveFor)
-        {
-            // Of another transaction, whose id nobody knows any more.
-            return;
-        }
-
-        OcppTransaction after =
-            Count(before, reading.RegisterWh) with { HeardAt = parts.Wall.GetUtcNow() };
-        if (after.IsLate)
-        {
-            after = after.With(new LateReading(at, after.Energy.FlowedWh));
-            book.Save(after);
-            if (!clock.IsLate(at))
-            {
-                TakeUp(after);
-            }
-
-            return;
-        }
-
-        if (after.Energy.HasFallen)
-        {
-            book.Save(after);
-        }
-        else
-        {
-            book.Note(after);
-        }
-
-        int maxW = parts.Config.EvseOf(after.Connector).PowerMaxW;
-        PlugOf(after)?.Draw(
-            at, after.Energy.FlowedWh,
-            EnergyCheck.WithPower(reading, before, after, maxW, parts.Clock.Factor));
-    }
-
-    private OcppTransaction Count(OcppTransaction transaction, long? register)
-    {
-        if (register * (transaction.MeterFactor ?? parts.Config.MeterFactor) is not { } shownWh)
-        {
-            return transaction;
-        }
-
-        EnergyCount energy = transaction.Energy.With(shownWh);
-        if (energy.HasFallen)
-        {
-            parts.Odd($"meter fell from {transaction.Energy.RegisterWh} Wh to {shownWh} Wh");
-        }
-
-        return transaction with { Energy = energy };
-    }
-
-    private void End(OcppTransaction transaction, DateTimeOffset at, bool isFault)
-    {
-        OcppTransaction ended = transaction with
-        {
-            End = new TransactionEnd(at, transaction.Energy.FlowedWh, isFault),
-            IsDone = transaction.IsDone || transaction.IsRefused
-                || transaction is { IsLate: true, Secret: null },
-        };
-        book.Save(ended);
-        _orders.Forget(ended.Number);
-        if (EnergyCheck.WhyOdd(
-            ended, parts.Config.EvseOf(ended.Connector).PowerMaxW, parts.Clock.Factor) is { } odd)
-        {
-            parts.Odd(odd);
-        }
-
-        if (PlugOf(ended) is { } plug)
-        {
-            plug.End(ended.End!);
-        }
-        else if (!ended.IsDone)
-        {
-            PutIn(ended);
-        }
+        // A charging station lacks the ID only of a transaction that it started offline.
+        return (open.Length > 1 ? Array.FindAll(open, each => each.IsLate) : open) is [{ } only]
+            ? only
+            : null;
     }
 
     /// <summary>
-    /// It began while nobody heard, and nothing ended it: it runs, unless another has begun there
-    /// since.
+    /// Reports energy that flowed after a session was closed. It becomes a session without
+    /// authorization, which the node lists for staff.
     /// </summary>
-    private void GoOn(OcppTransaction late)
+    private void ReportRest(OcppTransaction closed, TransactionEnd end)
     {
-        if (book.All.Any(each => each.Evse == late.Evse && each.StartedAt > late.StartedAt))
+        LateReading billed = closed.End is { } assumed
+            ? new LateReading(assumed.At, assumed.FlowedWh)
+            : closed.Latest ?? new LateReading(closed.StartedAt, 0);
+        long restWh = end.FlowedWh - billed.FlowedWh;
+        string key = $"rest of {closed.Number}";
+        if (restWh > 0 && !_store.All.Any(each => each.Key == key))
         {
-            End(late, late.Readings.LastOrDefault()?.At ?? late.StartedAt, isFault: true);
+            _parts.Odd($"transaction {closed.Number} delivered {restWh} Wh after its session was "
+                + "closed. See 'tomada session list'.");
+            OcppTransaction rest = new(
+                _store.NextNumber, string.Empty, closed.Connector, closed.Evse, string.Empty, null,
+                key, billed.At, Now)
+            {
+                Session = Guid.CreateVersion7(),
+                IsLate = true,
+            };
+            _flow.End(rest, new TransactionEnd(end.At, restWh, end.IsFault));
         }
-        else
+
+        _store.Save(closed with
         {
-            TakeUp(late);
-        }
-    }
-
-    /// <summary>The station follows it from now on.</summary>
-    private void TakeUp(OcppTransaction late)
-    {
-        OcppTransaction live = late with { IsLate = false };
-        book.Save(live);
-        PutIn(live);
-    }
-
-    private ChargerPlug? PlugOf(OcppTransaction transaction) =>
-        _plugs.Find(each => each.Number == transaction.Number);
-
-    private ChargerPlug PutIn(OcppTransaction transaction)
-    {
-        ChargerPlug plug = new(transaction, parts, this);
-        _plugs.Add(plug);
-        parts.PlugsOf(EvseId.Parse(transaction.Evse)).PutIn(plug);
-        return plug;
+            End = (closed.End ?? new TransactionEnd(billed.At, billed.FlowedWh, end.IsFault))
+                with { IsAssumed = false, Key = end.Key },
+        });
     }
 }

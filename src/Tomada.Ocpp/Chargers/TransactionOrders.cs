@@ -1,70 +1,78 @@
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// What a charger is told of its transactions, again and again until it does it. Whoever calls
-/// keeps calls one after another.
+/// Sends and repeats the requests for a transaction: to stop, and to report a reading. The caller
+/// serializes access.
 /// </summary>
 internal sealed class TransactionOrders(ChargerParts parts)
 {
-    private const int TimesTold = 3;
+    private const int StopsPerTimeout = 3;
 
     private readonly Dictionary<int, Stopping> _stopping = [];
     private readonly Dictionary<int, DateTimeOffset> _readingAskedAt = [];
 
     private DateTimeOffset Now => parts.Wall.GetUtcNow();
 
-    /// <summary>
-    /// The power shall be off. Until the charger says that it is, what was metered counts.
-    /// </summary>
+    /// <summary>Requests a stop. Energy counts until the charging station reports it.</summary>
     public void Stop(OcppTransaction transaction)
     {
-        if (_stopping.TryAdd(transaction.Number, new Stopping(transaction, Now, Now)))
+        if (_stopping.TryAdd(transaction.Number, new Stopping(Now, Now)) && !transaction.IsHalted)
         {
-            Tell(transaction);
+            SendStop(transaction);
         }
     }
 
-    /// <summary>Whether it was told to stop, and has had the time to.</summary>
-    public bool HasNotStopped(int number) =>
-        _stopping.TryGetValue(number, out Stopping? told)
-        && Now - told.Since > parts.Patience.LastWordMax;
+    public bool IsStopping(int number) => _stopping.ContainsKey(number);
 
-    /// <summary>It has been silent for a while: does it still run?</summary>
+    /// <summary>Returns true if the station was online for the whole time to stop.</summary>
+    public bool IsOverdue(int number) =>
+        _stopping.TryGetValue(number, out Stopping? stopping)
+        && parts.Contact.OnlineSince(stopping.Since) > parts.Patience.LastWordMax;
+
+    /// <summary>Repeats a stop request after a pause or a reconnection.</summary>
+    public void RepeatStop(OcppTransaction transaction)
+    {
+        if (_stopping.TryGetValue(transaction.Number, out Stopping? stopping)
+            && (stopping.SentAt < parts.Contact.ConnectedAt
+                || Now - stopping.SentAt > parts.Patience.LastWordMax / StopsPerTimeout))
+        {
+            _stopping[transaction.Number] = stopping with { SentAt = Now };
+            SendStop(transaction);
+        }
+    }
+
+    /// <summary>Requests a reading if the last one is too old.</summary>
+    /// <param name="transaction">An open transaction.</param>
+    /// <param name="dueAt">When the planned energy can have been delivered, if there is a plan.
+    /// </param>
+    public void AskIfDue(OcppTransaction transaction, DateTimeOffset? dueAt)
+    {
+        DateTimeOffset askedAt = _readingAskedAt.GetValueOrDefault(transaction.Number);
+        TimeSpan pause = Now - (askedAt > transaction.HeardAt ? askedAt : transaction.HeardAt);
+        bool isPlanDue = dueAt <= Now && askedAt < transaction.HeardAt
+            && Now - askedAt > OcppLimits.ReadingPauseMin;
+        if (isPlanDue || pause > parts.Patience.ReadingAsked)
+        {
+            AskForReading(transaction);
+        }
+    }
+
     public void AskForReading(OcppTransaction transaction)
     {
-        DateTimeOffset last = _readingAskedAt.GetValueOrDefault(transaction.Number);
-        last = last > transaction.HeardAt ? last : transaction.HeardAt;
-        if (Now - last > parts.Patience.ReadingAsked)
-        {
-            _readingAskedAt[transaction.Number] = Now;
-            parts.Tell(
-                "reading", version => version.Trigger("MeterValues", transaction.Connector));
-        }
+        _readingAskedAt[transaction.Number] = Now;
+        parts.Tell("reading", version => version.Trigger("MeterValues", transaction.Connector));
     }
 
-    /// <summary>A charger that had no connection, or refused, is told again.</summary>
-    public void Look()
-    {
-        foreach (Stopping each in _stopping.Values.ToArray())
-        {
-            if (Now - each.ToldAt > parts.Patience.LastWordMax / TimesTold)
-            {
-                _stopping[each.Transaction.Number] = each with { ToldAt = Now };
-                Tell(each.Transaction);
-            }
-        }
-    }
-
-    /// <summary>It is over.</summary>
+    /// <summary>Ends the requests for a transaction that is over.</summary>
     public void Forget(int number)
     {
         _stopping.Remove(number);
         _readingAskedAt.Remove(number);
     }
 
-    private void Tell(OcppTransaction transaction) =>
+    /// <summary>Requests a stop once.</summary>
+    public void SendStop(OcppTransaction transaction) =>
         parts.Tell("stop", version => version.Stop(transaction));
 
-    private sealed record Stopping(
-        OcppTransaction Transaction, DateTimeOffset Since, DateTimeOffset ToldAt);
+    private sealed record Stopping(DateTimeOffset Since, DateTimeOffset SentAt);
 }

@@ -3,60 +3,98 @@ using System.Globalization;
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// Who starts a transaction, when, and for which leg. Whoever calls keeps calls one after another.
+/// Determines who starts a transaction, when, and for which reservation. The caller serializes
+/// access.
 /// </summary>
-/// <param name="parts">Of the charger.</param>
-/// <param name="clock">When something happened there.</param>
-/// <param name="book">The charger's transactions.</param>
 internal sealed class TransactionStarts(
-    ChargerParts parts, ChargerClock clock, TransactionStore book)
+    ChargerParts parts, ChargerClock clock, ConnectorHandler connectors, TransactionStore store,
+    TagAuthorizer tags)
 {
-    private (string Tag, DateTimeOffset At) _cameIn;
+    private DateTimeOffset Now => parts.Wall.GetUtcNow();
 
-    /// <summary>Somebody stands at the charger with his tag: what he starts now is live.</summary>
-    public void CameIn(string tag) => _cameIn = (tag, parts.Wall.GetUtcNow());
-
-    /// <summary>The transaction that a start has made already; null for a new one.</summary>
-    public OcppTransaction? Known(StartReport word)
+    /// <summary>Returns the transaction that a repeated OCPP 1.6 start has created.</summary>
+    public OcppTransaction? Known(StartReport start)
     {
-        string key = KeyOf(word);
-        return book.All.LastOrDefault(each => word.Name is { } name
-            ? each.Name == name
-            : each.Key == key && (word.At is not null || each.IsOpen));
+        string key = KeyOf(start);
+        return store.All.LastOrDefault(each => each.Name is null && each.Key == key
+            && (each.IsDone || each.Tag == start.Tag)
+            && (start.At is not null || each.IsOpen));
     }
 
-    /// <summary>A new transaction, which nobody knows of yet.</summary>
-    public OcppTransaction Make(StartReport word)
+    /// <summary>Creates a transaction at an EVSE, without storing it.</summary>
+    public OcppTransaction Create(StartReport start, ChargerEvse evse)
     {
-        ChargerEvse evse = parts.Config.EvseOf(word.Connector);
-        ExpectedStart? expected = parts.Starts.Take(word.Tag, evse.Id);
-        if (expected is not null || (_cameIn.Tag == word.Tag
-            && parts.Wall.GetUtcNow() - _cameIn.At < OcppLimits.PlugInMax))
+        ExpectedStart? expected = parts.Starts.Take(start, evse.Id, clock.When(start.At));
+        DateTimeOffset? acceptedAt = tags.Take(start.Tag);
+        DateTimeOffset? presentedAt = expected?.Until - OcppLimits.PlugInMax ?? acceptedAt;
+        if (!start.IsOffline && IsLive(start, evse, presentedAt))
         {
-            clock.Compare(word.At);
+            clock.Compare(start.At);
         }
 
-        DateTimeOffset at = clock.When(word.At);
+        DateTimeOffset at = clock.When(start.At);
         bool isLate = clock.IsLate(at);
         string? secret = expected?.Secret;
         if (expected is null)
         {
             (secret, at) = isLate
-                ? parts.PastSecretOf(word.Tag, evse.Id, at)
-                : (parts.SecretOf(word.Tag, evse.Id), at);
+                ? parts.PastSecretOf(start.Tag, evse.Id, at)
+                : (parts.SecretOf(start.Tag, evse.Id), at);
         }
 
-        return new OcppTransaction(
-            book.NextNumber, word.Name, word.Connector, $"{evse.Id}", word.Tag, secret,
-            KeyOf(word), at, parts.Wall.GetUtcNow())
+        bool isAdHoc = expected is null && secret is null;
+        bool isFree = expected?.IsFree ?? (isAdHoc && parts.Config.FreeCharging == true);
+        bool hasCard = isAdHoc && TagAuthorizer.IsCard(start.Tag);
+        return Blank(start, at) with
         {
+            Evse = $"{evse.Id}",
+            Secret = secret,
+            Card = hasCard ? start.Tag : expected?.Card,
+            IsFree = isFree,
+            IsApproved = !isAdHoc || isFree || acceptedAt is not null,
+            Group = isLate ? null : parts.GroupAt(evse.Id),
             IsLate = isLate,
-            Energy = new EnergyCount(0, word.RegisterWh * parts.Config.MeterFactor),
-            MeterFactor = parts.Config.MeterFactor,
         };
     }
 
-    private static string KeyOf(StartReport word) => string.Create(
+    /// <summary>Creates a transaction that has no EVSE and no authorization.</summary>
+    public OcppTransaction Blank(StartReport start, DateTimeOffset at) => new(
+        store.NextNumber, start.Name, start.Connector, string.Empty, start.Tag, null, KeyOf(start),
+        at, Now)
+    {
+        Session = Guid.CreateVersion7(),
+        ConnectorId = start.ConnectorId,
+        Events = start.Events,
+        MeterFactor = parts.Config.MeterFactor,
+    };
+
+    /// <summary>Returns true if a start happens now, whatever its timestamp is.</summary>
+    private bool IsLive(StartReport start, ChargerEvse evse, DateTimeOffset? presentedAt)
+    {
+        if (presentedAt >= parts.Contact.ConnectedAt && Now - presentedAt < OcppLimits.PlugInMax)
+        {
+            return true;
+        }
+
+        DateTimeOffset at = clock.When(start.At);
+        if (!clock.IsLate(at) || parts.PastSecretOf(start.Tag, evse.Id, at).Secret is not null)
+        {
+            return false;
+        }
+
+        // A code is valid only in its window. If that is now, the timestamp is wrong.
+        if (parts.SecretOf(start.Tag, evse.Id) is not null)
+        {
+            return true;
+        }
+
+        // A car is at the connector, and the timestamp is the present in another time zone.
+        return clock.IsZoneOffset(start.At)
+            && connectors.StatusOf(start.Connector) is { IsOccupied: true } status
+            && status.HeardAt >= parts.Contact.ConnectedAt;
+    }
+
+    private static string KeyOf(StartReport start) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{word.Connector} {word.At:O} {word.RegisterWh} {word.Tag}");
+        $"{start.Connector} {start.At:O} {(long?)start.Register?.Wh}");
 }

@@ -1,25 +1,33 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Tomada.Common;
 
 namespace Tomada.Ocpp;
 
-/// <summary>A charger's transactions on disk: a file for each, the newest are kept.</summary>
+/// <summary>
+/// Stores a charging station's newest transactions, one file each. The caller serializes access,
+/// except to <see cref="Active"/>.
+/// </summary>
 internal sealed class TransactionStore
 {
+    private const int KeyParts = 3;
+
     private readonly string _folder;
     private readonly SortedDictionary<int, OcppTransaction> _all = [];
+    private volatile ImmutableSortedDictionary<int, OcppTransaction> _active =
+        ImmutableSortedDictionary<int, OcppTransaction>.Empty;
 
-    /// <param name="folder">The charger's.</param>
+    /// <param name="folder">The charging station's directory.</param>
     public TransactionStore(string folder)
     {
         _folder = Path.Combine(folder, "transactions");
         Directory.CreateDirectory(_folder);
-        foreach (string path in Directory.EnumerateFiles(_folder, "*.json"))
+        foreach (string path in Directory.GetFiles(_folder, "*.json"))
         {
             if (JsonFile.Read(path, ChargerJson.Default.OcppTransaction) is { } read)
             {
-                _all[read.Number] = read;
+                Note(read.Session is null ? Write(Upgrade(read)) : read);
             }
         }
     }
@@ -27,26 +35,65 @@ internal sealed class TransactionStore
     /// <summary>The oldest first.</summary>
     public IEnumerable<OcppTransaction> All => _all.Values;
 
+    /// <summary>A snapshot of those that are not done, the oldest first.</summary>
+    public IEnumerable<OcppTransaction> Active => _active.Values;
+
     public int NextNumber => _all.Count == 0 ? 1 : _all.Keys.Last() + 1;
 
     public OcppTransaction this[int number] => _all[number];
 
-    /// <summary>It is on disk when this returns.</summary>
-    public void Save(OcppTransaction changed)
+    /// <summary>Returns the newest transaction with an ID.</summary>
+    public OcppTransaction? Find(string? id, bool isName) =>
+        All.LastOrDefault(each => each.IsCalled(id, isName));
+
+    /// <summary>Writes a transaction to disk before it returns.</summary>
+    public OcppTransaction Save(OcppTransaction changed)
     {
-        AtomicFile.WriteSynced(PathOf(changed.Number), JsonSerializer.Serialize(
-            changed, ChargerJson.Default.OcppTransaction));
-        _all[changed.Number] = changed;
+        Note(Write(changed));
+
+        // The newest transaction always stays, because the next number follows from it.
         while (_all.Count > OcppLimits.TransactionsKept
-            && _all.Values.FirstOrDefault(each => each.IsDone) is { } oldest)
+            && All.SkipLast(1).FirstOrDefault(each => each.IsDone) is { } oldest
+            && oldest.Number != changed.Number)
         {
             File.Delete(PathOf(oldest.Number));
             _all.Remove(oldest.Number);
         }
+
+        return changed;
     }
 
-    /// <summary>Changes what only a crash would lose, and a later reading says again.</summary>
-    public void Note(OcppTransaction changed) => _all[changed.Number] = changed;
+    /// <summary>Records a change in memory only. A later message repeats it.</summary>
+    public OcppTransaction Note(OcppTransaction changed)
+    {
+        _all[changed.Number] = changed;
+        _active = changed.IsDone
+            ? _active.Remove(changed.Number)
+            : _active.SetItem(changed.Number, changed);
+        return changed;
+    }
+
+    /// <summary>
+    /// Converts a file without a session ID. Its key ends with the tag, and without a reservation
+    /// it was accepted as free.
+    /// </summary>
+    private static OcppTransaction Upgrade(OcppTransaction old)
+    {
+        OcppTransaction upgraded = old with
+        {
+            Session = Guid.CreateVersion7(),
+            Key = string.Join(' ', old.Key.Split(' ').Take(KeyParts)),
+            IsFree = old is { Secret: null, IsRefused: false },
+        };
+        return old.IsDone ? upgraded.Finished() : upgraded;
+    }
+
+    private OcppTransaction Write(OcppTransaction transaction)
+    {
+        AtomicFile.WriteSynced(PathOf(transaction.Number), JsonSerializer.Serialize(
+            transaction, ChargerJson.Default.OcppTransaction));
+        return transaction;
+    }
 
     private string PathOf(int number) =>
         Path.Combine(_folder, number.ToString(CultureInfo.InvariantCulture) + ".json");

@@ -32,14 +32,6 @@ internal static class MeterValues
     public static RegisterValue? ParseRegister(JsonElement parent, string name) =>
         parent.Number(name) is >= 0 and < ValueMax and var wh ? new RegisterValue(wh) : null;
 
-    /// <summary>Returns one reading for each time, the oldest first.</summary>
-    public static ImmutableArray<MeterReport> Read(JsonElement parent, string name) =>
-    [
-        .. Parse(parent, name).Select(each => new MeterReport(
-            each.At, (long?)(each.Register ?? each.Begin)?.Wh, each.PowerW, each.VoltageMv,
-            each.SocPermille)),
-    ];
-
     private static MeterSample Join(DateTimeOffset? at, JsonElement[] sampled)
     {
         Value[] values = [.. sampled.Select(ReadValue).OfType<Value>()];

@@ -26,35 +26,30 @@ internal sealed partial class Ocpp16 : IOcppVersion
             case "Heartbeat":
                 return new JsonObject { ["currentTime"] = OcppTime.Write(desk.Now) };
             case "StatusNotification":
+                desk.Check(call, "connectorId", "status");
                 desk.Hear(ReadStatus(said));
                 return [];
             case "Authorize":
-                return new JsonObject
-                {
-                    ["idTagInfo"] = Write(
-                        await desk.AuthorizeAsync(said.Text("idTag") ?? string.Empty)
-                            .ConfigureAwait(false),
-                        "Blocked"),
-                };
+                desk.Check(call, "idTag");
+                TagAnswer answer = await desk.Transactions.Tags
+                    .AuthorizeAsync(said.Text("idTag") ?? string.Empty).ConfigureAwait(false);
+                return new JsonObject { ["idTagInfo"] = Write(answer, "Blocked") };
             case "StartTransaction":
-                StartAnswer started =
-                    await desk.StartAsync(ReadStart(said)).ConfigureAwait(false);
-                return new JsonObject
-                {
-                    ["transactionId"] = started.Number,
-                    ["idTagInfo"] = Write(started.Tag, "Invalid"),
-                };
+                return await StartAsync(call, desk).ConfigureAwait(false);
             case "MeterValues":
-                desk.Hear(new ReadingsReport(
-                    said.Int("connectorId") ?? 0, said.Text("transactionId"),
-                    MeterValues.Read(said, "meterValue")));
+                desk.Check(call, "connectorId", "meterValue");
+                desk.Transactions.Hear(new ReadingsReport(
+                    said.Int("connectorId"), said.Text("transactionId"),
+                    MeterValues.Parse(said, "meterValue")));
                 return [];
             case "StopTransaction":
-                desk.Stop(ReadStop(said));
-                return [];
+                return Stop(call, desk);
             case "DataTransfer":
                 desk.Note(call);
                 return new JsonObject { ["status"] = "UnknownVendorId" };
+            case "SignCertificate":
+                desk.Note(call);
+                return new JsonObject { ["status"] = "Rejected" };
             case "FirmwareStatusNotification" or "DiagnosticsStatusNotification"
                 or "LogStatusNotification" or "SecurityEventNotification"
                 or "SignedFirmwareStatusNotification":
@@ -74,23 +69,51 @@ internal sealed partial class Ocpp16 : IOcppVersion
         return new StatusReport(
             said.Int("connectorId") ?? 0,
             Enum.TryParse(said.Text("status"), ignoreCase: true, out ConnectorState state)
+                && Enum.IsDefined(state)
                 ? state
                 : null,
             error,
             said.Time("timestamp"));
     }
 
-    private static StartReport ReadStart(JsonElement said) => new(
-        said.Int("connectorId") ?? 1, said.Text("idTag") ?? string.Empty, said.Long("meterStart"),
-        said.Time("timestamp"));
+    private static async Task<JsonObject> StartAsync(OcppFrame.Call call, ReportHandler desk)
+    {
+        JsonElement said = call.Payload;
+        desk.Check(call, "connectorId", "idTag", "meterStart", "timestamp");
+        StartAnswer started = await desk.Transactions.StartAsync(new StartReport(
+            said.Int("connectorId") ?? desk.OnlyConnector, said.Text("idTag") ?? string.Empty,
+            MeterValues.ParseRegister(said, "meterStart"), said.Time("timestamp")))
+            .ConfigureAwait(false);
+        return new JsonObject
+        {
+            ["transactionId"] = started.Number,
+            ["idTagInfo"] = Write(started.Tag, "Invalid"),
+        };
+    }
 
-    private static StopReport ReadStop(JsonElement said) => new(
-        said.Text("transactionId"), said.Long("meterStop"), said.Time("timestamp"),
-        IsFault(said.Text("reason")), MeterValues.Read(said, "transactionData"));
+    private static JsonObject Stop(OcppFrame.Call call, ReportHandler desk)
+    {
+        JsonElement said = call.Payload;
+        desk.Check(call, "transactionId", "meterStop", "timestamp");
+        OcppTransaction? stopped = desk.Transactions.Stop(new StopReport(
+            said.Text("transactionId"), MeterValues.ParseRegister(said, "meterStop"),
+            said.Time("timestamp"), IsFault(said.Text("reason")),
+            MeterValues.Parse(said, "transactionData"))
+        {
+            HasLeft = said.Text("reason") == "EVDisconnected",
+        });
+
+        // The status updates the station's cache, so it is sent only for a tag that was checked.
+        return said.Text("idTag") is { } tag && stopped is { IsLate: false }
+            && stopped.BelongsTo(tag)
+            ? new JsonObject { ["idTagInfo"] = Write(new TagAnswer(!stopped.IsRefused), "Invalid") }
+            : [];
+    }
 
     /// <summary>Absent means Local.</summary>
     private static bool IsFault(string? reason) => reason
-        is not (null or "Local" or "Remote" or "EVDisconnected" or "DeAuthorized");
+        is not (null or "Local" or "Remote" or "EVDisconnected" or "DeAuthorized"
+            or "UnlockCommand");
 
     private static JsonObject Write(TagAnswer answer, string no)
     {

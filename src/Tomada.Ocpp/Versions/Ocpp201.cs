@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -9,6 +8,9 @@ namespace Tomada.Ocpp;
 /// </summary>
 internal sealed partial class Ocpp201 : IOcppVersion
 {
+    // The specification allows 36 characters. Some charging stations send more.
+    private const int NameMax = 128;
+
     public string Subprotocol => "ocpp2.0.1";
 
     public async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
@@ -30,93 +32,132 @@ internal sealed partial class Ocpp201 : IOcppVersion
             case "Heartbeat":
                 return new JsonObject { ["currentTime"] = OcppTime.Write(desk.Now) };
             case "StatusNotification":
+                desk.Check(call, "evseId", "connectorId", "connectorStatus");
                 desk.Hear(new StatusReport(
                     said.Int("evseId") ?? 0, StateOf(said.Text("connectorStatus")), null,
                     said.Time("timestamp"), said.Int("connectorId")));
                 return [];
             case "Authorize":
-                TagAnswer answer = await desk.AuthorizeAsync(TagOf(said)).ConfigureAwait(false);
+                desk.Check(call, "idToken");
+                TagAnswer answer = await desk.Transactions.Tags
+                    .AuthorizeAsync(TokenOf(said) ?? string.Empty).ConfigureAwait(false);
                 return new JsonObject { ["idTokenInfo"] = Write(answer, "Blocked") };
             case "TransactionEvent":
-                return await TakeAsync(said, desk).ConfigureAwait(false);
-            case "DataTransfer":
-                desk.Note(call);
-                return new JsonObject { ["status"] = "UnknownVendorId" };
+                return await TakeAsync(call, desk).ConfigureAwait(false);
             case "ReservationStatusUpdate":
                 desk.Dropped(said.Int("reservationId") ?? 0);
                 return [];
-            case "MeterValues" or "NotifyReport" or "NotifyEvent" or "SecurityEventNotification"
-                or "FirmwareStatusNotification" or "LogStatusNotification"
-                or "NotifyMonitoringReport":
-                desk.Note(call);
-                return [];
             default:
-                return null;
+                JsonObject? fixedAnswer = FixedAnswerTo(call.Action);
+                if (fixedAnswer is not null)
+                {
+                    desk.Note(call);
+                }
+
+                return fixedAnswer;
         }
     }
 
+    /// <summary>Returns the transaction ID of an event, or null if it has no valid one.</summary>
+    public static string? NameOf(JsonElement said) =>
+        said.Field("transactionInfo")?.Text("transactionId") is { Length: > 0 and <= NameMax } name
+            ? name
+            : null;
+
     /// <summary>
-    /// One message for a whole transaction. Whoever started it may be named only after it began,
-    /// or by the number of the order to start, or not at all where charging costs nothing.
+    /// Answers the requests that no session depends on. MeterValues is among them, because the
+    /// readings of a transaction are in its events.
     /// </summary>
-    private static async Task<JsonObject> TakeAsync(JsonElement said, ReportHandler desk)
+    private static JsonObject? FixedAnswerTo(string action) => action switch
     {
-        JsonObject answer = [];
-        JsonElement? info = said.Field("transactionInfo");
-        string? name = info?.Text("transactionId");
-        bool hasToken = said.Field("idToken") is not null;
-        string? tag = hasToken
-            ? TagOf(said)
-            : desk.TagOf(info?.Int("remoteStartId"))
-                ?? (info?.Text("chargingState") == "Charging" ? string.Empty : null);
-        int evse = said.Field("evse")?.Int("id") ?? 0;
-        ImmutableArray<MeterReport> readings = MeterValues.Read(said, "meterValue");
-        bool isOver = said.Text("eventType") == "Ended";
-        if (!isOver && tag is not null)
-        {
-            StartAnswer started = await desk.StartAsync(new StartReport(
-                evse == 0 ? 1 : evse, tag, readings.FirstOrDefault()?.RegisterWh,
-                said.Time("timestamp"), name)).ConfigureAwait(false);
-            if (hasToken)
-            {
-                answer["idTokenInfo"] = Write(started.Tag, "Invalid");
-            }
-        }
+        "ClearedChargingLimit" or "FirmwareStatusNotification" or "LogStatusNotification"
+            or "MeterValues" or "NotifyChargingLimit" or "NotifyCustomerInformation"
+            or "NotifyDisplayMessages" or "NotifyEvent" or "NotifyMonitoringReport"
+            or "NotifyReport" or "PublishFirmwareStatusNotification" or "ReportChargingProfiles"
+            or "SecurityEventNotification" => [],
+        "DataTransfer" => new() { ["status"] = "UnknownVendorId" },
 
-        if (isOver)
-        {
-            desk.Stop(new StopReport(
-                name, readings.LastOrDefault()?.RegisterWh, said.Time("timestamp"),
-                IsFault(info?.Text("stoppedReason")), readings));
-        }
-        else
-        {
-            desk.Hear(new ReadingsReport(evse, name, readings));
-        }
+        // The gateway computes no schedule for a car, and is no certificate authority.
+        "NotifyEVChargingNeeds" or "SignCertificate" => new() { ["status"] = "Rejected" },
+        "NotifyEVChargingSchedule" => new() { ["status"] = "Accepted" },
+        "GetCertificateStatus" => new() { ["status"] = "Failed" },
+        "Get15118EVCertificate" => new() { ["status"] = "Failed", ["exiResponse"] = string.Empty },
+        _ => null,
+    };
 
-        return answer;
+    private static async Task<JsonObject> TakeAsync(OcppFrame.Call call, ReportHandler desk)
+    {
+        desk.Check(call, "eventType", "timestamp", "seqNo", "transactionInfo");
+        TagAnswer? answer = NameOf(call.Payload) is { } name
+            ? await desk.Transactions.Events.HandleAsync(ReadEvent(call.Payload, name))
+                .ConfigureAwait(false)
+            : null;
+        return call.Payload.Field("idToken") is null
+            ? []
+            : new JsonObject { ["idTokenInfo"] = Write(answer ?? TagAnswer.No, "Invalid") };
+    }
+
+    private static TransactionEvent ReadEvent(JsonElement said, string name)
+    {
+        JsonElement info = said.Field("transactionInfo")!.Value;
+        TransactionEvent read = new(
+            name, said.Text("eventType"), said.Time("timestamp"),
+            MeterValues.Parse(said, "meterValue"))
+        {
+            SeqNo = said.Int("seqNo"),
+            IsOffline = said.Field("offline")?.ValueKind == JsonValueKind.True,
+            Trigger = said.Text("triggerReason"),
+            ChargingState = info.Text("chargingState"),
+            Evse = said.Field("evse")?.Int("id") is > 0 and int evse ? evse : null,
+            ConnectorId = said.Field("evse")?.Int("connectorId"),
+            Token = TokenOf(said),
+            RemoteStartId = info.Int("remoteStartId"),
+        };
+        return read.Type == "Ended"
+            ? read with { Stop = ReadStop(read, info.Text("stoppedReason")) }
+            : read;
+    }
+
+    private static StopReport ReadStop(TransactionEvent ended, string? reason)
+    {
+        // A reading at the time of the end is the final one, even without Transaction.End.
+        MeterSample? last = ended.Readings.LastOrDefault(each => each.IsEnd)
+            ?? ended.Readings.LastOrDefault(
+                each => !(ended.At - each.At > MeterLimits.SameMoment));
+        return new StopReport(ended.Name, last?.Register, ended.At, IsFault(reason), ended.Readings)
+        {
+            HasLeft = reason == "EVDisconnected" || ended.ChargingState == "Idle"
+                || ended.Trigger is "EVDeparted" or "EVCommunicationLost",
+        };
     }
 
     /// <summary>Absent means Local.</summary>
     private static bool IsFault(string? reason) => reason is not (null or "Local" or "Remote"
         or "EVDisconnected" or "DeAuthorized" or "StoppedByEV" or "MasterPass"
-        or "SOCLimitReached" or "EnergyLimitReached" or "TimeLimitReached");
+        or "SOCLimitReached" or "EnergyLimitReached" or "TimeLimitReached" or "LocalOutOfCredit"
+        or "Timeout");
 
-    private static ConnectorState? StateOf(string? status) => status switch
+    private static ConnectorState? StateOf(string? status) => status?.ToUpperInvariant() switch
     {
-        "Occupied" => ConnectorState.Preparing,
-        _ => Enum.TryParse(status, ignoreCase: true, out ConnectorState state) ? state : null,
+        "AVAILABLE" => ConnectorState.Available,
+        "OCCUPIED" => ConnectorState.Preparing,
+        "RESERVED" => ConnectorState.Reserved,
+        "UNAVAILABLE" => ConnectorState.Unavailable,
+        "FAULTED" => ConnectorState.Faulted,
+        _ => null,
     };
 
-    private static string TagOf(JsonElement said) =>
-        said.Field("idToken")?.Text("idToken") ?? string.Empty;
+    private static string? TokenOf(JsonElement said) => said.Field("idToken")?.Text("idToken");
 
     private static JsonObject Token(string tag) =>
         new() { ["idToken"] = tag, ["type"] = "Central" };
 
     private static JsonObject Write(TagAnswer answer, string no)
     {
-        JsonObject info = new() { ["status"] = answer.IsAccepted ? "Accepted" : no };
+        JsonObject info = new()
+        {
+            ["status"] = answer.IsAccepted ? "Accepted" : answer.IsUnknown ? "Unknown" : no,
+        };
         if (answer.Until is { } until)
         {
             info["cacheExpiryDateTime"] = OcppTime.Write(until);

@@ -2,8 +2,8 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Tomada.Ocpp.Tests;
 
-/// <summary>Energy and time as meters and clocks of chargers say them.</summary>
-public sealed class MeterTests : IDisposable
+/// <summary>How the gateway corrects the clocks of charging stations.</summary>
+public sealed class ClockTests : IDisposable
 {
     private static readonly DateTimeOffset s_start = new(2026, 5, 4, 12, 0, 0, TimeSpan.Zero);
 
@@ -11,32 +11,6 @@ public sealed class MeterTests : IDisposable
     private readonly FakeTimeProvider _wall = new(s_start);
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
-
-    [Theory]
-    [InlineData(new long[] { 100, 200, 350 }, 250)]
-    [InlineData(new long[] { 9_000, 9_100, 0, 50, 150 }, 250)]
-    [InlineData(new long[] { 9_000, 9_100, 0, 0, 9_200 }, 200)]
-    [InlineData(new long[] { 9_000, 9_100, 9_100, 20, 10, 9_150, 9_160 }, 160)]
-    public void A_meter_that_falls_makes_nobody_pay_for_its_way_back(long[] registers, long flowed)
-    {
-        EnergyCount count = registers.Aggregate(new EnergyCount(), (sum, each) => sum.With(each));
-        Assert.Equal(flowed, count.FlowedWh);
-    }
-
-    [Theory]
-    [InlineData(11_000, 60, false)]
-    [InlineData(11, 60, true)]
-    [InlineData(40_000, 60, true)]
-    [InlineData(2_000, 600, false)]
-    [InlineData(0, 600, false)]
-    public void What_a_charger_cannot_have_delivered_is_odd(long flowedWh, int minutes, bool isOdd)
-    {
-        OcppTransaction ended = new(1, null, 1, "br-aaa/dc-1", "", null, "", s_start, s_start)
-        {
-            End = new TransactionEnd(s_start.AddMinutes(minutes), flowedWh, IsFault: false),
-        };
-        Assert.Equal(isOdd, EnergyCheck.WhyOdd(ended, powerMaxW: 22_000, factor: 1) is not null);
-    }
 
     [Fact]
     public void A_clock_that_is_off_by_its_zone_is_corrected_from_then_on()

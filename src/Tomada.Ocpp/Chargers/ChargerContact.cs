@@ -1,0 +1,25 @@
+namespace Tomada.Ocpp;
+
+/// <summary>
+/// When the gateway was in contact with a charging station. Timeouts for transactions use these
+/// times, so that they do not run while the station is offline.
+/// </summary>
+internal sealed class ChargerContact(TimeProvider wall)
+{
+    private long _connectedAt = wall.GetUtcNow().UtcTicks;
+    private long _heardAt;
+
+    /// <summary>When the newest connection opened, or else when the gateway started.</summary>
+    public DateTimeOffset ConnectedAt => new(Volatile.Read(ref _connectedAt), TimeSpan.Zero);
+
+    /// <summary>When the newest message arrived.</summary>
+    public DateTimeOffset HeardAt => new(Volatile.Read(ref _heardAt), TimeSpan.Zero);
+
+    public void Connected() => Volatile.Write(ref _connectedAt, wall.GetUtcNow().UtcTicks);
+
+    public void Heard() => Volatile.Write(ref _heardAt, wall.GetUtcNow().UtcTicks);
+
+    /// <summary>Returns how long the newest connection has worked since a time.</summary>
+    public TimeSpan OnlineSince(DateTimeOffset at) =>
+        HeardAt - (at > ConnectedAt ? at : ConnectedAt);
+}

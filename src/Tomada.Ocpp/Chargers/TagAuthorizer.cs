@@ -1,0 +1,147 @@
+using Tomada.DeviceApi;
+using Tomada.Devices;
+
+namespace Tomada.Ocpp;
+
+/// <summary>Decides whether an idTag or idToken may charge. It never logs one.</summary>
+internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
+{
+    private readonly Lock _gate = new();
+
+    // When each tag was accepted that has not started a transaction yet.
+    private readonly Dictionary<string, DateTimeOffset> _accepted =
+        new(StringComparer.OrdinalIgnoreCase);
+
+    private DateTimeOffset Now => parts.Wall.GetUtcNow();
+
+    /// <summary>Returns true if a tag has the form of a card ID.</summary>
+    public static bool IsCard(string tag) =>
+        tag.Length <= DeviceLimits.CardMax && !string.IsNullOrWhiteSpace(tag);
+
+    /// <summary>Authorizes a tag that a driver has just presented.</summary>
+    /// <param name="tag">A card ID, a reservation code or the tag of a remote start.</param>
+    /// <param name="evse">Null for any EVSE, because Authorize names none.</param>
+    public async Task<TagAnswer> AuthorizeAsync(string tag, ChargerEvse? evse = null)
+    {
+        if (parts.Starts.IsExpected(tag))
+        {
+            return TagAnswer.Yes;
+        }
+
+        // The tag that started a transaction can also stop it.
+        if (store.Active.FirstOrDefault(each => each is { IsOpen: true, IsRefused: false }
+            and { IsHalted: false } && each.BelongsTo(tag)) is { } running)
+        {
+            return new TagAnswer(true, Group: running.Group);
+        }
+
+        ChargerEvse[] evses = evse is null ? [.. parts.Config.Evses] : [evse];
+        if (Array.Find(evses, each => parts.SecretOf(tag, each.Id) is not null) is { } reserved)
+        {
+            Accept(tag);
+            return new TagAnswer(true, Group: parts.GroupAt(reserved.Id));
+        }
+
+        using CancellationTokenSource timeout = new(OcppLimits.TagAnswerMax, parts.Wall);
+        CardAnswer card = await AskAsync(tag, evses, timeout.Token).ConfigureAwait(false);
+        if (card.Why is not null && parts.Config.FreeCharging == true)
+        {
+            card = await AskForFreeAsync(evses, timeout.Token).ConfigureAwait(false);
+        }
+
+        if (card.Why is not null)
+        {
+            parts.Warn($"rejected a card: {card.Why}");
+            return TagAnswer.No;
+        }
+
+        Accept(tag);
+        return new TagAnswer(true, parts.ToWall(card.LeaveBy), GroupOf(card));
+    }
+
+    /// <summary>Returns true if a card that started a transaction offline is valid.</summary>
+    public async Task<bool> CheckAsync(string card, ChargerEvse evse, CancellationToken ct) =>
+        (await AskAsync(card, [evse], ct).ConfigureAwait(false)).Why is null;
+
+    /// <summary>Returns when a tag was accepted, if that was recently, and forgets it.</summary>
+    public DateTimeOffset? Take(string tag)
+    {
+        lock (_gate)
+        {
+            return _accepted.Remove(tag, out DateTimeOffset at) && Now - at < OcppLimits.PlugInMax
+                ? at
+                : null;
+        }
+    }
+
+    private void Accept(string tag)
+    {
+        lock (_gate)
+        {
+            _accepted[tag] = Now;
+            if (_accepted.Count > OcppLimits.EvsesMax)
+            {
+                _accepted.Remove(_accepted.MinBy(each => each.Value).Key);
+            }
+        }
+    }
+
+    /// <summary>The group ID lets a card use a connector that ReserveNow has locked.</summary>
+    private string? GroupOf(CardAnswer card)
+    {
+        if (card is not { Secret: { } secret, Evse: { } evse })
+        {
+            return null;
+        }
+
+        string text = Convert.ToHexStringLower(secret);
+        return parts.GroupAt(evse)
+            ?? store.Active.LastOrDefault(each => each.Secret == text)?.Group;
+    }
+
+    private async Task<CardAnswer> AskAsync(string tag, ChargerEvse[] evses, CancellationToken ct)
+    {
+        if (!IsCard(tag))
+        {
+            return new CardAnswer($"its ID must have 1 to {DeviceLimits.CardMax} characters");
+        }
+
+        try
+        {
+            return await parts.Station
+                .AuthorizeAsync(tag, evses is [{ } only] ? only.Id : null, parts.Stopping)
+                .WaitAsync(ct).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            return new CardAnswer("the node did not respond in time");
+        }
+    }
+
+    /// <summary>Free charging needs only an EVSE that nobody has reserved.</summary>
+    private async Task<CardAnswer> AskForFreeAsync(ChargerEvse[] evses, CancellationToken ct)
+    {
+        string why = "no EVSE is free";
+        foreach (ChargerEvse evse in evses.Where(each => parts.Station.TurnOf(each.Id) is null))
+        {
+            try
+            {
+                WalkInAnswer answer = await parts.Station.AskWalkInAsync(evse.Id, parts.Stopping)
+                    .WaitAsync(ct).ConfigureAwait(false);
+                if (answer.Why is null)
+                {
+                    return new CardAnswer(null, answer.LeaveBy);
+                }
+
+                why = answer.Why;
+            }
+            catch (OperationCanceledException)
+            {
+                // Free charging continues without the node. The start is checked again.
+                return new CardAnswer(null);
+            }
+        }
+
+        return new CardAnswer(why);
+    }
+}

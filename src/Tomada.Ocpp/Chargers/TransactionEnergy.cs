@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+
+namespace Tomada.Ocpp;
+
+/// <summary>Passes a transaction's readings to its meter, and logs what that sets aside.</summary>
+internal sealed class TransactionEnergy(ChargerParts parts)
+{
+    public OcppTransaction Start(OcppTransaction started, StartReport start) => started with
+    {
+        Meter = TransactionMeter.Start(
+            SettingsOf(started), started.StartedAt, start.At, start.Register),
+    };
+
+    public OcppTransaction Rebooted(OcppTransaction open) =>
+        open with { Meter = MeterOf(open).Rebooted(parts.Wall.GetUtcNow()) };
+
+    /// <summary>Counts a reading.</summary>
+    /// <returns>The transaction, and the reading with its power if the station needs it.</returns>
+    public (OcppTransaction After, MeterSample? Accepted) Read(
+        OcppTransaction before, MeterSample sample, DateTimeOffset at)
+    {
+        MeterStep step = MeterOf(before).Add(sample, at);
+        Log(before, step.Notes);
+        OcppTransaction after = before with { Meter = step.Meter, Energy = null };
+
+        // Unchanged energy means parking, so it is not passed on while power flows.
+        LateReading last = before.Latest ?? new LateReading(before.StartedAt, 0);
+        if (step.Meter.CertainWh <= last.FlowedWh && step.PowerW != 0)
+        {
+            return (after, null);
+        }
+
+        LateReading latest = new(at > last.At ? at : last.At, step.Meter.CertainWh);
+        return (after with { Latest = latest }, sample with { PowerW = step.PowerW });
+    }
+
+    /// <summary>Returns the end of a transaction whose readings have all been counted.</summary>
+    /// <param name="transaction">The transaction.</param>
+    /// <param name="stop">Null if the charging station reported none.</param>
+    /// <param name="at">The end by the gateway's clock.</param>
+    public TransactionEnd Finish(OcppTransaction transaction, StopReport? stop, DateTimeOffset at)
+    {
+        // No energy flows after a halt, so the time since then needs no reading.
+        MeterResult result = transaction is { IsHalted: true, Latest: { } last }
+            && stop?.Register is null
+            ? MeterOf(transaction).Finish(last.At, null, null)
+            : MeterOf(transaction).Finish(at, stop?.At, stop?.Register);
+        Log(transaction, result.Notes);
+        return new TransactionEnd(at, result.EnergyWh, stop?.IsFault ?? !transaction.IsHalted)
+        {
+            Doubt = result.Doubt,
+            SignedValues = result.SignedValues.IsEmpty ? null : result.SignedValues,
+        };
+    }
+
+    /// <summary>Returns the register at a transaction's newest reading, if it had any.</summary>
+    public static RegisterValue? LastRegister(OcppTransaction transaction) =>
+        (transaction.Meter is { Recent: [.., var last] }
+            ? last.Wh
+            : transaction.Meter?.Origin?.Last.Wh) is { } wh
+            ? new RegisterValue(wh, IsKwh: true)
+            : null;
+
+    private TransactionMeter MeterOf(OcppTransaction transaction)
+    {
+        TransactionMeter meter = transaction.Meter ?? TransactionMeter.Resume(
+            SettingsOf(transaction), transaction.StartedAt, parts.Wall.GetUtcNow(),
+            transaction.Energy ?? new EnergyCount());
+
+        // A station learns the speed of the ledger clock only when it first reaches its node.
+        return parts.Clock.Factor > meter.Settings.ClockFactor
+            ? meter with { Settings = meter.Settings with { ClockFactor = parts.Clock.Factor } }
+            : meter;
+    }
+
+    private MeterSettings SettingsOf(OcppTransaction transaction) => new(
+        transaction.Connector,
+        parts.EvseAt(transaction.Connector)?.PowerMaxW
+            ?? parts.Config.Evses.Max(each => each.PowerMaxW),
+        parts.Clock.Factor,
+        transaction.MeterFactor ?? parts.Config.MeterFactor);
+
+    private void Log(OcppTransaction transaction, ImmutableArray<string> notes)
+    {
+        foreach (string note in notes)
+        {
+            parts.Odd($"transaction {transaction.Number}: {note}");
+        }
+    }
+}

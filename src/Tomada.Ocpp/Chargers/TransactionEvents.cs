@@ -1,0 +1,268 @@
+using System.Text.Json;
+using Tomada.Common;
+
+namespace Tomada.Ocpp;
+
+/// <summary>
+/// Assembles transactions from the events of OCPP 2.0.1. A transaction can begin with the cable or
+/// with the token, and each is named only once. Events wait on disk until both are known.
+/// </summary>
+internal sealed class TransactionEvents(
+    ChargerParts parts, ConnectorHandler connectors, TransactionStore store, TransactionFlow flow,
+    TransactionHandler transactions)
+{
+    private const string FileName = "pending.json";
+
+    private readonly List<PendingTransaction> _pending = [.. JsonFile.Read(
+        Path.Combine(parts.Folder, FileName), ChargerJson.Default.PendingTransactionArray) ?? []];
+
+    /// <summary>Handles an event, and returns the status of its token if it has one.</summary>
+    public async Task<TagAnswer?> HandleAsync(TransactionEvent next)
+    {
+        OcppTransaction? transaction;
+        lock (flow.Gate)
+        {
+            transaction = PendingFor(next) is { } waiting ? Advance(waiting) : Update(next);
+        }
+
+        if (next.Token is null)
+        {
+            return null;
+        }
+
+        if (transaction is null)
+        {
+            return next.Stop is null
+                ? await transactions.Tags.AuthorizeAsync(next.Token).ConfigureAwait(false)
+                : TagAnswer.Unknown;
+        }
+
+        return transaction.IsDone || transaction.BelongsTo(next.Token)
+            ? await transactions.DecideAsync(transaction).ConfigureAwait(false)
+            : TagAnswer.Unknown;
+    }
+
+    /// <summary>Closes pending transactions that get no more events. The caller holds the gate.
+    /// </summary>
+    public void Look()
+    {
+        while (_pending.Find(each => parts.Contact.OnlineSince(each.HeardAt)
+            > (each.Stop is null ? OcppLimits.LateMax : parts.Patience.QuietMax)) is { } expired)
+        {
+            Close(expired);
+        }
+    }
+
+    /// <summary>Returns the pending state with an event, or null if it continues a session.
+    /// </summary>
+    private PendingTransaction? PendingFor(TransactionEvent next)
+    {
+        DateTimeOffset now = parts.Wall.GetUtcNow();
+        if (_pending.Find(each => each.Name == next.Name) is { } pending)
+        {
+            return pending.With(next, now);
+        }
+
+        OcppTransaction? known = store.Find(next.Name, isName: true);
+        if (known is null || IsReused(known, next))
+        {
+            return new PendingTransaction(next.Name, new EventSequence(), []).With(next, now);
+        }
+
+        if (!IsAuthorizedAgain(known, next))
+        {
+            return null;
+        }
+
+        // The transaction continues, but its next part has another payer.
+        return new PendingTransaction(next.Name, known.Events ?? new EventSequence(), [])
+        {
+            Evse = known.Connector,
+            ConnectorId = known.ConnectorId,
+        }.With(next, now);
+    }
+
+    /// <summary>Some charging stations count their IDs from the beginning after a reset.</summary>
+    private static bool IsReused(OcppTransaction known, TransactionEvent next) =>
+        next is { Type: "Started", At: { } at } && known.Events is { } events
+        && at != events.StartedAt
+        && (known.IsOpen
+            ? events.SeqNo > 0 && at > events.NewestAt
+            : events.StartedAt is not null || at > events.NewestAt);
+
+    private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>
+        known is { IsOpen: true } and ({ IsHalted: true } or { IsRefused: true })
+        && next is { IsStartTrigger: true, Stop: null }
+        && (next.Token is not null || next.RemoteStartId is not null)
+        && known.Events?.IsNewest(next) != false;
+
+    /// <summary>Starts a pending transaction if it is complete, and stores it otherwise.</summary>
+    private OcppTransaction? Advance(PendingTransaction pending)
+    {
+        bool hasPayer = pending.Token is not null || pending.RemoteStartId is not null;
+        bool hasPower = pending.ChargingState == "Charging" || pending.HasMoved();
+        bool hasCar = hasPower || (pending.Evse is not null && pending.ChargingState != "Idle");
+        if (pending.Stop is not null && (hasPayer || pending.Events.StartedAt is not null))
+        {
+            return Close(pending);
+        }
+
+        // If the Started event is missing, it may still arrive with the token.
+        bool isComplete = hasPayer ? hasCar : hasPower && pending.Stop is null;
+        if (isComplete && pending.Stop is null && EvseOf(pending) is { } evse)
+        {
+            return Start(pending, evse);
+        }
+
+        _pending.RemoveAll(each => each.Name == pending.Name);
+        _pending.Add(pending);
+        if (_pending.Count > OcppLimits.PendingTransactionsMax)
+        {
+            Close(_pending[0]);
+        }
+
+        Save();
+        return null;
+    }
+
+    /// <summary>Reports a pending transaction if energy flowed, and forgets it.</summary>
+    private OcppTransaction? Close(PendingTransaction pending)
+    {
+        if (pending.HasMoved())
+        {
+            if (EvseOf(pending) is { } evse)
+            {
+                return Start(pending, evse);
+            }
+
+            parts.Odd("a transaction delivered energy but never named its EVSE. It is not billed.");
+        }
+        else if (pending.Events.StartedAt is null)
+        {
+            parts.Odd("ignored the end of an unknown transaction. Its energy is not billed.");
+        }
+
+        Forget(pending);
+        return null;
+    }
+
+    private OcppTransaction Start(PendingTransaction pending, int evse)
+    {
+        // After a crash, the transaction can be both stored and pending.
+        OcppTransaction? known = store.Find(pending.Name, isName: true);
+        OcppTransaction started = known is { IsRefused: false, IsHalted: false, IsOpen: true }
+            && known.Events?.StartedAt == pending.Events.StartedAt
+            ? known
+            : Open(pending, evse, known);
+        if (pending.Stop is { } stop)
+        {
+            transactions.Stop(started, stop with { Readings = pending.Readings });
+        }
+        else if (started.IsOpen)
+        {
+            transactions.Read(started, pending.Readings, !pending.IsOffline);
+        }
+
+        Forget(pending);
+        return started;
+    }
+
+    private OcppTransaction Open(PendingTransaction pending, int evse, OcppTransaction? before)
+    {
+        // Energy that flowed before the token arrived counts from the first reading.
+        DateTimeOffset? first = pending.Readings.FirstOrDefault()?.At;
+        DateTimeOffset? at = pending.HasMoved()
+            ? first ?? pending.ReadyAt
+            : pending.ReadyAt ?? pending.Events.NewestAt;
+        RegisterValue? register = pending.FirstRegister();
+        if (before is { IsOpen: true } && before.Events?.StartedAt == pending.Events.StartedAt)
+        {
+            // The next payer begins where the previous one ends.
+            register ??= TransactionEnergy.LastRegister(before);
+            transactions.Stop(
+                before, new StopReport(before.Name, register, at, false, []) { HasLeft = true });
+        }
+
+        string tag = pending.Token ?? parts.Starts.Find(pending.RemoteStartId, null)?.Tag ?? "";
+        return transactions.Open(new StartReport(evse, tag, register, at, pending.Name)
+        {
+            ConnectorId = pending.ConnectorId,
+            RemoteStartId = pending.RemoteStartId,
+            IsOffline = pending.IsOffline || pending.Stop is not null || at != pending.ReadyAt,
+            Events = pending.Events,
+        });
+    }
+
+    /// <summary>Applies an event to its transaction.</summary>
+    /// <returns>The transaction as it was before.</returns>
+    private OcppTransaction Update(TransactionEvent next)
+    {
+        OcppTransaction before = store.Find(next.Name, isName: true)!;
+        EventSequence events = before.Events ?? new EventSequence();
+        if (next.SeqNo > events.SeqNo + 1)
+        {
+            parts.Warn($"transaction {before.Number} lacks the events between seqNo "
+                + $"{events.SeqNo} and {next.SeqNo}");
+        }
+
+        OcppTransaction after = before with
+        {
+            Events = events.With(next),
+            IsHalted = events.IsNewest(next) ? IsHalted(before, next) : before.IsHalted,
+        };
+        if (next.Stop is { } stop)
+        {
+            transactions.Stop(after with { IsHalted = before.IsHalted }, stop);
+        }
+        else if (after.IsOpen)
+        {
+            transactions.Read(after, next.Readings, !next.IsOffline);
+            if (after.IsHalted && !before.IsHalted && next.Readings.IsEmpty)
+            {
+                flow.Orders.AskForReading(after);
+            }
+        }
+
+        return before;
+    }
+
+    /// <summary>With TxStopPoint EVConnected, a stop ends charging but not the transaction.
+    /// </summary>
+    private bool IsHalted(OcppTransaction transaction, TransactionEvent next) => !next.IsCharging
+        && (transaction.IsHalted || next.IsStopTrigger
+            || (flow.Orders.IsStopping(transaction.Number)
+                && next.ChargingState is "EVConnected" or "Idle" or "SuspendedEVSE"));
+
+    /// <summary>Returns the EVSE number that was named, or else the only possible one.</summary>
+    private int? EvseOf(PendingTransaction pending)
+    {
+        if (pending.Evse is { } named)
+        {
+            return named;
+        }
+
+        string? requested = parts.Starts.Find(pending.RemoteStartId, pending.Token)?.Evse;
+        int[] possible = [.. parts.Config.Evses
+            .Where(each => requested is null || $"{each.Id}" == requested)
+            .SelectMany(each => each.Connectors)];
+        if (possible.Length > 1)
+        {
+            possible = Array.FindAll(possible, number => !connectors.IsFree(number)
+                && !transactions.Has(each => each.Connector == number));
+        }
+
+        return possible is [int only] ? only : null;
+    }
+
+    private void Forget(PendingTransaction pending)
+    {
+        if (_pending.RemoveAll(each => each.Name == pending.Name) > 0)
+        {
+            Save();
+        }
+    }
+
+    private void Save() => AtomicFile.WriteSynced(
+        Path.Combine(parts.Folder, FileName),
+        JsonSerializer.Serialize([.. _pending], ChargerJson.Default.PendingTransactionArray));
+}

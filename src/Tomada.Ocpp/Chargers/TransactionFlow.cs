@@ -1,0 +1,209 @@
+using Tomada.Devices;
+
+namespace Tomada.Ocpp;
+
+/// <summary>
+/// Moves transactions from their start to their end, stores each step, and passes it to the
+/// station. The caller holds <see cref="Gate"/>.
+/// </summary>
+internal sealed class TransactionFlow(ChargerParts parts, TransactionStore store)
+{
+    private readonly Dictionary<int, ChargerPlug> _plugs = [];
+
+    /// <summary>Guards all state of the charging station's transactions.</summary>
+    public Lock Gate { get; } = new();
+
+    public TransactionOrders Orders { get; } = new(parts);
+
+    public TransactionEnergy Energy { get; } = new(parts);
+
+    public ChargerPlug? PlugOf(int number) => _plugs.GetValueOrDefault(number);
+
+    /// <summary>Offers every unfinished transaction to a station that has just started.</summary>
+    public void Resume()
+    {
+        _plugs.Clear();
+        foreach (OcppTransaction each in store.Active
+            .Where(each => !each.IsLate || each.End is not null))
+        {
+            Offer(each);
+            if (each is { IsRefused: true, IsOpen: true })
+            {
+                Orders.Stop(each);
+            }
+        }
+    }
+
+    /// <summary>Stores a new transaction, and ends those that it follows at its EVSE.</summary>
+    public void Open(OcppTransaction started)
+    {
+        foreach (OcppTransaction before in store.Active.Where(each =>
+            each.Evse == started.Evse && each.StartedAt <= started.StartedAt))
+        {
+            if (before.MayBeParked)
+            {
+                Leave(before, Earlier(before.ParkedUntil, started.StartedAt));
+            }
+            else if (before.IsOpen && !started.IsRefused)
+            {
+                Abandon(before, started.StartedAt, "another transaction started at its EVSE");
+            }
+        }
+
+        store.Save(started);
+        if (started.IsRefused)
+        {
+            Orders.Stop(started);
+        }
+
+        if (!started.IsLate)
+        {
+            Offer(started);
+        }
+    }
+
+    /// <summary>Counts a reading. The caller saves the result.</summary>
+    public OcppTransaction Read(OcppTransaction before, MeterSample reading, DateTimeOffset at)
+    {
+        (OcppTransaction after, MeterSample? accepted) = Energy.Read(before, reading, at);
+        if (accepted is null || after.Latest is not { } energy)
+        {
+            return after;
+        }
+
+        if (after.IsLate)
+        {
+            return after.With(energy);
+        }
+
+        PlugOf(after.Number)?.Draw(energy, accepted, after.IsHalted);
+        return after;
+    }
+
+    /// <summary>Lets the station follow a late transaction that is still running.</summary>
+    public void TakeUp(OcppTransaction late) => Offer(store.Save(late with { IsLate = false }));
+
+    /// <summary>Ends a transaction. Its session lasts while the car may be parked.</summary>
+    public void End(OcppTransaction transaction, TransactionEnd end, bool mayBeParked = false)
+    {
+        OcppTransaction ended = transaction with { End = end, MayBeParked = mayBeParked };
+        store.Save(ended.IsDone ? ended.Finished() : ended);
+        Orders.Forget(ended.Number);
+        if (PlugOf(ended.Number) is { } plug)
+        {
+            plug.Follow(ended);
+        }
+        else if (!ended.IsDone)
+        {
+            Offer(ended);
+        }
+    }
+
+    /// <summary>Ends a transaction at its last reading, because its stop is missing.</summary>
+    /// <param name="transaction">An open transaction.</param>
+    /// <param name="by">The latest time at which it can have ended.</param>
+    /// <param name="why">The evidence that it is over, for the log.</param>
+    public void Abandon(OcppTransaction transaction, DateTimeOffset by, string why)
+    {
+        parts.Odd($"ended transaction {transaction.Number} at its last reading: {why}");
+        End(transaction, Energy.Finish(transaction, null, by) with
+        {
+            At = transaction.Latest?.At ?? transaction.StartedAt,
+            IsAssumed = true,
+        });
+    }
+
+    /// <summary>Records that the car is still at the connector after its transaction.</summary>
+    public void Park(OcppTransaction ended, DateTimeOffset until)
+    {
+        OcppTransaction parked = ended with { ParkedUntil = until };
+        if (ended.ParkedUntil is not { } before)
+        {
+            store.Save(parked);
+            PlugOf(parked.Number)?.Follow(parked);
+            return;
+        }
+
+        // After a crash, up to a minute of parking is not billed.
+        _ = before.Minute == until.Minute ? store.Note(parked) : store.Save(parked);
+    }
+
+    /// <summary>Ends the session of an ended transaction.</summary>
+    /// <param name="ended">The transaction.</param>
+    /// <param name="at">When the car left. Null if it did not park.</param>
+    public void Leave(OcppTransaction ended, DateTimeOffset? at)
+    {
+        OcppTransaction left = store.Save(ended with
+        {
+            MayBeParked = false,
+            ParkedUntil = at > ended.End!.At ? at : null,
+        });
+        PlugOf(left.Number)?.Follow(left);
+    }
+
+    private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset other) =>
+        one > other ? other : one;
+
+    private void Offer(OcppTransaction transaction)
+    {
+        if (parts.Config.Evses.FirstOrDefault(each => $"{each.Id}" == transaction.Evse)
+            is not { } evse)
+        {
+            parts.Odd($"transaction {transaction.Number} is not billed: {transaction.Evse} no "
+                + "longer belongs to this charging station");
+            store.Save(transaction.Finished());
+            return;
+        }
+
+        ChargerPlug plug = new(transaction, parts, Receive);
+        _plugs[plug.Number] = plug;
+        parts.PlugsOf(evse.Id).PutIn(plug);
+    }
+
+    private void Receive(ChargerPlug plug, CableLine line)
+    {
+        lock (Gate)
+        {
+            if (PlugOf(plug.Number) == plug)
+            {
+                Apply(plug, store[plug.Number], line);
+            }
+        }
+    }
+
+    private void Apply(ChargerPlug plug, OcppTransaction transaction, CableLine line)
+    {
+        switch (line.Kind)
+        {
+            case CableKind.Started or CableKind.Limit:
+                plug.PlannedWh = line.EnergyWh ?? plug.PlannedWh;
+                if (line.Secret is { } secret && secret != transaction.Secret)
+                {
+                    store.Save(transaction with { Secret = secret });
+                }
+
+                return;
+            case CableKind.Refused:
+                parts.Odd($"transaction {plug.Number} rejected: {line.Why}");
+                store.Save(transaction with { IsRefused = true });
+                break;
+            case CableKind.Ended:
+                store.Save(transaction.Finished());
+                _plugs.Remove(plug.Number);
+                Orders.Forget(plug.Number);
+                if (transaction.End is null)
+                {
+                    Orders.SendStop(transaction);
+                }
+
+                return;
+            case not CableKind.Stop:
+                return;
+        }
+
+        if (transaction.End is null)
+        {
+            Orders.Stop(transaction);
+        }
+    }
+}
