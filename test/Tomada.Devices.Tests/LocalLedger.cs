@@ -56,6 +56,9 @@ internal sealed class LocalLedger : IDisposable
 
     public HandlerLedger Desk { get; }
 
+    /// <summary>Signs with the first member's identity key.</summary>
+    public SignMessage Sign => _identity.Sign;
+
     /// <summary>What a transaction of the desks waits for; default: nothing.</summary>
     public Func<Body, Task> Delay { get; set; } = _ => Task.CompletedTask;
 

@@ -1,9 +1,16 @@
 using System.Net;
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.DeviceApi;
+using Tomada.Devices.Tests.Emsp;
 using Tomada.Ledger;
+using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Drivers;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -34,11 +41,12 @@ internal sealed class TripWorld : IAsyncDisposable
     private readonly List<Task> _running = [];
     private readonly NodeStore _store;
     private readonly Timestamp _begun;
+    private EmspService _emsp = null!;
     private DeviceHandlers _desks = null!;
 
     private TripWorld(bool isTooFast, CompanyId? other)
     {
-        _store = NodeStore.Open(_folder, DeviceStore.Extension);
+        _store = NodeStore.Open(_folder, DeviceStore.Extension, CpoStore.Extension);
         Rules rules = Rules.Default with { DecisionMaxMs = 3_600_000 };
         Ledger = new LocalLedger(s_company, rules, other: other) { IsTooFast = isTooFast };
         _begun = Ledger.Now();
@@ -71,16 +79,7 @@ internal sealed class TripWorld : IAsyncDisposable
             File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
         }
 
-        world._desks = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = world.Ledger.Desk,
-                Store = world._store,
-                DataDirectory = world._folder,
-                Listen = new IPEndPoint(IPAddress.Loopback, 0),
-                Receipts = (trip, _) => Task.FromResult<string?>($"receipt of {trip}"),
-            },
-            TestContext.Current.CancellationToken);
+        await world.StartNodeAsync();
         StationOptions station = new()
         {
             Link = world.Link(DeviceKind.Station),
@@ -100,6 +99,7 @@ internal sealed class TripWorld : IAsyncDisposable
             },
             new Sink<CarEvent>(world, world._carEvents.Writer));
         world._running.Add(world._desks.RunAsync(world._stop.Token));
+        world._running.Add(world._emsp.RunAsync(world._stop.Token));
         world._running.Add(world.Car.RunAsync(world._stop.Token));
         if (withStation)
         {
@@ -232,6 +232,7 @@ internal sealed class TripWorld : IAsyncDisposable
         await Car.DisposeAsync();
         await Station.DisposeAsync();
         await _desks.DisposeAsync();
+        await _emsp.DisposeAsync();
         _store.Dispose();
         Ledger.Dispose();
         _stop.Dispose();
@@ -247,6 +248,35 @@ internal sealed class TripWorld : IAsyncDisposable
         long fromMs = ((_begun.UnixMs / gridMs) + (6 * number)) * gridMs;
         Timestamp from = new(fromMs);
         return new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30)));
+    }
+
+    private async Task StartNodeAsync()
+    {
+        LocalCalls calls = new(s_company, TimeProvider.System, NullLogger.Instance, _stop.Token);
+        FakeCards cards = new(s_company);
+        DeviceStore devices = new(_store);
+        _emsp = new EmspService(
+            new EmspParts(
+                Ledger.Desk, calls, cards, Ledger.Sign,
+                leg => DriverLegs.Find(devices, s_company, leg), new SessionsConfig(),
+                NullLogger.Instance),
+            _folder);
+        _desks = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
+            {
+                Ledger = Ledger.Desk,
+                Store = _store,
+                DataDirectory = _folder,
+                Listen = new IPEndPoint(IPAddress.Loopback, 0),
+                Receipts = (trip, _) => Task.FromResult<string?>($"receipt of {trip}"),
+                Emsp = _emsp,
+                Cpo = stations => new CpoService(
+                    new CpoParts(
+                        Ledger.Desk, calls, cards, stations, TimeProvider.System,
+                        NullLogger.Instance),
+                    _store),
+            },
+            TestContext.Current.CancellationToken);
     }
 
     /// <summary>New rules: with them devices are told the time.</summary>

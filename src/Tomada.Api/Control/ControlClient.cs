@@ -93,6 +93,14 @@ public sealed class ControlClient : IDisposable
     public Task<CdrPageAnswer> CdrsAsync(long? before, CancellationToken stop) =>
         GetAsync<CdrPageAnswer>($"cdrs?{Before(before)}", stop);
 
+    /// <summary>Gets a page of the drivers' ad hoc sessions, newest first.</summary>
+    public Task<DriverSessionPageAnswer> DriverSessionsAsync(
+        string? driver, long? card, Timestamp? from, Timestamp? until, long? before,
+        CancellationToken stop) => GetAsync<DriverSessionPageAnswer>(
+        FormattableString.Invariant($"driver-sessions?card={card}&from={from}&until={until}")
+            + $"&driver={Uri.EscapeDataString(driver ?? "")}&{Before(before)}",
+        stop);
+
     /// <summary>Gets a page of a period's claims, newest first.</summary>
     public Task<StatementPageAnswer> StatementAsync(
         int period, CompanyId? company, long? before, CancellationToken stop) =>

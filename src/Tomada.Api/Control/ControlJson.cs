@@ -49,6 +49,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(ChargerAnswer[]))]
 [JsonSerializable(typeof(ControlProblemAnswer))]
 [JsonSerializable(typeof(DeviceAnswer[]))]
+[JsonSerializable(typeof(DriverSessionPageAnswer))]
 [JsonSerializable(typeof(EnrolAnswer))]
 [JsonSerializable(typeof(EstimateAnswer))]
 [JsonSerializable(typeof(ImportCardsAnswer))]

@@ -69,7 +69,7 @@ internal static class CarCommand
         Command command = new("car", Help)
         {
             config, script, events, json, timeout,
-            CarLinkCommand.Create(), CarPlugCommand.Create(),
+            CarLinkCommand.Create(), CarPlugCommand.Create(), CarPlugCommand.CreateTap(),
         };
         command.SetAction((parsed, stop) => new CarRun(new CarRunOptions(
             Texts.Read(parsed.GetRequiredValue(config).FullName, CarConfig.Codec),

@@ -7,22 +7,50 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
 
-/// <summary><c>tomada car plug</c>: charges with a code from the driver app.</summary>
+/// <summary><c>tomada car plug</c> and <c>tap</c>: charge with a plug code or a card.</summary>
 internal static class CarPlugCommand
 {
     private const int DefaultKwh = 10;
 
-    public static Command Create()
+    public static Command Create() => Create(
+        new Command("plug", """
+            Charge a simulated car with a code from the driver app.
+
+            Use this after you reserve a simulated charging station in the driver app.
+            'tomada play' prints the values for --data and --cables.
+
+            Example: tomada car plug br-bbb/p-1 0123456789ABCDEFGHJK --data aratu --cables cables
+            """),
+        new Argument<string>("code")
+        {
+            Description = "The code of 20 letters and digits that the driver app shows.",
+            CustomParser = result => OptionValue.Parse(result, ReadCode),
+        },
+        (evse, code) => new Presented(evse, Code: code));
+
+    public static Command CreateTap() => Create(
+        new Command("tap", """
+            Present a card at a simulated station, and charge a simulated car.
+
+            The card opens its holder's reservation if one is due. Otherwise the session is ad hoc.
+            'tomada play' prints the values for --data and --cables.
+
+            Example: tomada car tap br-bbb/p-1 04A2B3C4D5E680 --data aratu --cables cables
+            """),
+        new Argument<string>("card")
+        {
+            Description = "The id that a card reader reports, such as 04A2B3C4D5E680.",
+            CustomParser = result => OptionValue.Parse(result, ReadCard),
+        },
+        (evse, card) => new Presented(evse, Card: card));
+
+    private static Command Create(
+        Command command, Argument<string> shown, Func<EvseId, string, Presented> present)
     {
         Argument<EvseId> evse = new("evse")
         {
             Description = "The simulated EVSE, such as br-bbb/porto-1.",
             CustomParser = result => OptionValue.Parse(result, EvseId.Parse),
-        };
-        Argument<string> code = new("code")
-        {
-            Description = "The code of 20 letters and digits that the driver app shows.",
-            CustomParser = result => OptionValue.Parse(result, ReadCode),
         };
         Option<DirectoryInfo> data = new("--data")
         {
@@ -39,23 +67,17 @@ internal static class CarPlugCommand
             Description = "Energy to charge, in kWh.",
             DefaultValueFactory = _ => DefaultKwh,
         };
-        Command command = new("plug", """
-            Charge a simulated car with a code from the driver app.
-
-            Use this after you reserve a simulated charging station in the driver app.
-            'tomada play' prints the values for --data and --cables.
-
-            Example: tomada car plug br-bbb/p-1 0123456789ABCDEFGHJK --data aratu --cables cables
-            """)
-        {
-            evse, code, data, cables, energy,
-        };
+        command.Add(evse);
+        command.Add(shown);
+        command.Add(data);
+        command.Add(cables);
+        command.Add(energy);
         command.SetAction(async (parsed, stop) =>
         {
             await CodePlug.ChargeAsync(
                 parsed.GetRequiredValue(data).FullName,
                 parsed.GetRequiredValue(cables).FullName,
-                (parsed.GetRequiredValue(evse), parsed.GetRequiredValue(code)),
+                present(parsed.GetRequiredValue(evse), parsed.GetRequiredValue(shown)),
                 parsed.GetValue(energy) * 1_000L,
                 new Progress(),
                 stop);
@@ -68,6 +90,11 @@ internal static class CarPlugCommand
         ? code
         : throw new FormatException(
             $"'{text}' is not a plug code. Copy the 20 letters and digits from the driver app.");
+
+    private static string ReadCard(string text) => text.Length is > 0 and <= DeviceLimits.CardMax
+        ? text
+        : throw new FormatException(
+            $"The card id has {text.Length} characters. Use 1 to {DeviceLimits.CardMax}.");
 
     private sealed class Progress : IProgress<CarEvent>
     {

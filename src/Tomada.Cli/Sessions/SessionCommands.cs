@@ -108,6 +108,7 @@ internal static class SessionCommands
         Decision("write-off", WriteOffHelp),
         Decision("dismiss", DismissHelp),
         Decision("stop", StopHelp),
+        DriverSessionsCommand.Create(),
     };
 
     private static Command Decision(string action, string help) => Define(

@@ -41,6 +41,11 @@ public sealed class CarGrammar
             (_, stop) => Shell.TakeAsync(stop)));
         _root.Add(Drive());
         _root.Add(Charge());
+        foreach (Command each in new SessionCommands(shell).Make(With))
+        {
+            _root.Add(each);
+        }
+
         _root.Add(Simple("history", "List this car's trips, newest first.",
             (_, stop) => Shell.HistoryAsync(true, stop)));
         _root.Add(Receipt());
@@ -301,15 +306,17 @@ public sealed class CarGrammar
         {
             Description = "Connector number, without a reservation. Default: any.",
         };
+        Option<bool> untilFull = ReserveOptions.UntilFull();
         Command command = new(
             "charge", "Charge at the reserved stop, or at any EVSE right now.")
         {
-            evse, energy, plug,
+            evse, energy, plug, untilFull,
         };
         return With(command, (parsed, stop) => parsed.GetValue(evse) is { } at
             ? Shell.Moves.ChargeNowAsync(
-                at, parsed.GetValue(energy) * 1_000L, parsed.GetValue(plug), stop)
-            : Shell.Moves.ChargeAsync(stop));
+                at, parsed.GetValue(energy) * 1_000L, parsed.GetValue(plug),
+                parsed.GetValue(untilFull), stop)
+            : Shell.Moves.ChargeAsync(stop, parsed.GetValue(untilFull)));
     }
 
     private Command Receipt()

@@ -62,12 +62,24 @@ public sealed class CarMoves(CarShell shell, bool isScript)
     }
 
     /// <summary>Charges at the next reserved stop.</summary>
-    public async Task<CarResult> ChargeAsync(CancellationToken stop)
+    public async Task<CarResult> ChargeAsync(CancellationToken stop, bool isUntilFull = false)
     {
         await RefreshAsync(stop);
         KeptTrip trip = shell.RequireTrip();
         ReservedLegBody leg = trip.NextCharge ?? throw CarShell.Refused(
             $"The car is not at a reserved stop. Use 'drive' to go to {trip.NextDrive!.To}.");
+        if (isUntilFull)
+        {
+            await Car.Clock.WaitUntilAsync(leg.Window.From, stop);
+            StartRequest start = new(leg.Evse, Leg: leg.Leg, UntilFull: true);
+            Reply reply = await CarAnswers.GetAsync(
+                Car, limit => Car.Sessions.StartAsync(start, limit), TimeSpan.Zero, stop);
+            if (!reply.Ok)
+            {
+                return CarResult.Of(reply) with { Advice = "Use 'charge' without --until-full." };
+            }
+        }
+
         CarResult charged = await MoveAsync(
             $"Charging at {leg.Evse}", async from => (await Car.StepAsync(trip, stop, from)).At);
         return charged.Ok || Now < leg.Window.Until ? charged : charged with
@@ -81,9 +93,10 @@ public sealed class CarMoves(CarShell shell, bool isScript)
     /// <param name="evse">An EVSE of any company.</param>
     /// <param name="energyWh">Default: until the battery is full.</param>
     /// <param name="plug">The connector number, if prices differ; default: any.</param>
+    /// <param name="isUntilFull">Whether the session may pass the reserved energy and time.</param>
     /// <param name="stop">Stops it.</param>
     public async Task<CarResult> ChargeNowAsync(
-        EvseId evse, long? energyWh, int? plug, CancellationToken stop)
+        EvseId evse, long? energyWh, int? plug, bool isUntilFull, CancellationToken stop)
     {
         if (Car.Trip is { NextCharge: { } due } trip && due.Evse == evse)
         {
@@ -94,13 +107,13 @@ public sealed class CarMoves(CarShell shell, bool isScript)
             else if (Car.Journey?.Plan is not null || Now.Plus(s_earlyMax) >= due.Window.From)
             {
                 // A plan has brought the car here, or its time is near.
-                return await ChargeAsync(stop);
+                return await ChargeAsync(stop, isUntilFull);
             }
         }
 
         long wanted = energyWh ?? Math.Max(
             1_000, (long)shell.Config.Vehicle.WhAt(1_000) - Car.EnergyWh);
-        CarResult asked = await shell.ReserveNowAsync(evse, wanted, plug, stop);
+        CarResult asked = await shell.ReserveNowAsync(evse, wanted, plug, isUntilFull, stop);
         if (!asked.Ok)
         {
             return asked;

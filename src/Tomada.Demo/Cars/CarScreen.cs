@@ -18,7 +18,8 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
     {
         lock (_gate)
         {
-            if (value is CarEvent.Passed or CarEvent.Charging)
+            if (value is CarEvent.Passed or CarEvent.Charging
+                or CarEvent.SessionProgress { Session.Ended: false })
             {
                 Move(value);
             }
@@ -95,6 +96,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
                     CultureInfo.InvariantCulture,
                     $"{CarText.Percent(each.SocPermille)}, {CarText.Energy(each.EnergyWh)} at "
                     + $"{each.PowerW / 1000m:F0} kW"),
+                CarEvent.SessionProgress each => SessionCommands.Describe(each.Session),
                 _ => "",
             }));
         }
@@ -145,6 +147,8 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
     {
         CarEvent.Priced { Price: var each } =>
             $"Billed [bold]{each.Price}[/] for {CarText.Energy(each.EnergyWh)} at {each.Evse}.",
+        CarEvent.SessionProgress { Session: { Leg: null } each } =>
+            $"The session at {each.Evse} has ended: [bold]{SessionCommands.Describe(each)}[/].",
         CarEvent.Advised { Advice: var each } =>
             $"[yellow]{each.Evse} is not working right now[/] ({each.Reason}). It stays reserved. "
                 + Nearby(each.Alternatives),

@@ -135,8 +135,12 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarOutput output,
 
     /// <summary>Reserves an EVSE from now on.</summary>
     public Task<CarResult> ReserveNowAsync(
-        EvseId evse, long energyWh, int? plug, CancellationToken stop) => ReserveAsync(
-        limit => car.ChargeNowAsync(evse, energyWh, limit, Pending, plug), default, stop);
+        EvseId evse, long energyWh, int? plug, bool isUntilFull, CancellationToken stop) =>
+        ReserveAsync(
+            limit => car.ChargeNowAsync(
+                evse, energyWh, limit, Pending, plug, isUntilFull ? true : null),
+            default,
+            stop);
 
     /// <summary>Repeats the unanswered request with the same id.</summary>
     public Task<CarResult> ReserveAgainAsync(CancellationToken stop) =>

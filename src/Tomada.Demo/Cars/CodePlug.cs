@@ -5,22 +5,22 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>Charges a simulated car at a stop that was reserved in the driver app.</summary>
+/// <summary>Charges a simulated car with a code from the driver app, or with a card.</summary>
 public static class CodePlug
 {
     private const int StartSocPermille = 300;
 
     /// <param name="directory">The data directory of a running node, for the ledger clock.</param>
     /// <param name="cables">The directory with the stations' cable sockets.</param>
-    /// <param name="reserved">The EVSE and its plug code.</param>
+    /// <param name="presented">The EVSE, and the code or the card.</param>
     /// <param name="energyWh">The energy to charge.</param>
     /// <param name="progress">Receives the car's events.</param>
     /// <param name="stop">Unplugs the car.</param>
-    /// <exception cref="UserException">The station rejected the code.</exception>
+    /// <exception cref="UserException">The station rejected the driver.</exception>
     public static async Task ChargeAsync(
         string directory,
         string cables,
-        (EvseId Evse, string Code) reserved,
+        Presented presented,
         long energyWh,
         IProgress<CarEvent> progress,
         CancellationToken stop)
@@ -32,7 +32,7 @@ public static class CodePlug
         try
         {
             await new TypedPlug(cables, clock, progress).ChargeAsync(
-                reserved.Evse, reserved.Code, CarLibrary.All[0], StartSocPermille, energyWh, stop);
+                presented, CarLibrary.All[0], StartSocPermille, energyWh, stop);
         }
         catch (DriveFailedException failed)
         {

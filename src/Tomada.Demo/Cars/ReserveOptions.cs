@@ -9,12 +9,14 @@ namespace Tomada.Demo.Cars;
 /// <param name="Wait">How to wait for a stop that is taken; null to not wait.</param>
 /// <param name="Priority">Default: normal.</param>
 /// <param name="Stop">The number of the only stop to replace; null for the whole trip.</param>
+/// <param name="IsUntilFull">Whether the sessions may pass the reserved energy and time.</param>
 public sealed record ReservePreferences(
     long? DecideWithinMs = null,
     bool IsInstead = false,
     WaitBody? Wait = null,
     TripPriority? Priority = null,
-    int? Stop = null)
+    int? Stop = null,
+    bool IsUntilFull = false)
 {
     /// <summary>Applies the preferences to a request.</summary>
     public ReserveRequest Apply(ReserveRequest request) => request with
@@ -22,6 +24,7 @@ public sealed record ReservePreferences(
         DecideWithinMs = DecideWithinMs,
         Wait = Wait,
         Priority = Priority,
+        UntilFull = IsUntilFull ? true : null,
     };
 
     /// <summary>How much longer than usual the reply may take.</summary>
@@ -80,6 +83,8 @@ internal sealed class ReserveOptions
             + "many stops. Repeatable.",
     };
 
+    private readonly Option<bool> _untilFull = UntilFull();
+
     public Option<LegBody[]> Legs { get; } = new("--leg")
     {
         Description = "Reserve a stop without a plan: EVSE,FROM,UNTIL,WH, such as br-aaa/x,"
@@ -88,11 +93,17 @@ internal sealed class ReserveOptions
             token => OptionValue.Parse(result, CarText.Leg, token.Value)!)],
     };
 
+    public static Option<bool> UntilFull() => new("--until-full")
+    {
+        Description = "Charge past the reserved energy and time, while the EVSE is free. Default: "
+            + "stop as reserved.",
+    };
+
     public void AddTo(Command command)
     {
         foreach (Option option in new Option[]
         {
-            _within, _instead, _stop, _wait, _later, _or, _priority,
+            _within, _instead, _stop, _wait, _later, _or, _priority, _untilFull,
         })
         {
             command.Add(option);
@@ -110,7 +121,8 @@ internal sealed class ReserveOptions
             parsed.GetValue(_instead),
             Wait(parsed, planOf),
             parsed.GetValue(_priority),
-            parsed.GetValue(_stop));
+            parsed.GetValue(_stop),
+            parsed.GetValue(_untilFull));
         return prefs is { Stop: not null, IsInstead: false }
             ? throw new CarRefusedException(
                 CarResult.Misused("--stop works only with --instead. Add --instead."))

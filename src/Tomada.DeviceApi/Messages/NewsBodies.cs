@@ -11,9 +11,10 @@ namespace Tomada.DeviceApi;
 /// <param name="Period">From the start to the end of the session.</param>
 /// <param name="EnergyWh">What flowed.</param>
 /// <param name="Price">Taxes included.</param>
+/// <param name="Authorization">Identifies an ad hoc session, which belongs to no trip.</param>
 public sealed record PriceBody(
-    SessionId Session, EvseId Evse, TimeWindow Period, long EnergyWh, Money Price)
-    : IDeviceBody<PriceBody>
+    SessionId Session, EvseId Evse, TimeWindow Period, long EnergyWh, Money Price,
+    Digest? Authorization = null) : IDeviceBody<PriceBody>
 {
     public static JsonTypeInfo<PriceBody> Json => DeviceJson.Default.PriceBody;
 

@@ -29,6 +29,7 @@ public sealed class CarClient : IAsyncDisposable
         _progress = progress;
         _link = new DeviceLink(options.Link);
         _requests = new CarRequests(_link, Name, progress);
+        Sessions = new CarSessions(this, _requests, options);
         _memory = new CarMemory(options.Link.Folder, (file, why) =>
             progress.Report(new CarEvent.FileDamaged(Name, file, why)));
         Receipts = new ReceiptFolder(Path.Combine(options.Link.Folder, "receipts"));
@@ -50,6 +51,8 @@ public sealed class CarClient : IAsyncDisposable
     }
 
     public LedgerClock Clock => _link.Clock;
+
+    public CarSessions Sessions { get; }
 
     /// <summary>The proofs of its trips.</summary>
     public ReceiptFolder Receipts { get; }
@@ -181,11 +184,11 @@ public sealed class CarClient : IAsyncDisposable
     /// </summary>
     public Task<Reply> ChargeNowAsync(
         EvseId evse, long energyWh, CancellationToken ct, Action? pending = null,
-        int? connector = null) =>
+        int? connector = null, bool? untilFull = null) =>
         ReserveAsync(
             new OpenRequest(
                 _link.NewId(), new ReserveRequest([]), null, null,
-                new ChargeRequest(evse, energyWh, connector)),
+                new ChargeRequest(evse, energyWh, connector, untilFull)),
             ct,
             pending);
 
@@ -233,30 +236,29 @@ public sealed class CarClient : IAsyncDisposable
     public Task<Reply> SnoozeAsync(TripId trip, long forMs, CancellationToken ct) =>
         _requests.AskAsync(RequestOp.Snooze, new SnoozeRequest(trip, forMs), ct);
 
-    /// <summary>
-    /// Charges without a reservation: asks the company where the EVSE is its own, then the station.
-    /// </summary>
-    /// <exception cref="DriveFailedException">Either of them says no.</exception>
+    /// <summary>Charges without a reservation, after a remote start at an own EVSE.</summary>
+    /// <exception cref="DriveFailedException">The company or the station rejects it.</exception>
     public async Task WalkInAsync(EvseId evse, long energyWh, CancellationToken ct)
     {
-        if (evse.Company == _options.Link.Address.Company)
+        if (evse.Company == _options.Link.Address.Company
+            && await Sessions.StartAsync(new(evse), ct).ConfigureAwait(false) is { Ok: false } no)
         {
-            Reply reply = await _requests.AskAsync(
-                RequestOp.Start, new StartRequest(evse), ct).ConfigureAwait(false);
-            if (!reply.Ok)
-            {
-                throw new DriveFailedException($"{evse}: {reply.Why ?? reply.Code.ToString()}");
-            }
+            throw new DriveFailedException($"{evse}: {no.Why ?? no.Code.ToString()}");
         }
 
+        await PlugAsync(evse, energyWh, ct).ConfigureAwait(false);
+    }
+
+    internal async Task PlugAsync(EvseId evse, long energyWh, CancellationToken ct)
+    {
         PlugIn plug = new(Name, _battery, Clock, _options.CableFolder, _progress);
         await plug.WalkInAsync(evse, energyWh, ct).ConfigureAwait(false);
         _memory.WriteBattery(_battery.EnergyWh, Place);
     }
 
-    /// <summary>Ends the session of a leg from afar, at a station of the own company.</summary>
+    /// <summary>Stops the session of a leg remotely.</summary>
     public Task<Reply> StopAsync(LegId leg, CancellationToken ct) =>
-        _requests.AskAsync(RequestOp.Stop, new StopRequest(leg), ct);
+        Sessions.StopAsync(new(leg), ct);
 
     /// <summary>How the company has this car's trips; stops that were charged elsewhere are behind
     /// it then.</summary>

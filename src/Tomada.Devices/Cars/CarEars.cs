@@ -20,6 +20,9 @@ internal sealed class CarEars(
                 trips.Hear(price);
                 progress.Report(new CarEvent.Priced(car, price));
                 break;
+            case DownTopic.ProgressEvent when said.TryRead(out ProgressBody? session, out _):
+                progress.Report(new CarEvent.SessionProgress(car, session));
+                break;
             case DownTopic.PlanAdviceEvent when said.TryRead(out PlanAdviceBody? advice, out _):
                 progress.Report(new CarEvent.Advised(car, advice));
                 break;

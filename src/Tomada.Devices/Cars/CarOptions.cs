@@ -37,6 +37,9 @@ public abstract record CarEvent(string Car)
     /// <summary>What a stop cost.</summary>
     public sealed record Priced(string Car, PriceBody Price) : CarEvent(Car);
 
+    /// <summary>The live energy, power and cost of a session, as its CPO reports them.</summary>
+    public sealed record SessionProgress(string Car, ProgressBody Session) : CarEvent(Car);
+
     /// <summary>A stop ahead does not work now; it is still reserved.</summary>
     public sealed record Advised(string Car, PlanAdviceBody Advice) : CarEvent(Car);
 

@@ -15,7 +15,7 @@ internal sealed class CarRequests(DeviceLink link, string name, IProgress<CarEve
                 new ReplaceRequest(
                     replaced, open.Request.Legs, open.Request.DecideWithinMs,
                     open.Request.Journey, open.Request.Wait, open.Request.Priority,
-                    open.ReplacedLeg),
+                    open.ReplacedLeg, open.Request.UntilFull),
                 ct, pending, open.Id),
             _ => AskAsync(RequestOp.Reserve, open.Request, ct, pending, open.Id),
         };

@@ -36,6 +36,9 @@ internal sealed class PlugIn(
     /// <summary>Told when the car is stopped while it charges.</summary>
     public Action? CutOff { get; init; }
 
+    /// <summary>The id of the card that the driver presents, if any.</summary>
+    public string? Card { get; init; }
+
     /// <summary>Charges what the leg promises; the time at which the plug was pulled.</summary>
     /// <param name="leg">What is charged, and where.</param>
     /// <param name="powerType">Of the connector.</param>
@@ -55,7 +58,8 @@ internal sealed class PlugIn(
                 CableKind.Plug,
                 Secret: leg.Secret is [] ? null : Convert.ToHexStringLower(leg.Secret),
                 SocPermille: battery.SocPermille,
-                AtMs: plugged.UnixMs),
+                AtMs: plugged.UnixMs)
+            { Card = Card },
             ct).ConfigureAwait(false);
         CableLine? answer = await cable.ReadAsync(ct).ConfigureAwait(false);
         if (answer is not { Kind: CableKind.Started, MaxPowerW: { } powerW, AtMs: { } startMs })

@@ -35,6 +35,8 @@ namespace Tomada.Node.Configuration;
 /// <param name="Page">The public URL of the company's web apps behind a reverse proxy, such as
 /// https://aratu.example. The node publishes it on the ledger. Default: the address of http.listen,
 /// if that is a single IPv4 address that other machines can reach.</param>
+/// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
+/// 500 kWh and 72 hours.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -48,7 +50,8 @@ public sealed record NodeConfig(
     HostPort? Advertise = null,
     TimeSpan? KeepBlocksFor = null,
     ListenConfig? Ocpp = null,
-    PageOrigin? Page = null)
+    PageOrigin? Page = null,
+    SessionsConfig? Sessions = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -71,7 +74,8 @@ public sealed record NodeConfig(
         .Optional(10, "advertise", x => x.Advertise, HostPort.Codec)
         .OptionalValue(11, "keepBlocksFor", x => x.KeepBlocksFor, KeepTime.Codec)
         .Optional(12, "ocpp", x => x.Ocpp, ListenConfig.Codec)
-        .Optional(13, "page", x => x.Page, PageOrigin.Codec);
+        .Optional(13, "page", x => x.Page, PageOrigin.Codec)
+        .Optional(14, "sessions", x => x.Sessions, SessionsConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

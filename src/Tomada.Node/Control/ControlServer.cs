@@ -43,6 +43,7 @@ internal static class ControlServer
         routes.MapNoShows(status);
         routes.MapTrips(status);
         routes.MapCpoSessions(status);
+        routes.MapDriverSessions(status);
         routes.MapMoney(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);

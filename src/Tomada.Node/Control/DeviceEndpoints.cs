@@ -34,21 +34,28 @@ internal static class DeviceEndpoints
         Post(
             "/devices/revoked", "revokeDevice", "Revoke all credentials of a device.",
             (registry, kind, id) => Revoke(registry, kind, id, status));
-        Post(
-            "/devices/erased", "eraseDevice", "Erase this node's data about a revoked car.",
-            (registry, kind, id) => Erase(registry, kind, id, status));
+        routes.Post(
+            Route("/devices/erased", "eraseDevice", "Erase this node's data about a revoked car."),
+            (DeviceRequest device, HttpContext context) =>
+                EraseAsync(Note(device, context), device.Id, status, context.RequestAborted));
 
         void Post<T>(
             string path, string name, string summary,
             Func<DeviceRegistry, DeviceKind, string, T> handle) => routes.Post(
-            new(path, name, StaffRole.Operate, summary) { Needs = node => node.Devices },
+            Route(path, name, summary),
             (DeviceRequest device, HttpContext context) =>
-            {
-                DeviceRegistry registry = status.RequireDevices().Registry;
-                DeviceKind kind = Validate(device);
-                StaffGuard.SetLogSubject(context, $"{DeviceAddress.KindName(kind)}/{device.Id}");
-                return handle(registry, kind, device.Id);
-            });
+                handle(status.RequireDevices().Registry, Note(device, context), device.Id));
+    }
+
+    private static ControlRoute Route(string path, string name, string summary) =>
+        new(path, name, StaffRole.Operate, summary) { Needs = node => node.Devices };
+
+    /// <summary>Validates a device and names it in the staff log.</summary>
+    private static DeviceKind Note(DeviceRequest device, HttpContext context)
+    {
+        DeviceKind kind = Validate(device);
+        StaffGuard.SetLogSubject(context, $"{DeviceAddress.KindName(kind)}/{device.Id}");
+        return kind;
     }
 
     private static DeviceKind Validate(DeviceRequest device)
@@ -76,8 +83,8 @@ internal static class DeviceEndpoints
                 + "credential. Check the ID with 'tomada device list'.");
     }
 
-    private static TextAnswer Erase(
-        DeviceRegistry registry, DeviceKind kind, string id, NodeStatus status)
+    private static async Task<TextAnswer> EraseAsync(
+        DeviceKind kind, string id, NodeStatus status, CancellationToken stop)
     {
         if (kind != DeviceKind.Car)
         {
@@ -86,10 +93,15 @@ internal static class DeviceEndpoints
                 + "Only kind 'car' can be erased. Revoke the charging station instead.");
         }
 
-        Erasure result = registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
-        if (result is Erasure.Done or Erasure.Unknown && status.Cards?.Own.Erase(id) is true)
+        DeviceRegistry registry = status.RequireDevices().Registry;
+        Erasure result = status.Emsp?.IsCharging(id) is true
+            ? Erasure.UnderWay
+            : registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
+        if (result is Erasure.Done or Erasure.Unknown)
         {
-            result = Erasure.Done;
+            bool hadCards = status.Cards?.Own.Erase(id) is true;
+            bool hadSessions = status.Emsp is { } emsp && await emsp.ForgetAsync(id, stop);
+            result = hadCards || hadSessions ? Erasure.Done : result;
         }
 
         return result switch
@@ -100,8 +112,8 @@ internal static class DeviceEndpoints
             Erasure.NotRevoked => throw ControlProblem.Unprocessable(
                 $"Cannot erase car/{id} while it has a credential; revoke it first."),
             Erasure.UnderWay => throw ControlProblem.Unprocessable(
-                $"Cannot erase car/{id} while it has an open request or trip. Try again when "
-                + "that has ended."),
+                $"Cannot erase car/{id} while it has an open request or trip, or a running "
+                + "session. Try again when that has ended."),
             _ => throw new UnreachableException(result.ToString()),
         };
     }

@@ -5,6 +5,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -30,6 +31,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
 
     /// <summary>Who may connect; null until the broker runs.</summary>
     public DeviceRegistry? Registry => _devices?.Registry;
+
+    /// <summary>The sessions of the company's drivers; null until the ledger runs.</summary>
+    public EmspService? Emsp { get; set; }
 
     /// <summary>The company's devices; null until the broker runs.</summary>
     public CompanyDevices? Devices => _devices;

@@ -10,6 +10,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Handlers.Trips;
@@ -46,7 +47,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly DeviceOrder _order;
     private readonly MissingMessages _missing;
     private readonly HandlerLoop _loop;
-    private readonly IDriverRequests? _drivers;
+    private readonly DriverHandler? _drivers;
     private readonly AdHocHandler? _adHoc;
 
     private DeviceHandlers(
@@ -71,7 +72,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _conflicts = new ConflictHandler(
             _ledger, broker, store, _submitter, _stations, options.Wall);
         _charging = new ChargingHandler(_ledger, _submitter, _stations, options.Wall);
-        _clearing = new ClearingHandler(_ledger, _submitter, options.Logger);
+        _clearing = new ClearingHandler(_ledger, _submitter, options.Logger, options.Emsp);
         ReceiptHandler receipts = new(broker, store, options.Receipts);
         PlanHandler plans = new(
             _ledger,
@@ -87,11 +88,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
             new ReplanHandler(plans, _inputs.Writer.WriteAsync), _own,
             options.Owners?.Silent ?? (() => []));
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
-        _orders = new StationOrders(
-            _ledger, broker, store, _stations, _conflicts, options.Wall, _own);
+        _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips);
-        _drivers = options.Drivers?.Invoke(
-            new DriverParts(_ledger, broker, store, _own, _loop, options.Wall));
+        _drivers = options.Emsp is not { } emsp ? null : new DriverHandler(
+            new DriverParts(_ledger, broker, store, _own, _loop, options.Wall), emsp);
         _adHoc = options.Cpo is null
             ? null
             : new AdHocHandler(options, broker, store, _stations, _conflicts, _charging, _loop);
@@ -366,7 +366,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _stations.Start(state);
         _conflicts.Start(state);
         _clearing.Start(state);
-        _drivers?.Start(state);
+        _drivers?.Start(state, ct);
     }
 
     private void Take(AppliedBlock block, CancellationToken ct)

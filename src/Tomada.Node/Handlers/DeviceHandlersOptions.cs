@@ -4,6 +4,7 @@ using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -60,8 +61,8 @@ public sealed record DeviceHandlersOptions
     /// </summary>
     public LiveAvailability? Owners { get; init; }
 
-    /// <summary>Creates the handler of drivers' request/start, stop and sessions.</summary>
-    internal Func<DriverParts, IDriverRequests>? Drivers { get; init; }
+    /// <summary>The sessions of the company's drivers. Default: none at other companies.</summary>
+    internal EmspService? Emsp { get; init; }
 
     /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
     internal Func<ICpoStations, CpoService>? Cpo { get; init; }

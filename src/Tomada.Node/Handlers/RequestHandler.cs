@@ -4,6 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Handlers.Trips;
@@ -20,7 +21,7 @@ internal sealed class RequestHandler(
     StationHandler stations, TripHandler trips, PlanHandler plans, TimeProvider wall,
     ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
     OwnTrips own,
-    Func<DeviceAddress, long>? bootOf = null, IDriverRequests? drivers = null,
+    Func<DeviceAddress, long>? bootOf = null, DriverHandler? drivers = null,
     AdHocHandler? adHoc = null)
 {
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
@@ -146,7 +147,7 @@ internal sealed class RequestHandler(
             case RequestOp.Authorize or RequestOp.Report when adHoc is not null:
                 adHoc.OnRequest(message, op, ct);
                 break;
-            case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions:
+            case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions or RequestOp.Stop:
                 Send(message, op, Reply.Refused(
                     envelope.Id, ReplyCode.Unavailable, "this node has no ad hoc charging"));
                 break;
@@ -154,9 +155,6 @@ internal sealed class RequestHandler(
                 Send(message, op, message.From.Kind == DeviceKind.Station
                     ? conflicts.Answer(message.From, envelope.Id, start)
                     : orders.Start(envelope.Id, start));
-                break;
-            case RequestOp.Stop when message.TryRead(out StopRequest? stop):
-                Send(message, op, orders.Stop(message.From, envelope.Id, stop));
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException(op.ToString());

@@ -86,6 +86,7 @@ public static class NodeHost
         .AddFeature<LedgerFeature>()
         .AddFeature<CardFeature>()
         .AddFeature<SignedValueFeature>()
+        .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()

@@ -59,12 +59,19 @@ internal sealed record AuthorizeCall(
 
 /// <summary>Has a voucher, or the card holder's reservation, or the reason for a rejection.
 /// </summary>
-internal sealed record AuthorizeResult(SignedVoucher? Voucher, LegSecret? Leg, string? Why)
+/// <param name="Voucher">For an ad hoc session.</param>
+/// <param name="Leg">For a reserved session.</param>
+/// <param name="Why">For a rejection.</param>
+/// <param name="IsTemporary">True if a later call may succeed, so that the CPO should repeat the
+/// call for a session that has already started.</param>
+internal sealed record AuthorizeResult(
+    SignedVoucher? Voucher, LegSecret? Leg, string? Why, bool? IsTemporary = null)
 {
     public static Codec<AuthorizeResult> Codec { get; } = RecordCodec<AuthorizeResult>.Versioned(1)
         .Optional(1, "voucher", x => x.Voucher, SignedVoucher.Codec)
         .Optional(2, "leg", x => x.Leg, LegSecret.Codec)
-        .Optional(3, "why", x => x.Why, RoamingCalls.Text);
+        .Optional(3, "why", x => x.Why, RoamingCalls.Text)
+        .OptionalValue(4, "isTemporary", x => x.IsTemporary, Codecs.Bool);
 }
 
 /// <summary>

@@ -1,16 +1,20 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Charging;
 
 /// <summary>
 /// Handles the CDRs that the company owes as eMSP. It disputes a CDR whose energy the EVSE could
-/// not have delivered. It acknowledges every other one, computes its price again, and accepts it if
-/// the price is the same. A CDR with another price is left for a person.
+/// not have delivered, or that its signed meter values contradict. It acknowledges every other one,
+/// computes its price again, and accepts it if the price is the same. A CDR with another price is
+/// left for a person, and so is an ad hoc CDR that does not match the session as this node saw it.
 /// </summary>
 internal sealed partial class ClearingHandler(
-    HandlerLedger ledger, Submitter submitter, ILogger logger)
+    HandlerLedger ledger, Submitter submitter, ILogger logger, EmspService? emsp = null,
+    SignedValueService? signed = null)
 {
     private readonly SortedSet<SessionId> _open = [];
 
@@ -41,8 +45,11 @@ internal sealed partial class ClearingHandler(
             case CdrIssued issued when IsOpen(issued.Cdr):
                 _open.Add(issued.Cdr.Session);
                 break;
-            case LegEnded ended when !_open.Contains(new SessionId(ended.Leg, 1)):
-                _powerW.Remove(new SessionId(ended.Leg, 1));
+            case LegEnded ended:
+                // Work forgets the sessions without an open CDR, such as failed attempts.
+                _open.UnionWith(Enumerable.Range(1, SessionId.AttemptMax)
+                    .Select(attempt => new SessionId(ended.Leg, attempt))
+                    .Where(_powerW.ContainsKey));
                 break;
             default:
                 // It concerns no CDR of this company.
@@ -55,9 +62,16 @@ internal sealed partial class ClearingHandler(
         LedgerState state = ledger.State();
         foreach (SessionId session in _open.ToArray())
         {
-            Body? next = state.Cdrs.TryGetValue(session, out Cdr? cdr) && IsOpen(cdr)
-                ? NextStep(state, cdr)
+            Cdr? cdr = state.Cdrs.GetValueOrDefault(session) is { } found && IsOpen(found)
+                ? found
                 : null;
+            SignedReview review = cdr is null ? default : signed?.Review(state, cdr) ?? default;
+            if (review.IsPending)
+            {
+                continue;
+            }
+
+            Body? next = cdr is null ? null : NextStep(state, cdr, review.Dispute);
             if (next is null)
             {
                 _open.Remove(session);
@@ -66,7 +80,10 @@ internal sealed partial class ClearingHandler(
             }
 
             string key = $"{next.Kind} {session}";
-            if (next is DisputeCdr dispute && !submitter.IsRunning(key) && !submitter.Rests(key))
+
+            // The service of signed values logs its own disputes.
+            if (next is DisputeCdr dispute && dispute != review.Dispute
+                && !submitter.IsRunning(key) && !submitter.Rests(key))
             {
                 LogDisputed(logger, session, cdr!.Evse, cdr.EnergyWh, cdr.Period, dispute.Admitted);
             }
@@ -76,14 +93,15 @@ internal sealed partial class ClearingHandler(
     }
 
     /// <summary>Returns what to submit for a CDR, or null if nothing is left to do.</summary>
-    private Body? NextStep(LedgerState state, Cdr cdr)
+    private Body? NextStep(LedgerState state, Cdr cdr, DisputeCdr? bySignedValues)
     {
-        int powerW = _powerW.TryGetValue(cdr.Session, out int atStart)
-            ? atStart
-            : EnergyCheck.PowerOf(state, cdr.Evse);
+        DriverSession? adHoc = cdr.Voucher is null ? null : emsp?.Find(cdr.Session.Leg);
+        int powerW = adHoc?.PowerW ?? _powerW.GetValueOrDefault(cdr.Session);
+        powerW = powerW > 0 ? powerW : EnergyCheck.PowerOf(state, cdr.Evse);
+        DisputeCdr?[] disputes = [bySignedValues, EnergyCheck.DisputeOf(state, cdr, powerW)];
 
         // Edition 1 has no disputes, and a CDR without an acknowledgement would never be paid.
-        if (EnergyCheck.DisputeOf(state, cdr, powerW) is { } dispute
+        if (disputes.OfType<DisputeCdr>().MinBy(each => each.Admitted.Amount) is { } dispute
             && state.Edition.Reads(dispute))
         {
             bool isPossible =
@@ -91,13 +109,33 @@ internal sealed partial class ClearingHandler(
             return isPossible ? dispute : null;
         }
 
-        return cdr.State switch
+        if (cdr.State != CdrState.Acknowledged)
         {
-            CdrState.Issued => new AcknowledgeCdr(cdr.Session),
-            CdrState.Acknowledged when CdrCheck.Recomputes(state, cdr) =>
-                new AcceptCdr(cdr.Session),
-            _ => null,
-        };
+            return cdr.State == CdrState.Issued ? new AcknowledgeCdr(cdr.Session) : null;
+        }
+
+        if (WhyReview(state, cdr, adHoc) is { } why)
+        {
+            LogLeft(logger, cdr.Session, cdr.Owner, why);
+            return null;
+        }
+
+        return new AcceptCdr(cdr.Session);
+    }
+
+    private static string? WhyReview(LedgerState state, Cdr cdr, DriverSession? adHoc)
+    {
+        if (!CdrCheck.Recomputes(state, cdr))
+        {
+            return "its price does not follow from its tariff";
+        }
+
+        if (cdr.Voucher is null)
+        {
+            return null;
+        }
+
+        return adHoc is null ? DriverSession.NoVoucher : adHoc.WhyReview(cdr.EnergyWh);
     }
 
     private void RememberPower(LedgerState state, SessionId id)
@@ -114,6 +152,13 @@ internal sealed partial class ClearingHandler(
     // A CDR that its deadline accepted while the node was down has not been checked yet.
     private bool IsOpen(Cdr cdr) => cdr.Home == ledger.Self
         && (cdr.AcknowledgedAt is null || cdr.State == CdrState.Acknowledged);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Not accepting the CDR of session {Session} from {Owner}: {Why}. Review it, and "
+            + "dispute it before its deadline with 'tomada company dispute-cdr'")]
+    private static partial void LogLeft(
+        ILogger logger, SessionId session, CompanyId owner, string why);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

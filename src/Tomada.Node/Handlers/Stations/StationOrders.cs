@@ -1,21 +1,19 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Conflicts;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
 
 /// <summary>
 /// What a company orders of its stations beside reservations: an EVSE is off while the ledger says
-/// INOPERATIVE of it, and drivers start and stop from afar.
+/// INOPERATIVE of it, and a driver starts an unrecorded session at a station that reports none.
 /// </summary>
 internal sealed class StationOrders(
-    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, StationHandler stations,
-    ConflictHandler conflicts, TimeProvider wall, OwnTrips own)
+    HandlerLedger ledger, DeviceBroker broker, StationHandler stations, ConflictHandler conflicts,
+    TimeProvider wall)
 {
     private readonly SortedDictionary<EvseId, Switch> _switches = [];
 
@@ -82,43 +80,6 @@ internal sealed class StationOrders(
                 new StartCommand(request.Evse, start.LeaveBy))
             ? decided
             : Silent(id, request.Evse);
-    }
-
-    /// <summary>A car's driver ends his session.</summary>
-    public Reply Stop(DeviceAddress car, MessageId id, StopRequest request)
-    {
-        LegId at = request.Leg ?? default;
-        KeptReservation? kept = store.FindReservation(at.Trip);
-        if (kept?.Device == car.User && own.FindEnd(kept) is { } end)
-        {
-            return Reply.Refused(
-                id, ReplyCode.Conflict, $"body.leg: its trip has ended: {end.State}");
-        }
-
-        if (kept?.Device != car.User
-            || !ledger.State().Trips.TryGetValue(at.Trip, out Trip? trip)
-            || at.Number > trip.Legs.Length)
-        {
-            return Reply.Refused(
-                id, ReplyCode.NotFound, $"body.leg: {at} does not belong to this car");
-        }
-
-        Leg leg = trip.Legs[at.Number - 1];
-        if (leg.Owner != ledger.Self)
-        {
-            return Reply.Refused(
-                id, ReplyCode.Unavailable,
-                $"body.leg: the station belongs to {leg.Owner}; unplug the car to stop");
-        }
-
-        return leg.State != LegState.Charging
-            ? Reply.Refused(
-                id, ReplyCode.Conflict, $"body.leg: the leg is {leg.State}, not charging")
-            : Tell(
-                leg.Request.Evse, CommandOp.Stop, broker.NewId(),
-                new StopCommand(leg.Request.Evse, "the driver stopped it"))
-                ? Reply.Done(id, ReservationMaking.Body(trip))
-                : Silent(id, leg.Request.Evse);
     }
 
     private static Reply Silent(MessageId id, EvseId evse) => Reply.Refused(

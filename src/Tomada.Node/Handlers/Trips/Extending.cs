@@ -47,21 +47,25 @@ internal static class Extending
     public static ExtendReply Body(LegId id, Leg leg) => new(
         id, leg.Request.Window, leg.Request.EnergyWh, leg.Request.PriceCap);
 
+    /// <summary>Returns whether the ledger would extend a leg at its pinned tariff.</summary>
+    public static bool IsPossible(LedgerState state, Timestamp now, Leg leg) =>
+        state.Edition.LetsTripsExtend
+        && now < leg.Request.Window.Until
+        && leg is not { State: LegState.Confirmed, GivenUpAt: not null }
+        && state.Evses[leg.Request.Evse].IsOffered(now)
+        && Vouchers.TariffOf(state, leg.Request.Evse, leg.Request.Connector) == leg.Request.Tariff;
+
     /// <summary>Longer stays that the ledger would give now, the shortest first.</summary>
     public static ImmutableArray<MoreBody> Offers(
         LedgerState state, Timestamp now, Trip trip, Leg leg)
     {
-        LegRequest before = leg.Request;
-        Evse evse = state.Evses[before.Evse];
-        Connector? plug = evse.Published.Connectors.FirstOrDefault(
-            each => each.Number == before.Connector);
-        if (!state.Edition.LetsTripsExtend || now >= before.Window.Until || !evse.IsOffered(now)
-            || leg is { State: LegState.Confirmed, GivenUpAt: not null }
-            || state.TariffHashes[plug?.Tariff ?? evse.Published.Tariff] != before.Tariff)
+        if (!IsPossible(state, now, leg))
         {
             return [];
         }
 
+        LegRequest before = leg.Request;
+        Evse evse = state.Evses[before.Evse];
         Timestamp latest = ChargingNow.FreeUntil(state, evse, now, before.Window.Until);
         Leg? next = trip.Legs.FirstOrDefault(each => each.Number > leg.Number);
         return

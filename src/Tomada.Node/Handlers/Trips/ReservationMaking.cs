@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using System.Text;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -9,6 +10,9 @@ namespace Tomada.Node.Handlers.Trips;
 /// <summary>How a car's words become the ledger's, and the other way round.</summary>
 internal static class ReservationMaking
 {
+    /// <summary>The last line of a stored reservation whose driver charges until full.</summary>
+    private const string UntilFullLine = "\nuntil full";
+
     /// <summary>
     /// What must hold before a leg can be priced; the rest is for the rules to judge.
     /// </summary>
@@ -120,8 +124,12 @@ internal static class ReservationMaking
     };
 
     /// <summary>What is kept of a reservation: the plug code of each leg.</summary>
-    public static byte[] EncodeCodes(ImmutableArray<string> codes) =>
-        System.Text.Encoding.ASCII.GetBytes(string.Join('\n', codes));
+    public static byte[] EncodeCodes(ImmutableArray<string> codes, bool isUntilFull = false) =>
+        Encoding.ASCII.GetBytes(string.Join('\n', codes) + (isUntilFull ? UntilFullLine : null));
+
+    /// <summary>Returns whether a stored reservation may pass its planned energy.</summary>
+    public static bool IsUntilFull(byte[] kept) =>
+        Encoding.ASCII.GetString(kept).EndsWith(UntilFullLine, StringComparison.Ordinal);
 
     /// <summary>
     /// The secret of each leg, and its code; none where a node of before the codes kept the secret
@@ -129,8 +137,9 @@ internal static class ReservationMaking
     /// </summary>
     public static ImmutableArray<(byte[] Secret, string? Code)> DecodeCodes(byte[] kept) =>
     [
-        .. System.Text.Encoding.ASCII.GetString(kept).Split('\n').Select(each =>
-            each.Length == PlugCode.Length
+        .. Encoding.ASCII.GetString(kept).Replace(UntilFullLine, null, StringComparison.Ordinal)
+            .Split('\n')
+            .Select(each => each.Length == PlugCode.Length
                 ? (PlugCode.SecretOf(each), each)
                 : (Convert.FromHexString(each), (string?)null)),
     ];

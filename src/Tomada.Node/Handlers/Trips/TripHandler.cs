@@ -68,7 +68,8 @@ internal sealed class TripHandler(
 
         // The secrets first: a trip whose secrets are lost could never be used.
         store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);
-        store.PutReservation(asked.User, asked.Id, ReservationMaking.EncodeCodes(codes));
+        store.PutReservation(
+            asked.User, asked.Id, ReservationMaking.EncodeCodes(codes, request.UntilFull == true));
         Send(asked, Reply.Pending(asked.Id));
         _proposing[asked.Key] = asked;
         submitter.Submit(asked.Key, proposal, ct);

@@ -21,6 +21,7 @@ internal sealed class DeviceFeature(
     LedgerFeature ledger,
     CardFeature cards,
     SignedValueFeature signed,
+    EmspFeature emsp,
     NodeTasks tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature
 {
@@ -50,6 +51,7 @@ internal sealed class DeviceFeature(
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = Roads,
                 Cpo = CreateCpo,
+                Emsp = emsp.Service,
             },
             tasks.Stopping));
         status.Cpo = Handlers.Cpo;

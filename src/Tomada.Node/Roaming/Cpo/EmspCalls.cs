@@ -27,7 +27,7 @@ internal sealed class EmspCalls(
         AuthorizeResult? result = await CallAsync(
             grant.Home, RoamingCalls.Authorize,
             new AuthorizeCall(grant.Id, grant.Alias!, [report.Evse], report.StartedAt), ct);
-        if (result is null)
+        if (result is null or { IsTemporary: true })
         {
             return null;
         }

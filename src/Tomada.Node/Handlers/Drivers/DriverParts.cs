@@ -1,11 +1,9 @@
-using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Trips;
 
-namespace Tomada.Node.Handlers;
+namespace Tomada.Node.Handlers.Drivers;
 
 /// <summary>What the handler of drivers' sessions needs from the device side.</summary>
 /// <param name="Ledger">The ledger.</param>
@@ -17,19 +15,3 @@ namespace Tomada.Node.Handlers;
 internal sealed record DriverParts(
     HandlerLedger Ledger, DeviceBroker Broker, DeviceStore Store, OwnTrips Own, HandlerLoop Loop,
     TimeProvider Wall);
-
-/// <summary>
-/// Handles the sessions of the company's drivers. It is called on the handlers' loop, so it must
-/// not wait for a peer.
-/// </summary>
-internal interface IDriverRequests
-{
-    /// <summary>Handles a car's valid request/start, stop or sessions, and replies.</summary>
-    void On(Received message, RequestOp op, CancellationToken ct);
-
-    /// <summary>Handles an applied block.</summary>
-    void On(AppliedBlock block);
-
-    /// <summary>Loads a state whose blocks were not seen, at startup and after a gap.</summary>
-    void Start(LedgerState state);
-}

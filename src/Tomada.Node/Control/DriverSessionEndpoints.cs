@@ -1,0 +1,76 @@
+using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The route from which a company bills its drivers for ad hoc sessions.</summary>
+internal static class DriverSessionEndpoints
+{
+    private static readonly ControlParameter s_driver =
+        new("driver", typeof(string), "Only sessions of the car with this ID.");
+
+    private static readonly ControlParameter s_card =
+        new("card", typeof(long), "Only sessions of the card with this number.");
+
+    private static readonly ControlParameter s_from =
+        new("from", typeof(string), "Only sessions that started at or after this RFC 3339 time.");
+
+    private static readonly ControlParameter s_until =
+        new("until", typeof(string), "Only sessions that started before this RFC 3339 time.");
+
+    public static void MapDriverSessions(this ControlRoutes routes, NodeStatus status) =>
+        routes.Get(
+            new("/driver-sessions", "listDriverSessions", StaffRole.Look,
+                "List the ad hoc sessions of this company's drivers at all CPOs, newest first.",
+                s_driver, s_card, s_from, s_until, ControlParameter.Before),
+            context => List(context, status));
+
+    internal static DriverSessionAnswer Describe(DriverSession session, CompanyId self)
+    {
+        ProgressBody state = session.Describe()!;
+        return new DriverSessionAnswer(
+            session.Authorization!.Value, state.Evse.ToString(), state.StartedAt, state.At,
+            state.EnergyWh, state.Cost,
+            session switch
+            {
+                { Cdr: { } cdr } => cdr.State.ToString().ToUpperInvariant(),
+                { HasEnded: false } => "CHARGING",
+                _ => session.Owner == self ? "OWN" : "ENDED",
+            },
+            session.Card?.Number, session.Driver, session.Cdr?.Session.ToString(),
+            session.Cdr is null ? null : session.WhyReview(state.EnergyWh));
+    }
+
+    private static DriverSessionPageAnswer List(HttpContext context, NodeStatus status)
+    {
+        SessionFilter filter = new(
+            s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
+            s_card.Number(context), Time(s_from, context), Time(s_until, context),
+            ControlParameter.Before.Number(context), EmspLimits.ListedMax);
+        List<DriverSession> found = (status.Emsp ?? throw ControlProblem.NotReady()).List(filter);
+        return new DriverSessionPageAnswer(
+            [.. found.Select(each => Describe(each, status.Company))],
+            found.Count < filter.Limit ? null : found[^1].Number);
+    }
+
+    private static Timestamp? Time(ControlParameter parameter, HttpContext context)
+    {
+        if (parameter.Text(context) is not { Length: > 0 } text)
+        {
+            return null;
+        }
+
+        try
+        {
+            return Timestamp.Parse(text);
+        }
+        catch (FormatException)
+        {
+            throw ControlProblem.Invalid(parameter.Name, text, Timestamp.Codec.Allowed);
+        }
+    }
+}

@@ -1,0 +1,350 @@
+using System.Text.Json;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Drivers;
+
+/// <summary>
+/// Starts, stops and lists the sessions of the company's drivers at any CPO, and sends them the
+/// progress and the price. It runs on the handlers' loop, and waits for CPOs beside it.
+/// </summary>
+internal sealed class DriverHandler
+{
+    private const string StoppedByDriver = "the driver stopped it";
+
+    private readonly DriverParts _parts;
+    private readonly EmspService _emsp;
+    private readonly LegExtender _extender;
+
+    /// <summary>The requests that wait for a CPO.</summary>
+    private readonly HashSet<(string Car, MessageId Id)> _open = [];
+
+    /// <summary>Ends the background work. It is set by the first <see cref="Start"/>.</summary>
+    private CancellationToken? _running;
+
+    public DriverHandler(DriverParts parts, EmspService emsp)
+    {
+        _parts = parts;
+        _emsp = emsp;
+        _extender = new LegExtender(parts.Ledger, emsp, parts.Wall);
+        emsp.Progressed += SendProgress;
+    }
+
+    private CancellationToken Stop => _running!.Value;
+
+    private CompanyId Self => _parts.Ledger.Self;
+
+    /// <summary>Handles a car's valid request/start, stop or sessions.</summary>
+    public void On(Received message, RequestOp op, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        if (_open.Contains((message.From.Id, id)))
+        {
+            Send(message, Reply.Pending(id));
+        }
+        else if (message.TryRead(out StartRequest? start))
+        {
+            OnStart(message, start, ct);
+        }
+        else if (message.TryRead(out StopRequest? stop))
+        {
+            OnStop(message, stop, ct);
+        }
+        else if (message.TryRead(out SessionsRequest? list))
+        {
+            Send(message, Reply.Done(id, new SessionsReply(
+            [
+                .. _emsp.SessionsOf(message.From.Id, list.Limit ?? 20)
+                    .Select(each => each.Describe()!),
+            ])));
+        }
+    }
+
+    public void On(AppliedBlock block)
+    {
+        List<SessionId> changed = [];
+        List<Cdr> issued = [];
+        foreach (Effect effect in HandlerLedger.EffectsOf(block))
+        {
+            if (effect is SessionStarted started)
+            {
+                _extender.Watch(block.After, started.Session.Leg);
+            }
+
+            if (SessionOf(effect) is not { } id
+                || block.After.Cdrs.GetValueOrDefault(id) is not { } cdr || cdr.Home != Self)
+            {
+                continue;
+            }
+
+            // Staff see the state of ad hoc CDRs here. For a reservation, only its price is kept.
+            if (cdr.Voucher is not null || effect is CdrIssued or DisputeEnded)
+            {
+                changed.Add(id);
+            }
+
+            if (cdr.Voucher is not null && effect is CdrIssued)
+            {
+                issued.Add(cdr);
+            }
+        }
+
+        if (changed.Count > 0)
+        {
+            _parts.Loop.Spawn(() => NoteAsync(changed, issued), Stop);
+        }
+    }
+
+    /// <summary>Loads a state whose blocks were not seen, at startup and after a gap.</summary>
+    public void Start(LedgerState state, CancellationToken ct)
+    {
+        if (_running is null)
+        {
+            _running = ct;
+            _parts.Loop.Spawn(() => _extender.RunAsync(ct), ct);
+        }
+
+        foreach (Session session in state.Sessions.Values)
+        {
+            _extender.Watch(state, session.Id.Leg);
+        }
+
+        _parts.Loop.Spawn(
+            () => NoteAsync(
+                from cdr in state.Cdrs.Values
+                where cdr.Home == Self && cdr.Voucher is not null
+                select cdr.Session,
+                []),
+            Stop);
+    }
+
+    private static SessionId? SessionOf(Effect effect) => effect switch
+    {
+        CdrIssued issued => issued.Cdr.Session,
+        CdrAccepted accepted => accepted.Session,
+        ChargeRevoked revoked => revoked.Session,
+        DisputeWaits dispute => dispute.Session.Session,
+        DisputeEnded dispute => dispute.Session.Session,
+        _ => null,
+    };
+
+    private static Reply Rejected(MessageId id, OrderResult result)
+    {
+        // The code comes from another company, and PENDING would promise a further reply.
+        ReplyCode code = result.Code is ReplyCode.Pending or ReplyCode.Unknown
+            ? ReplyCode.Unavailable
+            : result.Code;
+        return Reply.Refused(id, code, result.Why ?? "the CPO rejected the request");
+    }
+
+    private async Task NoteAsync(IEnumerable<SessionId> changed, List<Cdr> issued)
+    {
+        foreach (SessionId[] some in changed.Chunk(EmspLimits.BatchMax))
+        {
+            await _emsp.NoteCdrsAsync(some, Stop).ConfigureAwait(false);
+        }
+
+        foreach (Cdr cdr in issued)
+        {
+            Send(
+                _emsp.Find(cdr.Session.Leg)?.Driver, new DownTopic.PriceEvent(),
+                new PriceBody(
+                    cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.Total, cdr.Voucher));
+        }
+    }
+
+    private void OnStart(Received message, StartRequest request, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        string driver = message.From.Id;
+        if (RejectEvse(id, request) is { } unknown)
+        {
+            Finish(message, unknown);
+            return;
+        }
+
+        LegSecret? leg = _emsp.FindDueLeg(driver, request.Evse);
+        if (request.Leg is { } named && named != leg?.Leg)
+        {
+            Finish(message, RejectLeg(message, named, out Trip? trip)
+                ?? WhyNotDue(id, trip!.Legs[named.Number - 1], request.Evse));
+            return;
+        }
+
+        RemoteStart start = new(
+            driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true);
+        Await(message, isPending: true, ct, async () =>
+        {
+            (OrderResult result, Digest? authorization) =
+                await _emsp.StartAsync(start, ct).ConfigureAwait(false);
+            return result.Code == ReplyCode.Ok
+                ? Reply.Done(
+                    id, new StartReply(result.LeaveBy, result.Next, authorization, leg?.Leg))
+                : Rejected(id, result);
+        });
+    }
+
+    private Reply? RejectEvse(MessageId id, StartRequest request)
+    {
+        if (!_parts.Ledger.State().Evses.TryGetValue(request.Evse, out Evse? evse))
+        {
+            return Reply.Refused(
+                id, ReplyCode.NotFound, $"body.evse: {request.Evse} is not on the ledger");
+        }
+
+        return request.Connector is { } number
+            && evse.Published.Connectors.All(each => each.Number != number)
+            ? Reply.Refused(
+                id, ReplyCode.NotFound, $"body.connector: {request.Evse} has no connector {number}")
+            : null;
+    }
+
+    private static Reply WhyNotDue(MessageId id, Leg leg, EvseId evse)
+    {
+        if (leg.Request.Evse != evse)
+        {
+            return Reply.Refused(
+                id, ReplyCode.Invalid, $"body.evse: the leg is reserved at {leg.Request.Evse}");
+        }
+
+        return Reply.Refused(
+            id, ReplyCode.Conflict,
+            leg is { State: LegState.Confirmed, GivenUpAt: null }
+                ? $"body.leg: start it during its reservation window, {leg.Request.Window}"
+                : "body.leg: the leg is not confirmed, or has ended; start without it");
+    }
+
+    private void OnStop(Received message, StopRequest request, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        if (request.Leg is { } leg)
+        {
+            StopLeg(message, leg, ct);
+        }
+        else if (_emsp.Find(message.From.Id, request.Authorization!.Value) is not { } session)
+        {
+            Finish(message, Reply.Refused(
+                id, ReplyCode.NotFound,
+                $"body.authorization: {request.Authorization} is no session of this car"));
+        }
+        else if (session.HasEnded)
+        {
+            Finish(message, Reply.Done(id));
+        }
+        else
+        {
+            Await(message, isPending: true, ct, async () =>
+                await _emsp.StopAsync(session, StoppedByDriver, ct).ConfigureAwait(false)
+                    is { Code: not ReplyCode.Ok } failed
+                    ? Rejected(id, failed)
+                    : Reply.Done(id));
+        }
+    }
+
+    private void StopLeg(Received message, LegId at, CancellationToken ct)
+    {
+        MessageId id = message.Envelope.Id;
+        if (RejectLeg(message, at, out Trip? trip) is { } rejected)
+        {
+            Finish(message, rejected);
+            return;
+        }
+
+        Leg leg = trip!.Legs[at.Number - 1];
+
+        // The CPO's progress can arrive before the block with the start.
+        if (leg.State != LegState.Charging
+            && !(leg.State == LegState.Confirmed && _emsp.Find(at)?.Progress?.IsEnded == false))
+        {
+            Finish(message, Reply.Refused(
+                id, ReplyCode.Conflict, $"body.leg: the leg is {leg.State}, not charging"));
+            return;
+        }
+
+        // Released clients get a single reply at their own company's stations.
+        Await(message, isPending: leg.Owner != Self, ct, async () =>
+            await _emsp.StopAsync(leg.Owner, at, StoppedByDriver, ct).ConfigureAwait(false)
+                is { Code: not ReplyCode.Ok } failed
+                ? Rejected(id, failed)
+                : Reply.Done(id, ReservationMaking.Body(trip)));
+    }
+
+    /// <summary>Finds the trip of one of the car's legs, or returns why there is none.</summary>
+    private Reply? RejectLeg(Received message, LegId leg, out Trip? trip)
+    {
+        MessageId id = message.Envelope.Id;
+        KeptReservation? kept = _parts.Store.FindReservation(leg.Trip);
+        trip = _parts.Ledger.State().Trips.GetValueOrDefault(leg.Trip);
+        if (kept?.Device == message.From.User && _parts.Own.FindEnd(kept) is { } end)
+        {
+            return Reply.Refused(
+                id, ReplyCode.Conflict, $"body.leg: its trip has ended: {end.State}");
+        }
+
+        return kept?.Device != message.From.User || trip is null || leg.Number > trip.Legs.Length
+            ? Reply.Refused(id, ReplyCode.NotFound, $"body.leg: {leg} does not belong to this car")
+            : null;
+    }
+
+    /// <summary>Waits for a CPO beside the loop, then sends the final reply.</summary>
+    private void Await(
+        Received message, bool isPending, CancellationToken ct, Func<Task<Reply>> call)
+    {
+        (string, MessageId) key = (message.From.Id, message.Envelope.Id);
+        Keep(message, null);
+        _open.Add(key);
+        if (isPending)
+        {
+            Send(message, Reply.Pending(message.Envelope.Id));
+        }
+
+        _parts.Loop.Spawn(
+            async () =>
+            {
+                Reply reply = await call().ConfigureAwait(false);
+                await _parts.Loop.RunAsync(
+                    () =>
+                    {
+                        Finish(message, reply);
+                        return _open.Remove(key);
+                    },
+                    ct).ConfigureAwait(false);
+            },
+            ct);
+    }
+
+    private void Finish(Received message, Reply reply)
+    {
+        Keep(message, JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json));
+        Send(message, reply);
+    }
+
+    private void Keep(Received message, byte[]? reply) => _parts.Store.PutReply(
+        message.From.User,
+        message.Envelope.Id,
+        new KeptReply(message.Envelope.BodyHash, reply),
+        new Timestamp(_parts.Wall.GetUtcNow().ToUnixTimeMilliseconds()));
+
+    private void SendProgress(DriverSession session) =>
+        Send(session.Driver, new DownTopic.ProgressEvent(), session.Describe()!);
+
+    private void Send(Received message, Reply reply) =>
+        Send(message.From.Id, new DownTopic.Reply(((UpTopic.Request)message.Topic).Op), reply);
+
+    private void Send<T>(string? driver, DownTopic topic, T body)
+        where T : class, IDeviceBody<T>
+    {
+        if (driver is not null)
+        {
+            _parts.Broker.TrySend(
+                new DeviceAddress(Self, DeviceKind.Car, driver), topic, _parts.Broker.NewId(), body);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>Limits of the sessions that a company pays for as eMSP.</summary>
+public static class EmspLimits
+{
+    /// <summary>The most open vouchers of one card or driver at one CPO. A voucher is open while
+    /// its session runs or may still start.</summary>
+    public const int OpenPerCardMax = 20;
+
+    /// <summary>The same for sessions that started offline, which arrive together.</summary>
+    public const int OpenLatePerCardMax = 200;
+
+    /// <summary>The most open vouchers at one CPO.</summary>
+    public const int OpenPerCpoMax = 200_000;
+
+    /// <summary>The most requests that wait for the disk. Further callers wait for room.</summary>
+    public const int QueueMax = 10_000;
+
+    /// <summary>The most requests that are written with one sync.</summary>
+    public const int BatchMax = 256;
+
+    /// <summary>The most expired sessions that one write removes.</summary>
+    public const int PruneMax = 64;
+
+    /// <summary>The most sessions on one page of the list for staff.</summary>
+    public const int ListedMax = 1_000;
+
+    /// <summary>How many times the usual margin of a cap a CPO may ask for in advance.</summary>
+    public const int NeededAheadMax = 4;
+
+    /// <summary>A session must start within this time after its authorization.</summary>
+    public static TimeSpan StartWithin { get; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>A cap covers this much more time at the EVSE's full power.</summary>
+    public static TimeSpan CapAhead { get; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>The allowance for the clocks of a CPO and its stations, in wall time. With a fast
+    /// ledger clock, it is also the least wall time that a start window or a cap covers.</summary>
+    public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>A running session without progress counts as open for this long.</summary>
+    public static TimeSpan SilentOpen { get; } = TimeSpan.FromHours(24);
+
+    /// <summary>How long a session is kept, so that the company can bill its driver.</summary>
+    public static TimeSpan SessionKept { get; } = TimeSpan.FromDays(400);
+
+    /// <summary>How long the node waits for a CPO's reply to a start or a stop.</summary>
+    public static TimeSpan OrderTimeout { get; } = TimeSpan.FromSeconds(6);
+
+    /// <summary>A leg that charges until full is extended this long before its end.</summary>
+    public static TimeSpan ExtendBefore { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>The time that one such extension adds.</summary>
+    public static TimeSpan ExtendBy { get; } = TimeSpan.FromMinutes(20);
+
+    /// <summary>For this long after a reading with power, a car counts as charging.</summary>
+    public static TimeSpan ChargingFor { get; } = TimeSpan.FromMinutes(20);
+
+    /// <summary>The first pause after a rejected extension. It doubles each time.</summary>
+    public static TimeSpan ExtendRetry { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns a span of ledger time, widened to the clock slack of a fast clock.
+    /// </summary>
+    internal static TimeSpan Scaled(TimeSpan span, int clockFactor) =>
+        span > ClockSlack * clockFactor ? span : ClockSlack * clockFactor;
+}

@@ -1,0 +1,318 @@
+using System.Security.Cryptography;
+using System.Threading.Channels;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Configuration;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>A driver's request to start a session.</summary>
+/// <param name="Driver">The id of the driver's car device.</param>
+/// <param name="Request">Identifies the request, so that a repeated one gets no second voucher.
+/// </param>
+/// <param name="Evse">An EVSE on the ledger.</param>
+/// <param name="Connector">The connector's number, if the driver chose one.</param>
+/// <param name="Leg">The driver's reservation. Without one, the session is ad hoc.</param>
+/// <param name="IsUntilFull">Whether a reserved session may pass its planned energy.</param>
+internal sealed record RemoteStart(
+    string Driver, string Request, EvseId Evse, int? Connector, LegSecret? Leg, bool IsUntilFull);
+
+/// <summary>
+/// The company's side of its drivers' sessions at every CPO, itself included: authorizations,
+/// vouchers, live progress, and remote starts and stops. It is safe on any thread.
+/// </summary>
+internal sealed partial class EmspService : IAsyncDisposable
+{
+    private readonly EmspParts _parts;
+    private readonly EmspStore _store;
+    private readonly VoucherIssuer _issuer;
+    private readonly ProgressTracker _tracker;
+
+    // A block that does not fit is not lost: the session's next progress finds the card blocked.
+    private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
+
+    /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
+    /// </summary>
+    public EmspService(EmspParts parts, string dataDirectory)
+    {
+        _parts = parts;
+        _store = new EmspStore(dataDirectory);
+        _issuer = new VoucherIssuer(parts);
+        _tracker = new ProgressTracker(parts);
+        parts.Calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
+        parts.Calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
+        parts.Cards.Blocked += OnBlocked;
+    }
+
+    /// <summary>Raised when a session's new progress is on disk.</summary>
+    public event Action<DriverSession>? Progressed;
+
+    public SessionsConfig Config => _parts.Config;
+
+    public ILogger Logger => _parts.Logger;
+
+    /// <summary>Works until it is canceled. A failure must stop the node.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task blocks = StopBlockedAsync(stop.Token);
+        try
+        {
+            await _store.RunAsync(rows => rows.Prune(_parts.Ledger.Now()), ct)
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            await stop.CancelAsync().ConfigureAwait(false);
+            await blocks.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Finds a session by its leg or by its voucher's leg.</summary>
+    public DriverSession? Find(LegId leg) => _store.Read(rows => rows.Find(leg));
+
+    /// <summary>Finds one of a driver's latest ad hoc sessions, started or not.</summary>
+    public DriverSession? Find(string driver, Digest authorization) => _store.Read(rows => rows
+        .OpenOfDriver(driver, _parts.Ledger.Now())
+        .Concat(rows.OfDriver(driver, DeviceLimits.SessionsListedMax, isStarted: false))
+        .FirstOrDefault(each => each.Authorization == authorization));
+
+    /// <summary>Returns a driver's sessions, the newest first.</summary>
+    public List<DriverSession> SessionsOf(string driver, int limit) =>
+        _store.Read(rows => rows.OfDriver(driver, limit, isStarted: true));
+
+    /// <inheritdoc cref="SessionRows.List"/>
+    public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
+
+    /// <summary>Finds the driver's reservation that is due at an EVSE.</summary>
+    public LegSecret? FindDueLeg(string driver, EvseId evse) =>
+        _issuer.FindDueLeg(_parts.Ledger.State(), driver, [evse], null);
+
+    /// <summary>Returns whether the driver allowed a leg to pass its planned energy.</summary>
+    public bool IsUntilFull(LegId leg) =>
+        _parts.FindLeg(leg)?.IsUntilFull == true || Find(leg)?.IsUntilFull == true;
+
+    /// <summary>Returns whether one of the driver's sessions is running.</summary>
+    public bool IsCharging(string driver) => _store.Read(rows =>
+        rows.OpenOfDriver(driver, _parts.Ledger.Now()).Exists(each => each.HasStarted));
+
+    /// <summary>Removes the driver from all sessions, and returns whether there were any.</summary>
+    public Task<bool> ForgetAsync(string driver, CancellationToken ct) =>
+        _store.WriteAsync(rows => rows.Forget(driver) > 0, ct);
+
+    /// <summary>Asks the CPO to start a session.</summary>
+    /// <returns>The result, and the id of the voucher for an ad hoc session.</returns>
+    public async Task<(OrderResult Result, Digest? Authorization)> StartAsync(
+        RemoteStart start, CancellationToken ct)
+    {
+        CompanyId owner = start.Evse.Company;
+        if (_issuer.RejectPlace(_parts.Ledger.State(), owner, [start.Evse]) is { Why: var why })
+        {
+            return (Failed(ReplyCode.Unavailable, why!), null);
+        }
+
+        SignedVoucher? voucher = null;
+        if (start.Leg is null)
+        {
+            (DriverSession? session, OrderResult? done) =
+                await _store.WriteAsync(rows => Prepare(rows, start), ct).ConfigureAwait(false);
+            if (done is not null)
+            {
+                return (done, session?.Authorization);
+            }
+
+            voucher = session!.Voucher;
+        }
+        else
+        {
+            await _store.WriteAsync(rows => PrepareLeg(rows, start), ct).ConfigureAwait(false);
+        }
+
+        OrderResult? result = await _parts.Calls.CallAsync(
+            owner, RoamingCalls.Start,
+            new StartCall(start.Evse, start.Connector, voucher, start.Leg),
+            EmspLimits.OrderTimeout, ct).ConfigureAwait(false);
+        if (result is { Code: not ReplyCode.Ok } && voucher is not null)
+        {
+            await MarkStoppedAsync(voucher.Voucher.Leg, "the start was rejected", ct)
+                .ConfigureAwait(false);
+        }
+
+        return (result ?? Unreachable(owner, "start the session"), voucher?.Voucher.Id);
+    }
+
+    /// <summary>Asks the CPO to stop an ad hoc session, or to cancel it before its start.</summary>
+    public async Task<OrderResult> StopAsync(
+        DriverSession session, string why, CancellationToken ct)
+    {
+        // If the call is lost, the reply to the next progress carries the stop.
+        await MarkStoppedAsync(session.Leg, why, ct).ConfigureAwait(false);
+        StopCall call = new(session.Authorization, session.Voucher is null ? session.Leg : null, why);
+        return await CallStopAsync(session.Owner, call, ct).ConfigureAwait(false);
+    }
+
+    /// <summary>Asks the CPO to stop a reserved session.</summary>
+    public Task<OrderResult> StopAsync(
+        CompanyId owner, LegId leg, string why, CancellationToken ct) =>
+        CallStopAsync(owner, new StopCall(null, leg, why), ct);
+
+    /// <summary>Copies the newest state of the company's CDRs into their sessions.</summary>
+    public Task NoteCdrsAsync(SessionId[] sessions, CancellationToken ct) =>
+        _store.WriteAsync(rows => sessions.Count(each => Note(rows, each)), ct);
+
+    public ValueTask DisposeAsync()
+    {
+        _parts.Cards.Blocked -= OnBlocked;
+        _store.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private static OrderResult Failed(ReplyCode code, string why) => new(code, why, null, null);
+
+    private static OrderResult Unreachable(CompanyId owner, string action) => Failed(
+        ReplyCode.Unavailable,
+        $"{owner} did not reply to the request to {action}; check the station, then try again");
+
+    private async Task<AuthorizeResult> AuthorizeAsync(
+        CompanyId owner, AuthorizeCall call, CancellationToken ct)
+    {
+        AuthorizeResult result = await _store.WriteAsync(
+            rows => _issuer.Authorize(rows, owner, call), ct).ConfigureAwait(false);
+        if (result.Why is { } why)
+        {
+            LogRejected(_parts.Logger, call.Evses[0], why);
+        }
+
+        return result;
+    }
+
+    private async Task<ProgressResult> TakeProgressAsync(
+        CompanyId owner, ProgressCall call, CancellationToken ct)
+    {
+        (ProgressResult result, DriverSession? changed) = await _store.WriteAsync(
+            rows => _tracker.Take(rows, owner, call), ct).ConfigureAwait(false);
+        if (changed is not null)
+        {
+            Progressed?.Invoke(changed);
+        }
+
+        return result;
+    }
+
+    /// <summary>Returns the session of a remote start, and the result if the CPO is not needed.
+    /// </summary>
+    private (DriverSession? Session, OrderResult? Done) Prepare(SessionRows rows, RemoteStart start)
+    {
+        if (rows.FindRequest(start.Driver, start.Request) is { } known)
+        {
+            if (known.HasStarted)
+            {
+                return (known, new OrderResult(ReplyCode.Ok, null, null, null));
+            }
+
+            if (known.Stop is null && known.Voucher!.Voucher.Start.Contains(_parts.Ledger.Now()))
+            {
+                return (known, null);
+            }
+
+            return (null, Failed(ReplyCode.Expired, "the start has expired; retry with a new id"));
+        }
+
+        Digest id = new(RandomNumberGenerator.GetBytes(Digest.Size));
+        AuthorizeResult issued = _issuer.Issue(
+            rows, new VoucherRequest(id, [start.Evse], start.Driver, Request: start.Request));
+        return issued.Voucher is { } signed
+            ? (rows.Find(signed.Voucher.Leg), null)
+            : (null, Failed(ReplyCode.Unavailable, issued.Why!));
+    }
+
+    /// <summary>Notes that the driver, and not a card, starts a reserved session.</summary>
+    private bool PrepareLeg(SessionRows rows, RemoteStart start)
+    {
+        Timestamp now = _parts.Ledger.Now();
+        DriverSession session = rows.Find(start.Leg!.Leg)
+            ?? new DriverSession(start.Leg.Leg, [start.Evse], 0, now) { Driver = start.Driver };
+        rows.Put(
+            session with
+            {
+                Card = null,
+                Stop = null,
+                IsUntilFull = session.IsUntilFull || start.IsUntilFull,
+            },
+            now);
+        return true;
+    }
+
+    private bool Note(SessionRows rows, SessionId id)
+    {
+        LedgerState state = _parts.Ledger.State();
+        if (!state.Cdrs.TryGetValue(id, out Cdr? cdr))
+        {
+            return false;
+        }
+
+        Timestamp now = _parts.Ledger.Now();
+        BilledSession billed = BilledSession.Of(state, cdr);
+        DriverSession? session = rows.Find(id.Leg);
+        if (session?.Cdr == billed || session?.Cdr?.Session.Attempt > id.Attempt)
+        {
+            return false;
+        }
+
+        // A voucher that is missing here, as after a restore, is still listed for staff.
+        session ??= new DriverSession(
+            id.Leg, [cdr.Evse], 0, now,
+            state.Of(Tables.Reports).GetValueOrDefault(id)?.Report.Voucher)
+        {
+            Driver = _parts.FindLeg(id.Leg)?.Driver,
+        };
+        rows.Put(session with { Cdr = billed }, now);
+        return true;
+    }
+
+    private Task<bool> MarkStoppedAsync(LegId leg, string why, CancellationToken ct) =>
+        _store.WriteAsync(
+            rows =>
+            {
+                if (rows.Find(leg) is not { Stop: null } session)
+                {
+                    return false;
+                }
+
+                rows.Put(session with { Stop = why }, _parts.Ledger.Now());
+                return true;
+            },
+            ct);
+
+    private async Task<OrderResult> CallStopAsync(
+        CompanyId owner, StopCall call, CancellationToken ct) =>
+        await _parts.Calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
+            .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
+
+    private void OnBlocked(long card) => _blocked.Writer.TryWrite(card);
+
+    private async Task StopBlockedAsync(CancellationToken ct)
+    {
+        // One unreachable CPO must not delay the stops at the others.
+        ParallelOptions options = new()
+        {
+            MaxDegreeOfParallelism = EmspLimits.BatchMax,
+            CancellationToken = ct,
+        };
+        await Parallel.ForEachAsync(_blocked.Reader.ReadAllAsync(ct), options, StopCardAsync)
+            .ConfigureAwait(false);
+    }
+
+    private async ValueTask StopCardAsync(long card, CancellationToken ct)
+    {
+        // As a write, this also sees an authorization that is being stored right now.
+        List<DriverSession> open = await _store.WriteAsync(
+            rows => rows.OpenOfCard(card, _parts.Ledger.Now()), ct).ConfigureAwait(false);
+        await Task.WhenAll(open.Select(each => StopAsync(each, VoucherIssuer.CardInvalid, ct)))
+            .ConfigureAwait(false);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Rejected a card at {Evse}: {Why}")]
+    private static partial void LogRejected(ILogger logger, EvseId evse, string why);
+}

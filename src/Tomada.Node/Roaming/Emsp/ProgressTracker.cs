@@ -1,0 +1,119 @@
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>
+/// Stores the progress that CPOs report, raises caps, and decides when a session must stop. It runs
+/// inside the store's writes.
+/// </summary>
+internal sealed class ProgressTracker(EmspParts parts)
+{
+    /// <summary>Returns the reply for the CPO, and the session if its state changed.</summary>
+    public (ProgressResult Result, DriverSession? Changed) Take(
+        SessionRows rows, CompanyId owner, ProgressCall call)
+    {
+        Timestamp now = parts.Ledger.Now();
+        if (Find(rows, owner, call, now) is not { } before)
+        {
+            // A reservation is paid through the ledger, whatever this node knows of it.
+            string? why = call.Authorization is null ? null : "the authorization is unknown";
+            return (new ProgressResult(null, why), null);
+        }
+
+        if (WhyForeign(before, call) is { } foreign)
+        {
+            return (new ProgressResult(before.Voucher, foreign), null);
+        }
+
+        // Calls can arrive out of order. Only a final report corrects a final report.
+        bool isStale = !call.IsEnded
+            && (before.Progress is { IsEnded: true } || call.At < before.Progress?.At);
+        DriverSession after = isStale ? before : before with { Progress = call };
+        after = after with { Stop = after.Stop ?? WhyCardStops(after, now) };
+        if (!isStale && after is { PowerW: > 0, Voucher.Voucher: var voucher })
+        {
+            after = Fund(rows, after, voucher, call, now);
+        }
+
+        if (after != before)
+        {
+            rows.Put(after, now);
+        }
+
+        return (
+            new ProgressResult(after.Voucher, after.HasEnded ? null : after.Stop),
+            after.Progress == before.Progress ? null : after);
+    }
+
+    private static string? WhyForeign(DriverSession session, ProgressCall call)
+    {
+        if (call.Evse.Company != session.Owner)
+        {
+            return $"the authorization is not valid at EVSE {call.Evse}";
+        }
+
+        return session.Voucher is { Voucher.Cap: var cap } && cap.Currency != call.Cost.Currency
+            ? $"the authorization is for {cap.Currency}, not {call.Cost.Currency}"
+            : null;
+    }
+
+    private DriverSession? Find(
+        SessionRows rows, CompanyId owner, ProgressCall call, Timestamp now)
+    {
+        if (call.Authorization is { } id)
+        {
+            return rows.Find(Voucher.LegOf(parts.Ledger.Self, owner, id));
+        }
+
+        if (call.Leg is not { } leg
+            || !parts.Ledger.State().Trips.TryGetValue(leg.Trip, out Trip? trip)
+            || trip.Legs.ElementAtOrDefault(leg.Number - 1)?.Request.Evse != call.Evse
+            || call.Evse.Company != owner
+            || parts.FindLeg(leg) is not { } own)
+        {
+            return null;
+        }
+
+        DriverSession session = rows.Find(leg)
+            ?? new DriverSession(leg, [call.Evse], 0, now) { Driver = own.Driver };
+
+        // After a failed attempt, the reservation has another session.
+        return call.StartedAt > session.Progress?.StartedAt
+            ? session with { Progress = null, Cdr = null }
+            : session;
+    }
+
+    private string? WhyCardStops(DriverSession session, Timestamp now) =>
+        session.Card is { } card
+        && (parts.Cards.Resolve(session.Owner, card.Alias) is not OwnCard own
+            || parts.HasPassed(own.InvalidFrom, now))
+            ? VoucherIssuer.CardInvalid
+            : null;
+
+    /// <summary>Applies the company's limits to an ad hoc session, and raises its cap.</summary>
+    private DriverSession Fund(
+        SessionRows rows, DriverSession session, Voucher voucher, ProgressCall call, Timestamp now)
+    {
+        CapPolicy policy = new(
+            [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW, parts.Config,
+            parts.Ledger.State().Clock.Factor);
+        string? stop = session.Stop ?? policy.WhyStop(call);
+
+        // The energy until the station has stopped is still paid for.
+        Timestamp? paidUntil =
+            session.EnergyPaidUntil ?? (stop is null ? null : now.Plus(policy.Ahead));
+        Money cap = now < voucher.ReportBy
+            ? policy.Next(voucher, call, now, paidUntil)
+            : voucher.Cap;
+        return session with
+        {
+            Stop = stop,
+            EnergyPaidUntil = paidUntil,
+            Voucher = cap == voucher.Cap
+                ? session.Voucher
+                : parts.SignVoucher(Vouchers.Raise(voucher, cap, now)),
+        };
+    }
+}

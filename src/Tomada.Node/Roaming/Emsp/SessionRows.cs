@@ -1,0 +1,146 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>Selects ad hoc sessions for staff.</summary>
+/// <param name="Driver">Only this driver's.</param>
+/// <param name="Card">Only this card's.</param>
+/// <param name="From">Only those that started at or after this time.</param>
+/// <param name="Until">Only those that started before this time.</param>
+/// <param name="Before">Only those with a lower <see cref="DriverSession.Number"/>.</param>
+/// <param name="Limit">The most sessions to return.</param>
+internal sealed record SessionFilter(
+    string? Driver, long? Card, Timestamp? From, Timestamp? Until, long? Before, int Limit);
+
+/// <summary>The tables of <see cref="EmspStore"/>.</summary>
+internal sealed class SessionRows(SqliteConnection connection)
+{
+    public const string Schema = """
+        CREATE TABLE sessions (
+            number INTEGER PRIMARY KEY AUTOINCREMENT, leg TEXT NOT NULL UNIQUE,
+            owner TEXT NOT NULL, is_ad_hoc INTEGER NOT NULL, driver TEXT, request TEXT,
+            card INTEGER, started_ms INTEGER, open_until_ms INTEGER, keep_until_ms INTEGER NOT NULL,
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX sessions_driver ON sessions (driver) WHERE driver IS NOT NULL;
+        CREATE INDEX sessions_card ON sessions (card) WHERE card IS NOT NULL;
+        CREATE INDEX sessions_open ON sessions (owner, open_until_ms)
+            WHERE open_until_ms IS NOT NULL;
+        CREATE INDEX sessions_open_card ON sessions (card, open_until_ms)
+            WHERE open_until_ms IS NOT NULL AND card IS NOT NULL;
+        CREATE INDEX sessions_open_driver ON sessions (driver, open_until_ms)
+            WHERE open_until_ms IS NOT NULL AND driver IS NOT NULL;
+        CREATE INDEX sessions_request ON sessions (request) WHERE request IS NOT NULL;
+        CREATE INDEX sessions_keep ON sessions (keep_until_ms);
+        CREATE TABLE tariffs (
+            hash TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
+        """;
+
+    private const string Select = "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
+
+    public DriverSession? Find(LegId leg) =>
+        connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
+
+    public DriverSession? FindRequest(string driver, string request) => connection.Select(
+        Select + " INDEXED BY sessions_request WHERE request = ?1 AND driver = ?2",
+        Read, request, driver).FirstOrDefault();
+
+    /// <summary>Returns a driver's newest sessions, optionally with unused authorizations.
+    /// </summary>
+    public List<DriverSession> OfDriver(string driver, int limit, bool isStarted) =>
+        connection.Select(
+            Select + " WHERE driver = ?1 AND (started_ms IS NOT NULL OR NOT ?2) "
+                + "ORDER BY number DESC LIMIT ?3",
+            Read, driver, isStarted, limit);
+
+    public List<DriverSession> OpenOfCard(long card, Timestamp now) =>
+        connection.Select(Select + " WHERE card = ?1 AND open_until_ms > ?2", Read, card, now.UnixMs);
+
+    public List<DriverSession> OpenOfDriver(string driver, Timestamp now) => connection.Select(
+        Select + " WHERE driver = ?1 AND open_until_ms > ?2", Read, driver, now.UnixMs);
+
+    public long CountOpenAt(CompanyId owner, Timestamp now) => connection.Select(
+        "SELECT count(*) FROM sessions WHERE owner = ?1 AND open_until_ms > ?2",
+        row => row.GetInt64(0), owner.ToString(), now.UnixMs)[0];
+
+    /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
+    public List<DriverSession> List(SessionFilter filter) => connection.Select(
+        Select + " WHERE is_ad_hoc AND number < ?1 AND started_ms >= ?2 AND started_ms < ?3 "
+            + (filter.Driver is null ? "AND ?4 = '' " : "AND driver = ?4 ")
+            + (filter.Card is null ? "AND ?5 = 0 " : "AND card = ?5 ")
+            + "ORDER BY number DESC LIMIT ?6",
+        Read,
+        filter.Before ?? long.MaxValue, filter.From?.UnixMs ?? 0,
+        filter.Until?.UnixMs ?? long.MaxValue, filter.Driver ?? string.Empty, filter.Card ?? 0,
+        filter.Limit);
+
+    public void Put(DriverSession session, Timestamp now)
+    {
+        string leg = session.Leg.ToString();
+        byte[] bytes = DriverSession.Codec.Encode(session);
+
+        // An unused voucher is needed only while its session can still be reported.
+        Timestamp keepUntil = session is { HasStarted: false, Voucher.Voucher: var unused }
+            ? unused.ReportBy.Plus(EmspLimits.SilentOpen)
+            : now.Plus(EmspLimits.SessionKept);
+        connection.Execute(
+            """
+            INSERT INTO sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            ON CONFLICT (leg) DO UPDATE SET driver = ?4, request = ?5, card = ?6, started_ms = ?7,
+                open_until_ms = ?8, keep_until_ms = ?9, bytes = ?10, sha256 = ?11
+            """,
+            leg, session.Owner.ToString(), session.Voucher is not null, OrNull(session.Driver),
+            OrNull(session.Request), OrNull(session.Card?.Number),
+            OrNull(session.Describe()?.StartedAt.UnixMs), OrNull(OpenUntil(session, now)?.UnixMs),
+            keepUntil.UnixMs, bytes, RowHash.Of("sessions", leg, bytes));
+    }
+
+    /// <summary>Removes the driver from all sessions, and returns their number.</summary>
+    public int Forget(string driver) => connection.Execute(
+        "UPDATE sessions SET driver = NULL, request = NULL WHERE driver = ?1", driver);
+
+    public void Prune(Timestamp now) => connection.Execute(
+        "DELETE FROM sessions WHERE number IN "
+            + "(SELECT number FROM sessions WHERE keep_until_ms < ?1 LIMIT ?2)",
+        now.UnixMs, EmspLimits.PruneMax);
+
+    public void KeepTariff(Digest hash, TariffContent tariff)
+    {
+        string key = hash.ToString();
+        if (connection.Select("SELECT 1 FROM tariffs WHERE hash = ?1", _ => 1, key).Count == 0)
+        {
+            byte[] bytes = TariffContent.Codec.Encode(tariff);
+            connection.Execute(
+                "INSERT INTO tariffs VALUES (?1, ?2, ?3)",
+                key, bytes, RowHash.Of("tariffs", key, bytes));
+        }
+    }
+
+    public TariffContent ReadTariff(Digest hash) => connection.Select(
+        "SELECT bytes, sha256 FROM tariffs WHERE hash = ?1",
+        row => TariffContent.Codec.Decode(
+            RowHash.Check("tariffs", hash.ToString(), row.Blob(0), row.Blob(1))),
+        hash.ToString()).Single();
+
+    private static Timestamp? OpenUntil(DriverSession session, Timestamp now) => session switch
+    {
+        { HasEnded: true } or { HasStarted: false, Stop: not null } => null,
+        { HasStarted: true } => now.Plus(EmspLimits.SilentOpen),
+
+        // The start window of a session that began offline may be long past.
+        { Voucher.Voucher: var voucher } => voucher.IssuedAt.Plus(voucher.Start.Length),
+        _ => now.Plus(EmspLimits.StartWithin),
+    };
+
+    private static object OrNull(object? value) => value ?? DBNull.Value;
+
+    private static DriverSession Read(SqliteDataReader row) => DriverSession.Codec.Decode(
+        RowHash.Check("sessions", row.GetString(1), row.Blob(4), row.Blob(5))) with
+    {
+        Number = row.GetInt64(0),
+        Driver = row.IsDBNull(2) ? null : row.GetString(2),
+        Request = row.IsDBNull(3) ? null : row.GetString(3),
+    };
+}

@@ -1,0 +1,266 @@
+using System.Collections.Immutable;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>The session that a voucher is requested for.</summary>
+/// <param name="Id">The voucher's id.</param>
+/// <param name="Evses">The EVSEs at which it may start, all on the ledger at one location.</param>
+/// <param name="Driver">The driver, if known.</param>
+/// <param name="Card">The card, if one was presented.</param>
+/// <param name="StartedAt">Present if the session has already started.</param>
+/// <param name="Request">The driver's request, for a remote start.</param>
+internal sealed record VoucherRequest(
+    Digest Id, ImmutableArray<EvseId> Evses, string? Driver, CardUse? Card = null,
+    Timestamp? StartedAt = null, string? Request = null);
+
+/// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
+/// </summary>
+internal sealed class VoucherIssuer(EmspParts parts)
+{
+    public const string CardInvalid = "the card is blocked or has expired";
+
+    /// <summary>For each CPO, a number that is not below its open vouchers.</summary>
+    private readonly Dictionary<CompanyId, long> _openAtMost = [];
+
+    private CompanyId Self => parts.Ledger.Self;
+
+    /// <summary>Handles a CPO's request to pay for a card.</summary>
+    public AuthorizeResult Authorize(SessionRows rows, CompanyId owner, AuthorizeCall call)
+    {
+        LedgerState state = parts.Ledger.State();
+        Timestamp now = parts.Ledger.Now();
+        if (RejectPlace(state, owner, call.Evses) is { } misplaced)
+        {
+            return misplaced;
+        }
+
+        DriverSession? known = rows.Find(Voucher.LegOf(Self, owner, call.Authorization));
+        if (known is not null && known.Card?.Alias != call.Alias)
+        {
+            return Rejected("the authorization id belongs to another session");
+        }
+
+        if (known is { Voucher: { } signed } && IsRepeated(known, call))
+        {
+            return new AuthorizeResult(signed, null, null);
+        }
+
+        if (parts.Cards.Resolve(owner, call.Alias) is not { } card)
+        {
+            return Rejected("the card is unknown to its provider");
+        }
+
+        if (WhyNot(state, owner, card, call.StartedAt, now) is { } why)
+        {
+            return Rejected(why);
+        }
+
+        CardUse use = new(card.Number, call.Alias);
+        if (known is null && card.Driver is { } holder
+            && FindDueLeg(state, holder, call.Evses, call.StartedAt) is { } due)
+        {
+            DriverSession reserved = rows.Find(due.Leg)
+                ?? new DriverSession(due.Leg, [due.Evse], 0, now) { Driver = holder };
+            rows.Put(reserved with { Card = use, Stop = null }, now);
+            return new AuthorizeResult(null, due, null);
+        }
+
+        return Issue(
+            rows,
+            new VoucherRequest(call.Authorization, call.Evses, card.Driver, use, call.StartedAt),
+            known);
+    }
+
+    /// <summary>Signs and stores a voucher, unless too many are open.</summary>
+    /// <param name="rows">The store.</param>
+    /// <param name="request">The session.</param>
+    /// <param name="unused">An earlier authorization with this id and another start window.</param>
+    public AuthorizeResult Issue(
+        SessionRows rows, VoucherRequest request, DriverSession? unused = null)
+    {
+        LedgerState state = parts.Ledger.State();
+        Timestamp now = parts.Ledger.Now();
+        if (unused is null && WhyTooMany(rows, request, now) is { } why)
+        {
+            return Rejected(why) with { IsTemporary = true };
+        }
+
+        PutEvse[] evses = [.. request.Evses.Select(each => state.Evses[each].Published)];
+        ImmutableArray<Digest> hashes = TariffsOf(state, evses);
+        TariffContent[] tariffs = [.. hashes.Select(each => TariffContent.Find(state, each)!)];
+        int powerW = evses.Max(EnergyCheck.PowerOf);
+        int factor = state.Clock.Factor;
+        Timestamp start = request.StartedAt ?? now;
+        Voucher voucher = new(
+            request.Id,
+            Self,
+            evses[0].Location,
+            state.Locations[evses[0].Location].TimeZone,
+            hashes,
+            new TimeWindow(
+                new Timestamp(Math.Max(
+                    0, start.UnixMs - ((long)EmspLimits.ClockSlack.TotalMilliseconds * factor))),
+                start.Plus(EmspLimits.Scaled(EmspLimits.StartWithin, factor))),
+            new CapPolicy(tariffs, powerW, parts.Config, factor).First(now),
+            now,
+            // All vouchers with one id expire together, so that the ledger bills only one of them.
+            unused?.Voucher!.Voucher.ReportBy ?? Vouchers.ReportBy(state.Rules, now));
+        SignedVoucher signed = parts.SignVoucher(voucher);
+        foreach ((Digest hash, TariffContent tariff) in hashes.Zip(tariffs))
+        {
+            rows.KeepTariff(hash, tariff);
+        }
+
+        rows.Put(
+            new DriverSession(voucher.Leg, request.Evses, powerW, now, signed, request.Card)
+            {
+                Driver = request.Driver,
+                Request = request.Request,
+            },
+            now);
+        return new AuthorizeResult(signed, null, null);
+    }
+
+    /// <summary>Finds the driver's reservation that is due at one of the EVSEs.</summary>
+    /// <param name="state">The ledger.</param>
+    /// <param name="driver">The driver.</param>
+    /// <param name="evses">The EVSEs.</param>
+    /// <param name="startedAt">The start of the session; default: now.</param>
+    public LegSecret? FindDueLeg(
+        LedgerState state, string driver, ImmutableArray<EvseId> evses, Timestamp? startedAt)
+    {
+        Timestamp at = startedAt ?? parts.Ledger.Now();
+
+        // At the reserved EVSE itself, an early driver gets the station's reason, which names the
+        // start. If the EVSE is not known, the driver may want another one.
+        bool isAtEvse = evses.Length == 1;
+        long leadMs = isAtEvse && startedAt is null ? state.Rules.LeadMs : 0;
+        return (
+            from evse in evses
+            from booking in state.Calendar.GetValueOrDefault(evse, [])
+            where booking.Window.From.UnixMs - leadMs <= at.UnixMs && at < booking.Window.Until
+            let trip = state.Trips[booking.Leg.Trip]
+            let leg = trip.Legs[booking.Leg.Number - 1]
+            where trip.Home == Self && leg.GivenUpAt is null
+            where leg.State == LegState.Confirmed || (isAtEvse && leg.State == LegState.Charging)
+            let own = parts.FindLeg(booking.Leg)
+            where own?.Driver == driver
+            select new LegSecret(booking.Leg, evse, own.Secret)).FirstOrDefault();
+    }
+
+    /// <summary>Checks that this company can pay a CPO for a session at the EVSEs.</summary>
+    public AuthorizeResult? RejectPlace(
+        LedgerState state, CompanyId owner, ImmutableArray<EvseId> evses)
+    {
+        if (owner != Self && !state.Edition.HasVouchers)
+        {
+            return Rejected("ad hoc charging at another company needs edition 3 of the ledger "
+                + "rules; the members must vote for it with 'tomada network upgrade'");
+        }
+
+        foreach (EvseId id in evses)
+        {
+            if (id.Company != owner)
+            {
+                return Rejected($"EVSE {id} does not belong to {owner}");
+            }
+
+            if (!state.Evses.TryGetValue(id, out Evse? evse))
+            {
+                // This node may be behind the ledger.
+                return Rejected($"EVSE {id} is not on the ledger") with { IsTemporary = true };
+            }
+
+            if (evse.Published.Location != state.Evses[evses[0]].Published.Location)
+            {
+                return Rejected("the EVSEs of one authorization must be at one location");
+            }
+        }
+
+        return null;
+    }
+
+    private static AuthorizeResult Rejected(string why) => new(null, null, why);
+
+    private static bool IsRepeated(DriverSession known, AuthorizeCall call) =>
+        known.HasStarted || (call.StartedAt is { } at
+            ? known.Stop is null && known.Voucher!.Voucher.Start.Contains(at)
+            : known.Stop is null);
+
+    /// <summary>Returns the tariffs of all connectors that share the first one's currency.
+    /// </summary>
+    private static ImmutableArray<Digest> TariffsOf(LedgerState state, PutEvse[] evses)
+    {
+        Digest[] all =
+        [
+            .. evses.SelectMany(evse => evse.Connectors.Select(each => each.Tariff ?? evse.Tariff))
+                .Concat(evses.Select(evse => evse.Tariff))
+                .Select(id => state.TariffHashes.GetValueOrDefault(id))
+                .Where(hash => TariffBook.CurrencyOf(state, hash) is not null)
+                .Distinct(),
+        ];
+        return
+        [
+            .. all.Where(each =>
+                    TariffBook.CurrencyOf(state, each) == TariffBook.CurrencyOf(state, all[0]))
+                .Take(VoucherLimits.TariffsMax),
+        ];
+    }
+
+    /// <summary>Judges a card now, or for a session that its CPO has already started.</summary>
+    private string? WhyNot(
+        LedgerState state, CompanyId owner, OwnCard card, Timestamp? startedAt, Timestamp now)
+    {
+        bool isInvalid = parts.HasPassed(card.InvalidFrom, now);
+        if (startedAt is not { } start)
+        {
+            return isInvalid ? CardInvalid : null;
+        }
+
+        TimeSpan slack = EmspLimits.ClockSlack * state.Clock.Factor;
+        if (start.Since(now) > slack || Vouchers.ReportBy(state.Rules, start) < now)
+        {
+            return $"the session's start, {start}, is in the future or too long ago";
+        }
+
+        // A station may ask a moment after it began, which is not an offline start.
+        bool isOffline = now.Since(start) > slack;
+        if (card.Whitelist == Whitelist.Never && owner != Self && (isOffline || isInvalid))
+        {
+            return isInvalid ? CardInvalid : "the card may not start a session offline";
+        }
+
+        // The eMSP pays for a blocked card until the CPO could know of the block.
+        return isInvalid && parts.HasPassed(card.LiableUntil ?? card.InvalidFrom, start)
+            ? CardInvalid
+            : null;
+    }
+
+    private string? WhyTooMany(SessionRows rows, VoucherRequest request, Timestamp now)
+    {
+        CompanyId owner = request.Evses[0].Company;
+        int most = request.StartedAt is null
+            ? EmspLimits.OpenPerCardMax
+            : EmspLimits.OpenLatePerCardMax;
+        List<DriverSession> open = request.Card is { } card
+            ? rows.OpenOfCard(card.Number, now)
+            : rows.OpenOfDriver(request.Driver!, now);
+
+        // Each CPO counts alone, so that one cannot lock the card out of the others.
+        if (open.Count(each => each.Owner == owner) >= most)
+        {
+            return $"{most} authorizations are already open at {owner}; try again in "
+                + $"{(int)EmspLimits.StartWithin.TotalMinutes} minutes";
+        }
+
+        long count = _openAtMost.GetValueOrDefault(owner, long.MaxValue);
+        count = count < EmspLimits.OpenPerCpoMax ? count : rows.CountOpenAt(owner, now);
+        _openAtMost[owner] = count + 1;
+        return count >= EmspLimits.OpenPerCpoMax
+            ? $"{Self} has {count} open authorizations at {owner}, which is the limit"
+            : null;
+    }
+}

@@ -1,0 +1,183 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Keys;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+using static Tomada.Devices.Tests.Emsp.EmspWorld;
+
+namespace Tomada.Devices.Tests.Emsp;
+
+/// <summary>The eMSP decides whether it pays for a card or for a remote start.</summary>
+public class AuthorizeTests
+{
+    private static readonly Digest s_id = Digest.Of([77]);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_valid_card_gets_a_voucher_that_the_ledger_accepts()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher signed = await world.VoucherAsync();
+
+        // 15 minutes at 60 kW are 15 kWh.
+        Assert.Equal(Brl(3_000), signed.Voucher.Cap);
+        Assert.Equal(world.Now.Plus(TimeSpan.FromMinutes(15)), signed.Voucher.Start.Until);
+        Assert.Equal(world.Now.Plus(TimeSpan.FromDays(30)), signed.Voucher.ReportBy);
+        LedgerState state = world.Ledger.State;
+        Assert.Null(Vouchers.Check(
+            state, signed, EmspWorld.Evse, TariffContent.Find(state, signed.Voucher.Tariffs[0])!,
+            null, world.Now, Ed25519.Verify));
+    }
+
+    [Fact]
+    public async Task A_repeated_call_gets_the_same_voucher_even_after_a_restart()
+    {
+        await using EmspWorld world = new();
+        world.Cards.Add("bia", "bia");
+        AuthorizeResult first = await world.AuthorizeAsync(id: s_id);
+        world.Wall.Advance(TimeSpan.FromMinutes(1));
+        await world.RestartAsync();
+
+        AuthorizeResult again = await world.AuthorizeAsync(id: s_id);
+
+        Assert.Equal(first.Voucher!.Signature, again.Voucher!.Signature);
+        Assert.Contains("another session", (await world.AuthorizeAsync("bia", id: s_id)).Why);
+    }
+
+    [Fact]
+    public async Task A_voucher_for_a_later_start_keeps_the_first_deadline()
+    {
+        await using EmspWorld world = new();
+        Voucher first = (await world.AuthorizeAsync(id: s_id)).Voucher!.Voucher;
+        world.Wall.Advance(TimeSpan.FromHours(2));
+
+        Voucher later = (await world.AuthorizeAsync("ana", world.Now, s_id)).Voucher!.Voucher;
+
+        Assert.True(later.Start.Contains(world.Now));
+        Assert.Equal(first.ReportBy, later.ReportBy);
+    }
+
+    [Fact]
+    public async Task An_unknown_card_and_an_EVSE_of_another_company_are_rejected()
+    {
+        await using EmspWorld world = new();
+        AuthorizeCall call = new(s_id, "ana", [EmspWorld.Evse], null);
+
+        Assert.Contains("unknown", (await world.AuthorizeAsync("nobody")).Why);
+        Assert.Contains(
+            "does not belong to br-ccc",
+            (await world.CallAsync(RoamingCalls.Authorize, call, CompanyId.Parse("br-ccc"))).Why);
+        AuthorizeResult missing = await world.CallAsync(
+            RoamingCalls.Authorize, call with { Evses = [EvseId.Parse("br-bbb/none")] });
+        Assert.Equal((null, true), (missing.Voucher, missing.IsTemporary));
+    }
+
+    [Fact]
+    public async Task Roaming_before_edition_3_names_the_upgrade()
+    {
+        await using EmspWorld world =
+            new(rules: Rules.Default with { Edition = 2 });
+        Assert.Contains("tomada network upgrade", (await world.AuthorizeAsync()).Why);
+    }
+
+    /// <summary>The card was blocked 60 minutes ago, and the CPO acknowledged that 30 minutes ago.
+    /// </summary>
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(90, true)]
+    [InlineData(31, true)]
+    [InlineData(30, false)]
+    [InlineData(0, false)]
+    public async Task A_blocked_card_is_paid_until_the_CPO_knew(int? minutesAgo, bool isPaid)
+    {
+        await using EmspWorld world = new();
+        world.Wall.Advance(TimeSpan.FromHours(2));
+        DateTimeOffset now = world.Wall.GetUtcNow();
+        world.Cards.Block("ana", now.AddMinutes(-60), now.AddMinutes(-30));
+
+        AuthorizeResult result = await world.AuthorizeAsync(
+            startedAt: minutesAgo is { } ago ? world.Now.Plus(TimeSpan.FromMinutes(-ago)) : null);
+
+        Assert.Equal(isPaid, result.Voucher is not null);
+    }
+
+    [Theory]
+    [InlineData(Whitelist.Never, -5, true)]
+    [InlineData(Whitelist.Never, -600, false)]
+    [InlineData(Whitelist.AllowedOffline, -600, true)]
+    [InlineData(Whitelist.AllowedOffline, 600, false)]
+    [InlineData(Whitelist.AllowedOffline, -31 * 86_400, false)]
+    internal async Task A_past_start_is_judged_by_whitelist_and_time(
+        Whitelist whitelist, int seconds, bool isPaid)
+    {
+        await using EmspWorld world = new();
+        world.Cards.Add("bia", "bia", whitelist);
+
+        AuthorizeResult result =
+            await world.AuthorizeAsync("bia", world.Now.Plus(TimeSpan.FromSeconds(seconds)));
+
+        Assert.Equal(isPaid, result.Voucher is not null);
+    }
+
+    [Fact]
+    public async Task Open_vouchers_of_a_card_are_limited_until_they_end_or_expire()
+    {
+        await using EmspWorld world = new();
+        world.Cards.Add("bia", "bia");
+        SignedVoucher[] open = await Task.WhenAll(
+            Enumerable.Range(0, EmspLimits.OpenPerCardMax).Select(_ => world.VoucherAsync()));
+
+        Assert.Contains("already open", (await world.AuthorizeAsync()).Why);
+        await world.VoucherAsync("bia");
+        await world.ProgressAsync(open[0], 0, isEnded: true);
+        await world.VoucherAsync();
+        Assert.NotNull((await world.AuthorizeAsync()).Why);
+        world.Wall.Advance(TimeSpan.FromMinutes(17));
+        await world.VoucherAsync();
+    }
+
+    [Fact]
+    public async Task A_card_opens_only_its_holders_reservation_and_only_when_it_is_due()
+    {
+        await using EmspWorld world = new();
+        world.Cards.Add("bia", "bia");
+        byte[] secret = Digest.Of([8]).ToArray();
+        Timestamp from = world.Now.Plus(TimeSpan.FromHours(1));
+        LegRequest request = new(
+            EmspWorld.Evse, new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30))), 5_000,
+            Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value, Brl(1_000),
+            LegRequest.HashSecret(secret));
+        Submission held = world.Ledger.Submit(
+            new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]));
+        LegId leg = new(new TripId(held.Id.Digest), 1);
+        Assert.Equal(Outcome.Applied, world.Ledger.Submit(Owner, new AnswerLeg(leg, null)).Outcome);
+        world.Legs[leg] = new DriverLeg("ana", secret, false);
+
+        Assert.Null((await world.AuthorizeAsync()).Leg);
+        world.Wall.Advance(TimeSpan.FromMinutes(65));
+        Assert.Equal(secret, (await world.AuthorizeAsync()).Leg!.Secret);
+        Assert.Null((await world.AuthorizeAsync("bia")).Leg);
+        Assert.Null((await world.AuthorizeAsync(
+            startedAt: from.Plus(TimeSpan.FromMinutes(-1)))).Leg);
+    }
+
+    [Fact]
+    public async Task A_repeated_remote_start_sends_the_same_voucher()
+    {
+        await using EmspWorld world = new() { StartResult = null };
+        RemoteStart start = new("ana", "request", EmspWorld.Evse, 1, null, false);
+        (OrderResult lost, Digest? first) = await world.Service.StartAsync(start, Stop);
+        await world.RestartAsync();
+        world.StartResult = new OrderResult(ReplyCode.Ok, null, null, null);
+
+        (OrderResult done, Digest? again) = await world.Service.StartAsync(start, Stop);
+
+        Assert.Equal((ReplyCode.Unavailable, ReplyCode.Ok), (lost.Code, done.Code));
+        Assert.Equal(first, again);
+        Assert.Equal([first, first], world.Starts.Select(each => (Digest?)each.Voucher!.Voucher.Id));
+    }
+}
