@@ -19,7 +19,8 @@ public sealed class AuthorizationTests : IAsyncDisposable
     public async Task Unknown_blocked_and_rejected_cards_are_unauthorized()
     {
         Emsp.Cards["blocked"] = Emsp.Cards[CpoWorld.Card] with { IsValid = false };
-        Emsp.Cards["stranger"] = Emsp.Cards[CpoWorld.Card] with { Home = CompanyId.Parse("br-zzz") };
+        Emsp.Cards["stranger"] =
+            Emsp.Cards[CpoWorld.Card] with { Home = CompanyId.Parse("br-zzz") };
         Emsp.Rejects = "no contract";
 
         CardVerdict[] decisions = await Task.WhenAll(
@@ -144,7 +145,8 @@ public sealed class AuthorizationTests : IAsyncDisposable
         StopCall stop = new(id, null, "the driver stopped it");
 
         Assert.Equal(ReplyCode.Unauthorized, await StartAsync(CpoWorld.Owner, start));
-        Assert.Equal(ReplyCode.NotFound, await StartAsync(CpoWorld.Home, start with { Connector = 2 }));
+        Assert.Equal(
+            ReplyCode.NotFound, await StartAsync(CpoWorld.Home, start with { Connector = 2 }));
         Assert.Empty(_world.Commands);
         Assert.Equal(ReplyCode.Ok, await StartAsync(CpoWorld.Home, start));
         Assert.Equal(ReplyCode.Conflict, await StartAsync(CpoWorld.Owner, sameId));

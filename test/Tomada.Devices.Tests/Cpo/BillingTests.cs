@@ -29,7 +29,8 @@ public sealed class BillingTests : IAsyncDisposable
 
         Assert.Equal(12_345, Assert.Single(_world.Reports).EnergyWh);
         Assert.Equal(2_469, CdrOf(billed).Total.Amount);
-        Assert.Equal((2_469, true), (Emsp.Progress.Last().Cost.Amount, Emsp.Progress.Last().IsEnded));
+        Assert.Equal(
+            (2_469, true), (Emsp.Progress.Last().Cost.Amount, Emsp.Progress.Last().IsEnded));
     }
 
     [Fact]
@@ -180,11 +181,13 @@ public sealed class BillingTests : IAsyncDisposable
         [
             await _world.FinishAsync(
                 _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 10, 5_000)),
-            await _world.FinishAsync(_world.Charge(_world.Begin(null), 5, 1_000) with { Free = true }),
+            await _world.FinishAsync(
+                _world.Charge(_world.Begin(null), 5, 1_000) with { Free = true }),
             await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 1, 0)),
         ];
 
-        Assert.All(sessions, each => Assert.Equal((CpoState.Recorded, null), (each.State, each.Review)));
+        Assert.All(
+            sessions, each => Assert.Equal((CpoState.Recorded, null), (each.State, each.Review)));
         Assert.Equal([1_000, 200, 0], sessions.Select(each => each.Cost!.Value.Amount));
         Assert.Empty(_world.Reports);
     }

@@ -26,10 +26,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     private CancellationTokenSource _stop = null!;
     private Task _running = null!;
 
-    public CpoWorld(Rules? rules = null)
+    public CpoWorld()
     {
         _database = NodeStore.Open(_folder, CpoStore.Extension);
-        Ledger = new LocalLedger(Owner, rules ?? Rules.Default, _clock, Home);
+        Ledger = new LocalLedger(Owner, Rules.Default, _clock, Home);
         Ledger.Offer(Evse, new(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(10)));
         Emsp = new FakeEmsp(Ledger);
         Emsp.Cards[Card] = new(Home, "alias", true, Whitelist.AllowedOffline, true);

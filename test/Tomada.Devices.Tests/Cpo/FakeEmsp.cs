@@ -56,7 +56,8 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
     }
 
     /// <summary>Calls the CPO as an eMSP.</summary>
-    public Task<OrderResult> OrderAsync<T>(CompanyId from, PeerCall<T, OrderResult> call, T order) =>
+    public Task<OrderResult> OrderAsync<T>(
+        CompanyId from, PeerCall<T, OrderResult> call, T order) =>
         ((Func<CompanyId, T, CancellationToken, Task<OrderResult>>)_handlers[call.Kind])(
             from, order, TestContext.Current.CancellationToken);
 

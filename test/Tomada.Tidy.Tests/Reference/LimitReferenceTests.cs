@@ -20,6 +20,7 @@ public partial class LimitReferenceTests
         ("Clearing", "Ledger", "ClearingLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
+        ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),

@@ -25,7 +25,6 @@ internal sealed class AdHocHandler : ICpoStations
     private readonly ConflictHandler _conflicts;
     private readonly ChargingHandler _charging;
     private readonly HandlerLoop _loop;
-    private readonly TimeProvider _wall;
     private readonly ConcurrentDictionary<(DeviceAddress, MessageId), TaskCompletionSource<Reply>>
         _acks = [];
 
@@ -41,7 +40,7 @@ internal sealed class AdHocHandler : ICpoStations
         StationHandler stations, ConflictHandler conflicts, ChargingHandler charging,
         HandlerLoop loop)
     {
-        (_ledger, _wall, _broker, _store) = (options.Ledger, options.Wall, broker, store);
+        (_ledger, _broker, _store) = (options.Ledger, broker, store);
         (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
         Cpo = options.Cpo!(this);
     }
@@ -244,7 +243,7 @@ internal sealed class AdHocHandler : ICpoStations
                 return NotConnected(evse);
             }
 
-            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, _wall, ct);
+            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, Cpo.Wall, ct);
             return reply.Code == ReplyCode.Ok
                 ? new OrderResult(ReplyCode.Ok, null, null, null)
                 : CpoParts.Rejected(
@@ -265,21 +264,24 @@ internal sealed class AdHocHandler : ICpoStations
     /// <summary>Lists a reserved session for staff if its logged end carries a doubt.</summary>
     private async Task NoteDoubtAsync(SessionId session)
     {
-        SessionBody? start = null;
+        List<(MessageId Id, SessionBody Body)> logged = [];
         foreach (LoggedMessage each in _store.ReadLog(new UpTopic.Session(session).Path))
         {
-            if (!Envelope.TryDecode(each.Payload, out Envelope? envelope, out _)
-                || !envelope.TryRead(out SessionBody? body, out _)
-                || !_charging.IsSigned(body))
+            if (Envelope.TryDecode(each.Payload, out Envelope? envelope, out _)
+                && envelope.TryRead(out SessionBody? body, out _))
             {
-                continue;
+                logged.Add((envelope.Id, body));
             }
+        }
 
-            start ??= body.Event == SessionEvent.Started ? body : null;
-            if (body is { Event: SessionEvent.Ended, Doubt: not null })
-            {
-                await Cpo.Reserved.NoteDoubtAsync(start, body, envelope.Id);
-            }
+        (MessageId id, SessionBody? end) = logged.Find(each =>
+            each.Body is { Event: SessionEvent.Ended, Doubt: not null }
+            && _charging.IsSigned(each.Body));
+        if (end is not null)
+        {
+            SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(
+                each => each.Event == SessionEvent.Started && _charging.IsSigned(each));
+            await Cpo.Reserved.NoteDoubtAsync(start, end, id);
         }
     }
 }

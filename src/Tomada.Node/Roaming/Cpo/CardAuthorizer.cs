@@ -133,7 +133,7 @@ internal sealed class CardAuthorizer(
 
     private CardVerdict Invalid(CompanyId home, string why)
     {
-        CpoMetrics.LogInvalid(parts.Logger, home, why);
+        checks.LogInvalid(home, why);
         return Rejected(
             "invalid-voucher", ReplyCode.Unauthorized, $"{home} sent an invalid response: {why}");
     }

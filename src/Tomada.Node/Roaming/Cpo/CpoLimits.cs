@@ -43,6 +43,9 @@ internal static class CpoLimits
     /// <summary>Most times that the CPO asks for a higher cap after a session has ended.</summary>
     public const int FinalRaisesMax = 8;
 
+    /// <summary>Invalid responses of one eMSP that are logged each minute.</summary>
+    public const int InvalidLogsMax = 5;
+
     /// <summary>Most sessions in one page of the list for staff.</summary>
     public const int PageMax = 500;
 

@@ -34,6 +34,8 @@ internal sealed class CpoService
         parts.Calls.Handle(RoamingCalls.Stop, orders.StopAsync);
     }
 
+    public TimeProvider Wall => _parts.Wall;
+
     public CpoStore Store { get; }
 
     public CardAuthorizer Cards { get; }

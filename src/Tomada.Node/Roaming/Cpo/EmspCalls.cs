@@ -49,7 +49,7 @@ internal sealed class EmspCalls(
         if (checks.WhyNot(state, grant, voucher, report.StartedAt) is { } wrong)
         {
             // One of the two nodes may be behind on the ledger, so the next voucher can be valid.
-            CpoMetrics.LogInvalid(parts.Logger, grant.Home, wrong);
+            checks.LogInvalid(grant.Home, wrong);
             return null;
         }
 
@@ -86,9 +86,10 @@ internal sealed class EmspCalls(
         return await book.UpdateAsync(session.Id, now =>
         {
             string? stop = isEnded ? now!.Stop : now!.Stop ?? result.Stop;
+            Grant raised = grant with { Voucher = higher ?? grant.Voucher };
             return higher is null && stop == now.Stop
                 ? null
-                : now with { Grant = grant with { Voucher = higher ?? grant.Voucher }, Stop = stop };
+                : now with { Grant = raised, Stop = stop };
         });
     }
 
@@ -133,7 +134,7 @@ internal sealed class EmspCalls(
             : checks.WhyNot(parts.Ledger.State(), session.Grant!, offered, session.Start);
         if (why is not null)
         {
-            CpoMetrics.LogInvalid(parts.Logger, held.Home, why);
+            checks.LogInvalid(held.Home, why);
         }
 
         return why is null ? offered : null;

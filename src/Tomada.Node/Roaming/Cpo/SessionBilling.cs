@@ -133,7 +133,7 @@ internal sealed class SessionBilling(CpoParts parts, SessionBook book, SessionPr
 
         if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)
         {
-            return $"it reports {energyWh} Wh, but the EVSE delivers at most {mostWh} Wh in its time";
+            return $"the EVSE delivers at most {mostWh} Wh in that time, not {energyWh} Wh";
         }
 
         return session.Report.SignedValues is { IsEmpty: false } values

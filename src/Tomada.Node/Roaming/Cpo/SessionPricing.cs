@@ -73,8 +73,8 @@ internal sealed class SessionPricing(CpoStore store)
         session,
         [new(session.Start.Plus(CpoLimits.OfflineLimitTime), CpoLimits.OfflineLimitWh)]);
 
-    private static ReportedPeriods PeriodsOf(Timestamp start, IEnumerable<EnergyReading> readings) =>
-        ReportedPeriods.Of(start, readings.Select(x => new TimedReading(x.At, x.EnergyWh)));
+    private static ReportedPeriods PeriodsOf(Timestamp start, IEnumerable<EnergyReading> all) =>
+        ReportedPeriods.Of(start, all.Select(x => new TimedReading(x.At, x.EnergyWh)));
 
     private Money Price(CpoSession session, ImmutableArray<EnergyReading> readings) =>
         ReportPricing.Price(

@@ -65,8 +65,17 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             if (session.State == CpoState.Held
                 && SessionBilling.FindCdr(parts.Ledger.State(), session) is ({ } cdr, true))
             {
-                CpoSession billed = session with { State = CpoState.Billed, Cdr = cdr.Session };
-                return new(billed with { Review = null, IsEndSent = true }, null);
+                // A correction failed, so the earlier CDR stands.
+                CpoSession billed = session with
+                {
+                    State = CpoState.Billed,
+                    Cdr = cdr.Session,
+                    Decided = new(cdr.Period.Until, cdr.EnergyWh),
+                    Cost = cdr.Total,
+                    Review = null,
+                    IsEndSent = false,
+                };
+                return new(billed, null);
             }
 
             return session.State is CpoState.Held or CpoState.Charging
@@ -77,9 +86,10 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
     /// <summary>Stops a running session. The order is repeated until its station takes it.
     /// </summary>
     public Task<ReviewResult> StopAsync(Digest id, string? note) =>
-        DecideAsync(id, note, session => session is { State: CpoState.Charging, Report.Reason: null }
-            ? new(session with { Stop = session.Stop ?? Closed }, null)
-            : new(session, "it has already ended"));
+        DecideAsync(id, note, session =>
+            session is { State: CpoState.Charging, Report.Reason: null }
+                ? new(session with { Stop = session.Stop ?? Closed }, null)
+                : new(session, "it has already ended"));
 
     private static CpoSession Close(CpoSession session, CpoState state) => session with
     {
@@ -135,8 +145,9 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                 + "Wh. Give less energy or a later end";
         }
 
-        if (session.State == CpoState.Billed && total == session.Total
-            && session.Cost?.Amount <= session.Voucher!.Cap.Amount)
+        if (SessionBilling.FindCdr(state, session) is ({ } cdr, true)
+            && session.State == CpoState.Billed && total == session.Total
+            && cdr.Total == session.Cost)
         {
             return $"it is already billed with {total.EnergyWh} Wh. Give another energy or end";
         }

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -10,6 +11,9 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPricing pricing)
 {
+    private readonly TokenBuckets<CompanyId> _logs =
+        new(CpoLimits.InvalidLogsMax / 60.0, CpoLimits.InvalidLogsMax, parts.Wall);
+
     /// <summary>Finds a leg of one of an eMSP's trips.</summary>
     public static Leg? FindLeg(LedgerState state, CompanyId home, LegId id) =>
         state.Trips.TryGetValue(id.Trip, out Trip? trip) && trip.Home == home
@@ -105,6 +109,15 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
             .Select(each => Explain(Vouchers.Check(
                 state, signed, each.Evse, pricing.TariffOf(each), start, now, Ed25519.Verify)))
             .FirstOrDefault(why => why is not null);
+    }
+
+    /// <summary>Logs an invalid response, unless this eMSP has sent many lately.</summary>
+    public void LogInvalid(CompanyId home, string why)
+    {
+        if (_logs.TryTake(home))
+        {
+            CpoMetrics.LogInvalid(parts.Logger, home, why);
+        }
     }
 
     private static string? Explain(Outcome? outcome) =>

@@ -1,0 +1,192 @@
+using System.Text;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+using MQTTnet;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
+using Tomada.Node.Keys;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Devices.Tests.Cpo;
+
+/// <summary>What a station sends over MQTT, up to the CPO's service and back.</summary>
+public sealed class StationMessageTests : IAsyncLifetime
+{
+    private static readonly DeviceAddress s_station = new(CpoWorld.Owner, DeviceKind.Station, "a");
+    private static readonly EvseId s_other = EvseId.Parse("br-aaa/dc-2");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TestClient _client = new();
+    private readonly Ed25519Key _key = new(Digest.Of([8]).ToArray());
+    private readonly LocalLedger _ledger = new(CpoWorld.Owner, Rules.Default, other: CpoWorld.Home);
+
+    // No timeout expires, however slow the machine is.
+    private readonly FakeTimeProvider _still = new();
+    private NodeStore _store = null!;
+    private FakeEmsp _emsp = null!;
+    private DeviceHandlers _handlers = null!;
+    private Task _running = null!;
+    private long _sequence;
+
+    public async ValueTask InitializeAsync()
+    {
+        _store = NodeStore.Open(_folder, DeviceStore.Extension, CpoStore.Extension);
+        _ledger.Offer(CpoWorld.Evse, _key.Public, _ledger.Now().Plus(TimeSpan.FromDays(1)));
+        _emsp = new FakeEmsp(_ledger);
+        _emsp.Cards[CpoWorld.Card] = new(CpoWorld.Home, "alias", true, Whitelist.Never, true);
+        _handlers = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
+            {
+                Ledger = _ledger.Desk,
+                Store = _store,
+                DataDirectory = _folder,
+                Cpo = stations => new(
+                    new(_ledger.Desk, _emsp, _emsp, stations, _still, NullLogger.Instance),
+                    _store),
+            },
+            _stop.Token);
+        _running = _handlers.RunAsync(_stop.Token);
+        await _client.ConnectAsync(new MqttClientOptionsBuilder()
+            .WithEndPoint(_handlers.Embedded.EndPoint).WithClientId(s_station.User)
+            .WithCredentials(s_station.User, _handlers.Registry.Enroll(s_station.Kind, "a"))
+            .Build());
+        await _client.SubscribeAsync(s_station.DownPrefix + "#");
+        await BootAsync(adHoc: true);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _client.Dispose();
+        await _stop.CancelAsync();
+        await _running;
+        await _handlers.DisposeAsync();
+        Array.ForEach<IDisposable>([_store, _ledger, _key, _stop], each => each.Dispose());
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_card_gives_a_cdr_and_is_stored_nowhere()
+    {
+        Reply malformed = await AskAsync(
+            "authorize", new AuthorizeRequest(string.Concat(Enumerable.Repeat(CpoWorld.Card, 3))));
+        MessageId id = new(Guid.CreateVersion7());
+        Reply first = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card), id);
+        Reply repeated = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card), id);
+        Assert.True(first.TryRead(out AuthorizeReply? accepted, out _), first.Why);
+        ReportRequest report = new(
+            id, CpoWorld.Evse, _ledger.Now(), [new(_ledger.Now(), 500)], accepted.Authorization);
+
+        Assert.True((await AskAsync("report", CpoWorld.Ended(report))).Ok);
+
+        Cdr cdr = await _ledger.WaitForAsync(state => state.Cdrs.Values.FirstOrDefault());
+        Assert.Equal((500, 100), (cdr.EnergyWh, cdr.Total.Amount));
+        Assert.Equal(first.Body.ToString(), repeated.Body.ToString());
+        Assert.Equal(ReplyCode.Invalid, malformed.Code);
+        Assert.DoesNotContain(CpoWorld.Card, malformed.Why);
+        Assert.Empty(new DeviceStore(_store).ReadLog("request/report"));
+        Assert.Null(new DeviceStore(_store).FindReply(s_station.User, id));
+        foreach (string name in (string[])["node.db", "node.db-wal"])
+        {
+            using StreamReader file = new(
+                File.Open(Path.Combine(_folder, name), FileMode.Open, FileAccess.Read,
+                    FileShare.ReadWrite),
+                Encoding.Latin1);
+            Assert.DoesNotContain(CpoWorld.Card, await file.ReadToEndAsync(_stop.Token));
+        }
+    }
+
+    [Fact]
+    public async Task A_station_can_name_only_its_own_evses()
+    {
+        Reply card = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card, s_other));
+        Reply report = await AskAsync(
+            "report", new ReportRequest(new(Guid.CreateVersion7()), s_other, _ledger.Now(), []));
+
+        Assert.Equal((ReplyCode.NotFound, ReplyCode.NotFound), (card.Code, report.Code));
+    }
+
+    [Theory]
+    [InlineData(ReplyCode.Ok)]
+    [InlineData(ReplyCode.Occupied)]
+    public async Task A_remote_start_ends_as_the_station_acknowledges_it(ReplyCode code)
+    {
+        Task<OrderResult> started = StartAsync();
+        Envelope command = await NextAsync("command/start");
+        await PublishAsync("ack/start", new Reply(command.Id, code == ReplyCode.Ok, code));
+
+        Assert.Equal(code, (await started).Code);
+        Assert.True(command.TryRead(out StartCommand? start, out _));
+        Assert.Equal(Digest.Of([1]), start.Authorization);
+    }
+
+    [Fact]
+    public async Task A_station_that_reports_no_sessions_is_not_started_with_a_voucher()
+    {
+        await BootAsync(adHoc: null);
+
+        Assert.Contains("cannot start remotely", (await StartAsync()).Why);
+    }
+
+    [Fact]
+    public async Task A_reserved_session_with_doubtful_energy_is_listed_for_staff()
+    {
+        SessionId session = new(new LegId(new TripId(Digest.Of([2])), 1), 1);
+        SessionEnd end = new(session, 1, _ledger.Now(), 400, (EndReason)1);
+        SessionBody body = new(
+            SessionEvent.Ended, 1, session, CpoWorld.Evse, end.At, end.MeterWh, false,
+            _key.Sign(end.SignedMessage(_ledger.State.Network)), Reason: (SessionEndReason)1,
+            Doubt: new("the meter jumped", 612_300));
+
+        await PublishAsync(new UpTopic.Session(session).Path, body);
+
+        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(2));
+        while (_handlers.Cpo!.Store.CountInReview() == 0)
+        {
+            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+        }
+
+        CpoSession listed = _handlers.Cpo.Store.List(new(), long.MaxValue, 9).Single().Session;
+        Assert.Equal((session, 612_300), (listed.Reservation, listed.Report.Doubt!.ClaimedWh));
+        Assert.Null((await _handlers.Cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
+    }
+
+    private Task<OrderResult> StartAsync() => _emsp.OrderAsync(
+        CpoWorld.Home, RoamingCalls.Start,
+        new(CpoWorld.Evse, null, _emsp.Issue(CpoWorld.Home, Digest.Of([1])), null));
+
+    private Task<Reply> BootAsync(bool? adHoc) =>
+        AskAsync("boot", new BootRequest("model", "1", [CpoWorld.Evse], adHoc));
+
+    private async Task PublishAsync<T>(string topic, T body, MessageId? id = null)
+        where T : class, IDeviceBody<T> => await _client.PublishAsync(
+            s_station.UpPrefix + topic,
+            Envelope.Encode(id ?? new(Guid.CreateVersion7()), _ledger.Now(), 1, ++_sequence, body));
+
+    private async Task<Reply> AskAsync<T>(string op, T body, MessageId? id = null)
+        where T : class, IDeviceBody<T>
+    {
+        await PublishAsync($"request/{op}", body, id);
+        Assert.True((await NextAsync($"reply/{op}")).TryRead(out Reply? reply, out _));
+        return reply;
+    }
+
+    private async Task<Envelope> NextAsync(string path)
+    {
+        while (true)
+        {
+            (string topic, string payload) = await _client.NextAsync();
+            if (topic == s_station.DownPrefix + path
+                && Envelope.TryDecode(Encoding.UTF8.GetBytes(payload), out Envelope? sent, out _))
+            {
+                return sent;
+            }
+        }
+    }
+}
