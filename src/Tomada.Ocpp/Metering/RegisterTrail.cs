@@ -126,7 +126,7 @@ internal sealed record RegisterTrail(
         RegisterRun next = current.With(point);
         if (Aside is { } low && low.HasRisen() && low.First.Wh < current.Last.Wh
             && low.First.Wh <= bounds.MostWh(current.Last.At, low.First.At)
-            && !bounds.Follows(current, InWh(low.First)) && bounds.Follows(low, point))
+            && !MayBeKwh(low.Last, bounds) && bounds.Follows(low, point))
         {
             next = next.Doubted(MayHaveReset(current), current.Last.Wh);
         }
@@ -175,15 +175,15 @@ internal sealed record RegisterTrail(
     {
         RegisterRun current = Current!;
         RegisterRun aside = Aside is not null && bounds.Follows(Aside, point)
-            ? Aside.With(point)
-            : Begin(point, bounds);
+            ? Begin(Aside.First, point, bounds).With(Aside.Last).With(point)
+            : Begin(point, point, bounds);
         bool isCredible = aside.Kind switch
         {
             RunKind.Reboot => true,
             RunKind.Reset => aside.HasRisen(),
 
             // A start of zero that the meter never left was a placeholder.
-            _ => aside.HasRisen() && current.Last.Wh == 0,
+            _ => aside.HasRisen() && current.Last.Wh == 0 && !bounds.Reaches(current, aside.First),
         };
         if (!isCredible)
         {
@@ -195,11 +195,13 @@ internal sealed record RegisterTrail(
         return new(aside, isEmpty ? Former : current);
     }
 
-    private RegisterRun Begin(RegisterPoint point, MeterBounds bounds)
+    /// <summary>Begins a run at a reading. The run's newest reading helps to classify it.</summary>
+    private RegisterRun Begin(RegisterPoint point, RegisterPoint newest, MeterBounds bounds)
     {
         RegisterRun current = Current!;
         TimeSpan gap = point.At - current.Last.At;
-        RegisterRun run = RegisterRun.Of(KindOf(point, bounds), point) with
+        RunKind kind = MayBeKwh(newest, bounds) ? RunKind.Jump : KindOf(point, bounds);
+        RegisterRun run = RegisterRun.Of(kind, point) with
         {
             BeforeWh = current.TotalWh(),
             Unmetered = gap > current.Unmetered ? gap : current.Unmetered,
@@ -219,20 +221,12 @@ internal sealed record RegisterTrail(
     private RunKind KindOf(RegisterPoint point, MeterBounds bounds)
     {
         RegisterRun current = Current!;
-        long mostWh = bounds.MostWh(current.Last.At, point.At);
-        if (point.Wh >= current.Last.Wh || point.Wh > mostWh)
+        if (point.Wh >= current.Last.Wh || point.Wh > bounds.MostWh(current.Last.At, point.At))
         {
             return RunKind.Jump;
         }
 
         if (current.TotalWh() + point.Wh > bounds.MostWh(bounds.StartedAt, point.At))
-        {
-            return RunKind.Jump;
-        }
-
-        // It may be the same register in kWh, cut or rounded to a whole number.
-        decimal stepWh = InWh(point).Wh - current.Last.Wh;
-        if (point.Wh > 0 && stepWh > -WhPerKwh && stepWh <= mostWh)
         {
             return RunKind.Jump;
         }
@@ -252,6 +246,15 @@ internal sealed record RegisterTrail(
         bool hasFallenFar = point.Wh < current.First.Wh
             || (point.Wh <= current.PreviousWh && point.Wh * 2 < current.Last.Wh);
         return hasFallenFar ? RunKind.Reset : RunKind.Jump;
+    }
+
+    /// <summary>Returns whether a reading can be the current register in kWh, perhaps rounded.
+    /// </summary>
+    private bool MayBeKwh(RegisterPoint point, MeterBounds bounds)
+    {
+        decimal stepWh = InWh(point).Wh - Current!.Last.Wh;
+        return point.Wh > 0 && stepWh > -WhPerKwh
+            && stepWh <= bounds.MostWh(Current.Last.At, point.At);
     }
 
     private static RegisterPoint InWh(RegisterPoint kwh) => kwh with { Wh = kwh.Wh * WhPerKwh };
