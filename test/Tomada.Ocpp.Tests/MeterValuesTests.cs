@@ -91,7 +91,8 @@ public sealed class MeterValuesTests
         static SignedValue Of(string type, int page) =>
             new("OCMF", $$"""OCMF|{"PG":"T{{page}}","RD":[{"TX": "{{type}}"}]}|{}""");
         ImmutableArray<SignedValue> kept = SignedValueList.Add([], [
-            Of("C", 1) with { PublicKey = "KEY" }, .. Enumerable.Range(2, 9).Select(i => Of("C", i)),
+            Of("C", 1) with { PublicKey = "KEY" },
+            .. Enumerable.Range(2, 9).Select(i => Of("C", i)),
             Of("X", 11), Of("X", 12), Of("B", 0), Of("E", 13), Of("E", 13)]);
         Assert.Equal(
             [Of("X", 11) with { PublicKey = "KEY" }, Of("X", 12), Of("B", 0), Of("E", 13)],

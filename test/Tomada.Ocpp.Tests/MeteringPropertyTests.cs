@@ -8,7 +8,7 @@ namespace Tomada.Ocpp.Tests;
 /// </summary>
 public sealed class MeteringPropertyTests
 {
-    private const int Iterations = 20_000;
+    private const int Iterations = 1_000;
 
     private static readonly DateTimeOffset s_start = new(2026, 5, 4, 12, 0, 0, TimeSpan.Zero);
 

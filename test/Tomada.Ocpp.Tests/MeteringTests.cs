@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Tomada.DeviceApi;
 
@@ -52,6 +53,7 @@ public sealed class MeteringTests
     [InlineData("9000 9100 150", 100, 250)]
     [InlineData("9000 9900 9200", 900, 200)]
     [InlineData("0 100 0 50 250", 250, 350)]
+    [InlineData("0 100 10 40 80", 100, 180)]
     [InlineData("0 1200 boot 0 1300", 1_300, 2_500)]
     public void Energy_that_the_readings_do_not_establish_is_in_doubt(
         string script, long certainWh, long claimedWh)
@@ -223,6 +225,6 @@ public sealed class MeteringTests
         return Finish(meter, (words.Length - 1) * 10, Parse(words[^1]));
 
         static decimal? Parse(string word) =>
-            word == "-" ? null : decimal.Parse(word, System.Globalization.CultureInfo.InvariantCulture);
+            word == "-" ? null : decimal.Parse(word, CultureInfo.InvariantCulture);
     }
 }

@@ -27,13 +27,15 @@ public sealed class SignedValueCheckTests : IDisposable
             string pem = line.Text("key")!;
             ImmutableArray<SignedValue> values = [.. line.Items("records")
                 .Select(each => new SignedValue("OCMF", each.GetString()!, pem))];
-            Digest hash = Digest.Of(Convert.FromBase64String(pem[PemEncoding.Find(pem).Base64Data]));
+            Digest hash =
+                Digest.Of(Convert.FromBase64String(pem[PemEncoding.Find(pem).Base64Data]));
             Assert.Equal(line.Text("curve"), MeterKey.Load(pem).Curve);
             Assert.Equal(SignedStatus.Verified, SignedValueCheck.Of(values, hash, 12_375).Status);
 
             SignedValue changed = values[1] with { Data = Replace(values[1].Data, "82.5", "83.5") };
             Assert.Equal(
-                SignedStatus.Invalid, SignedValueCheck.Of([values[0], changed], hash, 13_375).Status);
+                SignedStatus.Invalid,
+                SignedValueCheck.Of([values[0], changed], hash, 13_375).Status);
         }
     }
 
@@ -109,7 +111,8 @@ public sealed class SignedValueCheckTests : IDisposable
         Gen.Select(Gen.Int[0, data.Length - 1], Gen.Char["|{}[]\",:\\09a -"]).Sample((at, other) =>
         {
             SignedValue changed = values[1] with { Data = data[..at] + other + data[(at + 1)..] };
-            Assert.True(SignedValueCheck.Of([values[0], changed], hash, 400).SignedWh is null or 400);
+            Assert.True(
+                SignedValueCheck.Of([values[0], changed], hash, 400).SignedWh is null or 400);
         }, iter: 300);
     }
 
@@ -147,7 +150,8 @@ public sealed class SignedValueCheckTests : IDisposable
         XElement[] read = [.. XDocument.Parse(TransparencyFile.Of(new(default, default, values)))
             .Root!.Elements("value")];
         Assert.Equal(
-            values.Select(each => each.Data), read.Select(each => each.Element("signedData")!.Value));
+            values.Select(each => each.Data),
+            read.Select(each => each.Element("signedData")!.Value));
         Assert.Equal(
             ["Transaction.Begin", "Transaction.End"],
             read.Select(each => each.Attribute("context")!.Value));

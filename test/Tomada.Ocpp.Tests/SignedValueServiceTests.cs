@@ -71,7 +71,7 @@ public sealed class SignedValueServiceTests : IDisposable
         {
             Assert.Equal(Outcome.Applied, _ledger.Submit(dispute).Outcome);
             Assert.True(
-                SignedValueService.IsReasonOf(_ledger.State.Of(Tables.Disputes)[cdr.Session]));
+                SignedValueEvidence.IsReasonOf(_ledger.State.Of(Tables.Disputes)[cdr.Session]));
         }
     }
 

@@ -4,6 +4,7 @@ using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 
@@ -130,9 +131,14 @@ internal static class MoneyCommand
 
     private static IEnumerable<string> Lines(Dispute dispute, Timestamp until, CompanyNames names)
     {
-        string reason = EnergyCheck.IsReasonOf(dispute)
-            ? "the EVSE cannot deliver that energy in that time"
-            : DisputeCommands.NameOf(dispute.Reason);
+        string reason = dispute switch
+        {
+            _ when EnergyCheck.IsReasonOf(dispute) =>
+                "the EVSE cannot deliver that energy in that time",
+            _ when SignedValueEvidence.IsReasonOf(dispute) =>
+                "the signed meter values do not prove the energy (see 'tomada meter show')",
+            _ => DisputeCommands.NameOf(dispute.Reason),
+        };
         return
         [
             $"  {Charges.ShortId(dispute.Session)}: {names[dispute.Debtor]} admits "

@@ -58,7 +58,8 @@ internal static class MeterCommand
         Command command = new("show", ShowHelp) { session, data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             SignedValuesAnswer found =
                 await control.SignedValuesAsync(parsed.GetRequiredValue(session), stop);
             Console.WriteLine(parsed.GetValue(json)
@@ -88,7 +89,8 @@ internal static class MeterCommand
         Command command = new("export", ExportHelp) { session, data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             Console.Write(
                 await control.ExportSignedValuesAsync(parsed.GetRequiredValue(session), stop));
             return ExitCodes.Passed;

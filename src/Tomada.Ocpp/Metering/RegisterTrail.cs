@@ -65,7 +65,9 @@ internal sealed record RegisterTrail(
 
         if (origin is not null && bounds.Reaches(origin, point) && !IsElsewhere(point, bounds))
         {
-            return origin.With(point);
+            return aside.HasRisen() && point.Wh < Current.Last.Wh
+                ? origin.With(point).Doubted(MayHaveReset(Current), Current.Last.Wh)
+                : origin.With(point);
         }
 
         return aside.HasTwo ? aside : Finish(null, origin, bounds);
@@ -260,5 +262,5 @@ internal sealed record RegisterTrail(
     private static RegisterPoint InWh(RegisterPoint kwh) => kwh with { Wh = kwh.Wh * WhPerKwh };
 
     private static string MayHaveReset(RegisterRun run) =>
-        $"The meter fell from {Show(run.Last.Wh)} and rose above it again. It may have been reset.";
+        $"The meter fell from {Show(run.Last.Wh)} and then rose again. It may have been reset.";
 }

@@ -74,14 +74,14 @@ internal static class SignedData
             return null;
         }
 
-        string? key = signed.Text("publicKey") is { Length: > 0 and <= DeviceLimits.MeterKeyMax } sent
-            ? sent
-            : null;
+        string? key = TextOf("publicKey", DeviceLimits.MeterKeyMax);
         string plain = Decode(data);
-        string format = signed.Text("encodingMethod") is { Length: > 0 and <= FormatLengthMax } named
-            ? named
-            : UnknownFormat;
-        return IsOcmf(plain) ? new(Ocmf, plain, key) : new(format, data, key);
+        return IsOcmf(plain)
+            ? new(Ocmf, plain, key)
+            : new(TextOf("encodingMethod", FormatLengthMax) ?? UnknownFormat, data, key);
+
+        string? TextOf(string name, int lengthMax) =>
+            signed.Text(name) is { Length: > 0 } text && text.Length <= lengthMax ? text : null;
     }
 
     /// <summary>Returns the text inside hexadecimal or Base64, or else the input.</summary>
@@ -100,5 +100,6 @@ internal static class SignedData
             : trimmed;
     }
 
-    private static bool IsOcmf(string text) => text.StartsWith(OcmfHeader, StringComparison.Ordinal);
+    private static bool IsOcmf(string text) =>
+        text.StartsWith(OcmfHeader, StringComparison.Ordinal);
 }

@@ -251,7 +251,8 @@ internal sealed record TransactionMeter(
         double? meanW =
             hours > 0 ? (meter.CertainWh - CertainWh) / hours / Settings.ClockFactor : 0;
         int? presentW = place == Recent.Length ? Limit(powerW ?? meanW) : null;
-        if (before.Current is not { } run || (with.Aside is null && with.Current!.First == run.First))
+        if (before.Current is not { } run
+            || (with.Aside is null && with.Current!.First == run.First))
         {
             return new MeterStep(meter, presentW, [], MustSave: before.Current is null);
         }

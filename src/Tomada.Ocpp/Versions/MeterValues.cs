@@ -8,6 +8,7 @@ namespace Tomada.Ocpp;
 internal static class MeterValues
 {
     private const string Register = "Energy.Active.Import.Register";
+    private const string Power = "Power.Active.Import";
     private const string Begin = "Transaction.Begin";
     private const string End = "Transaction.End";
 
@@ -46,8 +47,7 @@ internal static class MeterValues
         {
             Begin = RegisterOf([.. usable.Where(each => each.Context == Begin)]),
             IsEnd = present.Any(each => each.Context == End),
-            PowerW = Small(
-                Total([.. AtOutlet(values.Where(each => each.Measurand == "Power.Active.Import"))])),
+            PowerW = Small(Total([.. AtOutlet(values.Where(each => each.Measurand == Power))])),
             VoltageMv = Small(Average(AtOutlet(values.Where(IsLineVoltage))) * 1_000),
             SocPermille = Average(values.Where(each => each.Measurand == "SoC"))
                 is >= 0 and <= 100 and var percent ? (int)(percent * 10) : null,

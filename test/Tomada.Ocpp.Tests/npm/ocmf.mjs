@@ -19,7 +19,9 @@ const signer = new Signer({ sign: (data, { key }) => sign("sha256", data, key) }
 
 const payload = (page, type, kwh) => ({
   FV: "1.0", PG: `T${page}`, MS: "M-1", IS: true, IT: "ISO14443", ID: "04A1B2C3",
-  RD: [{ TM: "2026-05-04T12:00:00,000+0000 S", TX: type, RV: kwh, RI: "1-b:1.8.0", RU: "kWh", ST: "G" }],
+  RD: [{
+    TM: "2026-05-04T12:00:00,000+0000 S", TX: type, RV: kwh, RI: "1-b:1.8.0", RU: "kWh", ST: "G",
+  }],
 });
 
 for (const [curve, namedCurve] of Object.entries(opensslNames)) {

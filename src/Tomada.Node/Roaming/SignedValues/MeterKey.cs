@@ -46,7 +46,8 @@ public sealed class MeterKey
         key = null;
         for (int i = 0; i < WrappingsMax && key is null; i++)
         {
-            if (text is not { Length: <= DeviceLimits.MeterKeyMax } || Decode(text) is not { } bytes)
+            if (text is not { Length: <= DeviceLimits.MeterKeyMax }
+                || Decode(text) is not { } bytes)
             {
                 return false;
             }
@@ -104,7 +105,8 @@ public sealed class MeterKey
         }
 
         // The Open Charge Alliance prefixes a key with oca:ENCODING:TYPE:.
-        string bare = text.StartsWith("oca:", StringComparison.Ordinal) ? text.Split(':')[^1] : text;
+        string bare =
+            text.StartsWith("oca:", StringComparison.Ordinal) ? text.Split(':')[^1] : text;
         bare = string.Concat(bare.Where(each => each != ':' && !char.IsWhiteSpace(each)));
         if (bare.Length % 2 == 0 && bare.All(char.IsAsciiHexDigit))
         {

@@ -31,7 +31,8 @@ internal enum SignedStatus
 internal sealed record SignedVerdict(SignedStatus Status, string Why, long? SignedWh = null)
 {
     /// <summary>The reason if a person must check the session, and otherwise null.</summary>
-    public string? Failure => Status is SignedStatus.Verified or SignedStatus.Unverified ? null : Why;
+    public string? Failure =>
+        Status is SignedStatus.Verified or SignedStatus.Unverified ? null : Why;
 }
 
 /// <summary>Verifies the signed values of one session. Both nodes run the same check.</summary>
@@ -54,7 +55,8 @@ internal static partial class SignedValueCheck
             return new(SignedStatus.Unverified, "The EVSE has no published meter key.");
         }
 
-        OcmfRecord?[] parsed = [.. values.Where(IsOcmf).Select(each => OcmfRecord.Parse(each.Data))];
+        OcmfRecord?[] parsed =
+            [.. values.Where(IsOcmf).Select(each => OcmfRecord.Parse(each.Data))];
         OcmfRecord[] records = [.. parsed.OfType<OcmfRecord>()];
         if (records.Length < parsed.Length)
         {
@@ -65,7 +67,7 @@ internal static partial class SignedValueCheck
         if (keys.FirstOrDefault(each => each.Hash == published) is not { } key)
         {
             return keys.Length > 0
-                ? new(SignedStatus.Invalid, "The meter's key is not the one that the EVSE publishes.")
+                ? new(SignedStatus.Invalid, "The meter's key is not the EVSE's published key.")
                 : new(SignedStatus.Unverified, "The charging station sent no usable meter key.");
         }
 

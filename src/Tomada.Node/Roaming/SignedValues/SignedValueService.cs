@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -11,7 +10,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.SignedValues;
 
 /// <summary>What the eMSP does with a CDR because of its signed values.</summary>
-/// <param name="IsPending">Whether it must wait, because the values are still being fetched.</param>
+/// <param name="IsPending">Whether the values are still being fetched.</param>
 /// <param name="Dispute">The dispute to submit, if the values do not prove the energy.</param>
 internal readonly record struct SignedReview(bool IsPending = false, DisputeCdr? Dispute = null);
 
@@ -43,10 +42,6 @@ internal sealed partial class SignedValueService
     }
 
     public SignedValueStore Store { get; }
-
-    /// <summary>Returns whether a dispute was opened because of signed values.</summary>
-    public static bool IsReasonOf(Dispute dispute) =>
-        dispute.Evidence == EvidenceOf(dispute.Session);
 
     /// <summary>Verifies the values of a session at an own EVSE, without storing them.</summary>
     public SignedVerdict Check(EvseId evse, long energyWh, ImmutableArray<SignedValue> values) =>
@@ -172,17 +167,14 @@ internal sealed partial class SignedValueService
         }
 
         Money admitted = verdict.SignedWh is { } signedWh
-            ? new Money(cdr.Total.Amount * signedWh / cdr.EnergyWh, cdr.Total.Currency)
+            ? EnergyCheck.CostOf(state, cdr, signedWh)
             : new Money(0, cdr.Total.Currency);
         return admitted.Amount < cdr.Total.Amount
             ? new DisputeCdr(
-                cdr.Session, DisputeReason.LessEnergy, EvidenceOf(cdr.Session), admitted)
+                cdr.Session, DisputeReason.LessEnergy, SignedValueEvidence.Of(cdr.Session),
+                admitted)
             : null;
     }
-
-    // Both companies have the values, so a fixed sentence is enough, and every member recognizes it.
-    private static Digest EvidenceOf(ChargeId charge) => Digest.Of(Encoding.ASCII.GetBytes(
-        $"The signed meter values do not prove the energy of session {charge}."));
 
     private async Task DrainAsync(ConcurrentQueue<Cdr> queue, CancellationToken ct)
     {

@@ -49,7 +49,8 @@ internal sealed class SignedValueStore(NodeStore store)
         """,
     ]);
 
-    public SignedSession? Find(SessionId session) => Search(session.ToString(), 1).SingleOrDefault();
+    public SignedSession? Find(SessionId session) =>
+        Search(session.ToString(), 1).SingleOrDefault();
 
     /// <summary>Lists the sessions whose ID starts with a prefix. A damaged row is left out.
     /// </summary>

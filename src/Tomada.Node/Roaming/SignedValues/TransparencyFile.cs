@@ -26,7 +26,8 @@ internal static class TransparencyFile
         };
         using (XmlWriter writer = XmlWriter.Create(text, settings))
         {
-            new XElement("values", bundle.Values.Select(each => ValueOf(each, key))).WriteTo(writer);
+            new XElement("values", bundle.Values.Select(each => ValueOf(each, key)))
+                .WriteTo(writer);
         }
 
         return text.Append('\n').ToString();
