@@ -44,7 +44,7 @@ test('The bill of an ad hoc session is checked against the cap of its voucher', 
   } as unknown as Parameters<typeof readBill>[0];
   const signed = { amount: 1_000, currency: 'BRL' };
   const rows: Rows = (table) => Promise.resolve(
-    table === 'cdr' ? cdr
+    table === 'cdr' ? { evse, lines: [], voucher: 'cd', period }
     : table === 'report' ? { report: { voucher: { voucher: { cap: signed } } } }
     : null,
   );
