@@ -176,14 +176,14 @@ internal static class ClearingInvariants
         Invariant.Require(rows.Cdrs.ContainsKey(id), $"I6 reported session {id} has its CDR");
         Invariant.Require(
             id.Attempt == 1
-                || rows.Reports.GetValueOrDefault(id with { Attempt = id.Attempt - 1 })
-                    is { RevokedAt: not null },
+                || (rows.Reports.TryGetValue(id with { Attempt = id.Attempt - 1 }, out var earlier)
+                    && earlier.RevokedAt is not null),
             $"I6 session {id} is reported again only after a revocation");
         Invariant.Require(
             reported.RevokedAt is null
                 || !Books.Moves(rows.Cdrs[id])
-                || rows.Disputes.GetValueOrDefault(id)
-                    is { State: DisputeState.Credited, Admitted.Amount: 0 },
+                || (rows.Disputes.TryGetValue(id, out Dispute? credit)
+                    && credit is { State: DisputeState.Credited, Admitted.Amount: 0 }),
             $"I8 revoked session {id} is credited in full");
     }
 
