@@ -31,7 +31,7 @@ internal static class DisputeCommands
     private static readonly Dictionary<string, DisputeReason> s_reasons =
         Enum.GetValues<DisputeReason>().ToDictionary(NameOf);
 
-    public static Command[] All() => [Open(), Withdraw(), Credit(), Uphold(), Vote(), Revoke()];
+    public static Command[] All() => [Open(), Withdraw(), Credit(), Uphold(), Vote()];
 
     public static string NameOf(DisputeReason reason) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(reason.ToString());
@@ -101,23 +101,6 @@ internal static class DisputeCommands
         Describe = (body, _) => Task.FromResult(
             $"You credited charge {Charges.ShortId(body.Session)}. The debtor owes only the "
             + "amount that it admitted."),
-    }.Create();
-
-    private static Command Revoke() => new ActionCommand<RevokeCharge>("revoke-cdr", """
-        Cancel the CDR of an ad hoc session at one of your EVSEs.
-
-        The whole amount is credited. If it was already netted, you owe it back in the next period.
-        You can do this until the session's voucher expires, and you cannot undo it.
-
-        Example: tomada company revoke-cdr 5d41402a --data baoba
-        """, RevokeCharge.Codec)
-    {
-        Subject = Charges.Subject,
-        Build = async (word, _, node) => new(
-            (await Charges.FindAsync(word, node)).Id.Session ?? throw Typed.Error(
-                $"'{word}' is a penalty or fee; use the ID of a CDR from 'tomada company cdrs'")),
-        Describe = (body, _) => Task.FromResult(
-            $"You revoked CDR {Charges.ShortId(body.Session)}. The eMSP owes nothing for it."),
     }.Create();
 
     private static Command Uphold()

@@ -33,8 +33,8 @@ internal static class CommandGroups
                 "payments report-payment confirm-payment deny-payment vote-payment "
                 + "vote-write-off"),
             ("Disputes",
-                "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute revoke-cdr "
-                + "seal-evidence open-evidence"),
+                "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute seal-evidence "
+                + "open-evidence"),
             ("Network rules", "set-rules"),
         ],
     };

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
-using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
