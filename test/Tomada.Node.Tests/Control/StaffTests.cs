@@ -174,6 +174,7 @@ public sealed class StaffTests : IAsyncLifetime
             "RotateKey", "Leave", "Ready", "ReportEquivocation", "ReportTwoHeads",
             "ProposeTrip", "AnswerLeg", "CancelTrip", "SnoozeTrip", "BreakLeg", "ExtendLeg",
             "AcceptLegs", "StartSession", "ReportMeter", "EndSession",
+            "ReportCharge", "RevokeCharge",
         ];
         Assert.Equal(
             nodes.Order(),
