@@ -32,9 +32,12 @@ public sealed record ChargerEvse(EvseId Id, int PowerMaxW, ImmutableArray<int> C
 /// <param name="MeterUnitWh">How many Wh one of its meter is; 1, or 1,000 for those that say Wh and
 /// mean kWh. Null: 1.</param>
 /// <param name="FreeCharging">True if any card may charge here without paying.</param>
+/// <param name="Location">The location whose power limit applies to it.</param>
+/// <param name="Phases">The AC phases that it uses, or 0 for a DC station. Null: 3.</param>
 public sealed record ChargerConfig(
     string Id, string Station, string Secret, ImmutableArray<ChargerEvse> Evses,
-    Digest? PasswordHash = null, int? MeterUnitWh = null, bool? FreeCharging = null)
+    Digest? PasswordHash = null, int? MeterUnitWh = null, bool? FreeCharging = null,
+    LocationId? Location = null, int? Phases = null)
 {
     /// <summary>Longest name that a charger may have.</summary>
     public const int IdMax = 48;
@@ -51,7 +54,15 @@ public sealed record ChargerConfig(
         .Field(4, "evses", x => x.Evses, Codecs.List(ChargerEvse.Codec, 1, OcppLimits.EvsesMax))
         .OptionalValue(5, "passwordHash", x => x.PasswordHash, Digest.Codec)
         .OptionalValue(6, "meterUnitWh", x => x.MeterUnitWh, Codecs.Int(1, 1_000))
-        .OptionalValue(7, "freeCharging", x => x.FreeCharging, Codecs.Bool);
+        .OptionalValue(7, "freeCharging", x => x.FreeCharging, Codecs.Bool)
+        .OptionalValue(8, "location", x => x.Location, LocationId.Codec)
+        .OptionalValue(9, "phases", x => x.Phases, Codecs.Int(0, 3));
+
+    /// <summary>The power of all its EVSEs together, in W.</summary>
+    public long PowerMaxW => Evses.Sum(each => (long)each.PowerMaxW);
+
+    /// <summary>Whether a connector number belongs to one of its EVSEs.</summary>
+    public bool Has(int connector) => Evses.Any(each => each.Connectors.Contains(connector));
 
     /// <summary>What a reading is multiplied with.</summary>
     public int MeterFactor => MeterUnitWh ?? 1;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
@@ -46,6 +47,8 @@ public sealed class Gateway
     private readonly GatewayOptions _options;
     private readonly ConcurrentDictionary<string, Running> _chargers =
         new(StringComparer.OrdinalIgnoreCase);
+
+    private ImmutableArray<PowerLimit> _powerLimits = [];
 
     /// <param name="options">How it runs.</param>
     /// <param name="progress">Told what happens; from any thread.</param>
@@ -111,6 +114,8 @@ public sealed class Gateway
         EndPoint = new IPEndPoint(listen.Address, new Uri(app.Urls.First()).Port);
         Progress.Report(new ChargerEvent.Listening(
             string.Empty, $"{(certificate is null ? "ws" : "wss")}://{EndPoint}/"));
+        PowerSharing power = new(_options, Progress);
+        Task orders = OperatorOrders.ServeAsync(Folder, ExecuteAsync, Warn, ct);
         try
         {
             using PeriodicTimer timer = new(OcppLimits.LookInterval);
@@ -122,11 +127,13 @@ public sealed class Gateway
                     changed = now;
                     FollowIfRight();
                 }
+
+                power.Look(_powerLimits, _chargers.Select(each => each.Value.Charger));
             }
         }
         finally
         {
-            await Task.WhenAll(_chargers.Values.Select(each => each.Work))
+            await Task.WhenAll(_chargers.Values.Select(each => each.Work).Append(orders))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -190,6 +197,13 @@ public sealed class Gateway
         }
     }
 
+    private Task<OperatorAnswer> ExecuteAsync(string station, OperatorOrder order) =>
+        _chargers.Values.FirstOrDefault(each => each.Charger.Config.Station == station)
+            ?.Charger.Manager.ExecuteAsync(order)
+        ?? Task.FromResult(OperatorAnswer.Failed("the charging station is not connected"));
+
+    private void Warn(string why) => Progress.Report(new ChargerEvent.Odd(string.Empty, why));
+
     private void FollowIfRight()
     {
         try
@@ -199,7 +213,7 @@ public sealed class Gateway
         catch (GatewayConfigException wrong)
         {
             // What ran goes on; the next change may be right.
-            Progress.Report(new ChargerEvent.Odd(string.Empty, wrong.Message));
+            Warn(wrong.Message);
         }
     }
 
@@ -209,10 +223,16 @@ public sealed class Gateway
             config.Company, ParseEndPoint("broker", _options.Broker ?? config.Broker),
             config.BrokerAuthority is { } pem ? ReadText(pem) : null);
         Dictionary<string, Task> ending = new(StringComparer.OrdinalIgnoreCase);
+        ILookup<string, ChargerConfig> wanted = config.Chargers.ToLookup(each => each.Id);
+        _powerLimits = config.PowerLimits ?? [];
         foreach ((string id, Running running) in _chargers)
         {
             // A record with a list is never equal to another, so its text is compared.
-            if (!config.Chargers.Any(each => each.Id == id && TextOf(each) == running.Text))
+            if (wanted[id].FirstOrDefault(each => TextOf(each) == running.Text) is { } same)
+            {
+                running.Charger.Config = same;
+            }
+            else
             {
                 running.Stop.Cancel();
                 ending[id] = running.Work;
@@ -240,8 +260,10 @@ public sealed class Gateway
         await charger.RunAsync(ct).ConfigureAwait(false);
     }
 
+    /// <summary>Returns the settings whose change disconnects the charging station.</summary>
     private static string TextOf(ChargerConfig charger) =>
-        System.Text.Encoding.UTF8.GetString(ChargerConfig.Codec.EncodeJson(charger));
+        System.Text.Encoding.UTF8.GetString(ChargerConfig.Codec.EncodeJson(
+            charger with { FreeCharging = null, Location = null, Phases = null }));
 
     private static IPEndPoint ParseEndPoint(string name, string text) =>
         IPEndPoint.TryParse(text, out IPEndPoint? parsed)

@@ -16,6 +16,19 @@ public sealed record TlsFiles(string Certificate, string Key)
         .Field(2, "key", x => x.Key, Codecs.Text(1, PathMax));
 }
 
+/// <summary>The power that the charging stations of a location may draw together.</summary>
+/// <param name="Location">The location.</param>
+/// <param name="LimitW">The limit, in W.</param>
+/// <param name="VoltageV">The grid voltage from phase to neutral, which converts W to A.</param>
+public sealed record PowerLimit(LocationId Location, int LimitW, int VoltageV)
+{
+    public static Codec<PowerLimit> Codec { get; } = RecordCodec<PowerLimit>.Part()
+        .Field(1, "location", x => x.Location, LocationId.Codec)
+        .Field(2, "limitW", x => x.LimitW, Codecs.Int(0, ManagementLimits.PowerLimitMaxW))
+        .Field(3, "voltageV", x => x.VoltageV, Codecs.Int(
+            ManagementLimits.VoltageMinV, ManagementLimits.VoltageMaxV));
+}
+
 /// <summary>The file of a gateway: <c>gateway.json</c>. Chargers may be added while it runs.
 /// </summary>
 /// <param name="Company">Whose chargers.</param>
@@ -25,9 +38,10 @@ public sealed record TlsFiles(string Certificate, string Key)
 /// <param name="BrokerAuthority">A PEM file with who signed the broker's certificate; null: no TLS
 /// there.</param>
 /// <param name="Chargers">Who may connect.</param>
+/// <param name="PowerLimits">The locations that have a power limit.</param>
 public sealed record GatewayConfig(
     CompanyId Company, string Listen, string Broker, TlsFiles? Tls, string? BrokerAuthority,
-    ImmutableArray<ChargerConfig> Chargers)
+    ImmutableArray<ChargerConfig> Chargers, ImmutableArray<PowerLimit>? PowerLimits = null)
 {
     /// <summary>The file's name in the gateway's folder.</summary>
     public const string FileName = "gateway.json";
@@ -41,5 +55,7 @@ public sealed record GatewayConfig(
         .Optional(4, "tls", x => x.Tls, TlsFiles.Codec)
         .Optional(5, "brokerAuthority", x => x.BrokerAuthority, Codecs.Text(1, PathMax))
         .Field(6, "chargers", x => x.Chargers, Codecs.List(
-            ChargerConfig.Codec, 0, OcppLimits.ChargersMax));
+            ChargerConfig.Codec, 0, OcppLimits.ChargersMax))
+        .OptionalValue(7, "powerLimits", x => x.PowerLimits, Codecs.List(
+            PowerLimit.Codec, 0, OcppLimits.ChargersMax));
 }

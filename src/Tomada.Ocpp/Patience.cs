@@ -33,4 +33,13 @@ public sealed record Patience
     /// What a connector showed long ago counts after so long without a newer word of it.
     /// </summary>
     public TimeSpan OldStatusWaits { get; init; } = OcppLimits.OldStatusWaits;
+
+    /// <inheritdoc cref="ManagementLimits.BootSettles"/>
+    public TimeSpan BootSettles { get; init; } = ManagementLimits.BootSettles;
+
+    /// <inheritdoc cref="ManagementLimits.RetryFirst"/>
+    public TimeSpan RetryFirst { get; init; } = ManagementLimits.RetryFirst;
+
+    /// <inheritdoc cref="ManagementLimits.PowerSettles"/>
+    public TimeSpan PowerSettles { get; init; } = ManagementLimits.PowerSettles;
 }

@@ -122,13 +122,8 @@ public class ForeignChargerTests
         await charger.ToldToStopAsync();
         await charger.StopAsync(told, 21_010);
         Assert.Equal(21_010, (await world.CdrAsync(leg.Leg)).EnergyWh);
-        foreach (PersonOrderKind kind in Enum.GetValues<PersonOrderKind>())
-        {
-            await PersonOrders.GiveAsync(
-                world.ChargerFolder, new PersonOrder(Guid.NewGuid(), kind, 1, IsForced: false),
-                TestContext.Current.CancellationToken);
-        }
-
+        await world.OrderAsync(new(OperatorOrderKind.Reset));
+        await world.OrderAsync(new(OperatorOrderKind.Unlock, 1));
         world.SwitchOff();
         await charger.Line.CalledAsync("ChangeAvailability");
         await world.Heard.UntilAsync<ChargerEvent.Answered>(

@@ -225,6 +225,10 @@ internal sealed class GatewayWorld : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until the gateway has read a change to the first charger.</summary>
+    public Task FollowedAsync(Func<ChargerConfig, bool> isChanged) =>
+        Operating.UntilAsync(() => _gateway.Find(Charger)!.Config, isChanged);
+
     /// <summary>Waits for the price of a leg.</summary>
     public Task<Cdr> CdrAsync(LegId leg) => Ledger.WaitForAsync(
         state => state.Cdrs.Values.FirstOrDefault(each => each.Session.Leg == leg));

@@ -14,19 +14,20 @@ public class OperatorTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
-        Assert.True((await GiveAsync(world, PersonOrderKind.Reset, isForced: false)).IsDone);
+        await charger.BootAsync();
+        Assert.True((await world.OrderAsync(new(OperatorOrderKind.Reset))).IsDone);
         Assert.Equal(
             "Soft", (await charger.Line.CalledAsync("Reset"))["type"]!.GetValue<string>());
-        Assert.True((await GiveAsync(world, PersonOrderKind.Unlock, isForced: false)).IsDone);
+        Assert.True((await world.OrderAsync(new(OperatorOrderKind.Unlock, 1))).IsDone);
         Assert.Equal(
             1,
             (await charger.Line.CalledAsync("UnlockConnector"))["connectorId"]!.GetValue<int>());
 
         await charger.StartAsync(Told.Now("ANYBODY"));
-        PersonAnswer refused = await GiveAsync(world, PersonOrderKind.Reset, isForced: false);
+        OperatorAnswer refused = await world.OrderAsync(new(OperatorOrderKind.Reset));
         Assert.False(refused.IsDone);
         Assert.Contains("--force", refused.Why, StringComparison.Ordinal);
-        Assert.True((await GiveAsync(world, PersonOrderKind.Reset, isForced: true)).IsDone);
+        Assert.True((await world.OrderAsync(new(OperatorOrderKind.Reset, IsForced: true))).IsDone);
         JsonObject reset = await charger.Line.CalledAsync("Reset");
         Assert.Equal("Hard", reset["type"]!.GetValue<string>());
     }
@@ -78,15 +79,5 @@ public class OperatorTests
 
         void Keep(string message) =>
             messages.Keep(isFromCharger: true, Encoding.ASCII.GetBytes(message));
-    }
-
-    private static async Task<PersonAnswer> GiveAsync(
-        GatewayWorld world, PersonOrderKind kind, bool isForced)
-    {
-        PersonOrder order = new(
-            Guid.NewGuid(), kind, kind == PersonOrderKind.Reset ? 0 : 1, isForced);
-        PersonAnswer? answer = await PersonOrders.GiveAsync(world.ChargerFolder, order, Ct);
-        Assert.NotNull(answer);
-        return answer;
     }
 }

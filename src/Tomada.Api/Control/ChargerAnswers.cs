@@ -7,12 +7,16 @@ namespace Tomada.Api.Control;
 /// <param name="Evses">Its published EVSEs in connector order, each as COMPANY/EVSE, or as
 /// COMPANY/EVSE=1,2 for an EVSE with several connectors.</param>
 /// <param name="NoPassword">Whether it connects without a password.</param>
-/// <param name="MeterKwh">Whether its meter reports kWh but labels the values as Wh.</param>
+/// <param name="MeterKwh">Whether its meter reports kWh but labels the values as Wh. False keeps
+/// the current setting.</param>
 /// <param name="KeepPassword">Whether it keeps its current password.</param>
+/// <param name="NoMeterKwh">Whether to switch <paramref name="MeterKwh"/> off again.</param>
+/// <param name="FreeCharging">Whether unknown cards charge for free. Null keeps the current
+/// setting, which is off for a new station.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AddChargerRequest(
     string Charger, string[] Evses, bool NoPassword = false, bool MeterKwh = false,
-    bool KeepPassword = false);
+    bool KeepPassword = false, bool NoMeterKwh = false, bool? FreeCharging = null);
 
 /// <summary>An OCPP charging station to remove.</summary>
 /// <param name="Charger">Its identity, in upper or lower case.</param>
@@ -39,6 +43,35 @@ public sealed record RemovedChargerAnswer(string Charger);
 /// <param name="HeardAt">The time of its last message, to the minute; null if it has never
 /// connected.</param>
 /// <param name="Cannot">The OCPP requests that it rejected or did not respond to.</param>
+/// <param name="IsConnected">Whether it is connected to the gateway now.</param>
+/// <param name="FreeCharging">Whether unknown cards charge for free.</param>
+/// <param name="MeterKwh">Whether its readings are multiplied by 1,000.</param>
+/// <param name="Connectors">Its connectors, including those that have no EVSE.</param>
+/// <param name="Notes">Explanations of what it cannot do and what needs attention.</param>
+/// <param name="FirmwareUpdate">The progress of its last firmware update.</param>
+/// <param name="Diagnostics">The progress of its last diagnostics upload.</param>
 public sealed record ChargerAnswer(
     string Charger, string[] Evses, string Model, string Firmware, string Version,
-    DateTimeOffset? HeardAt, string[] Cannot);
+    DateTimeOffset? HeardAt, string[] Cannot, bool IsConnected, bool FreeCharging, bool MeterKwh,
+    ChargerConnectorAnswer[] Connectors, string[] Notes, ChargerTransferAnswer? FirmwareUpdate,
+    ChargerTransferAnswer? Diagnostics);
+
+/// <summary>The last status of a connector of an OCPP charging station.</summary>
+/// <param name="Connector">The connector number in OCPP 1.6, or the EVSE number in 2.0.1. 0 is the
+/// whole station.</param>
+/// <param name="ConnectorId">The connector within the EVSE in OCPP 2.0.1. Null in 1.6.</param>
+/// <param name="Evse">Its EVSE as COMPANY/EVSE, or null if it has none.</param>
+/// <param name="Status">Its OCPP status, or null if it has reported none.</param>
+/// <param name="Error">The station's description of a fault.</param>
+/// <param name="IsSwitchedOff">Whether an operator has made it inoperative.</param>
+public sealed record ChargerConnectorAnswer(
+    int Connector, int? ConnectorId, string? Evse, string? Status, string? Error,
+    bool IsSwitchedOff);
+
+/// <summary>The progress of a firmware update or diagnostics upload.</summary>
+/// <param name="Status">Requested, or the last OCPP status, such as Downloading.</param>
+/// <param name="At">When the status arrived.</param>
+/// <param name="HasSucceeded">True or false once it has ended, and null until then.</param>
+/// <param name="FileName">The name of the diagnostics file.</param>
+public sealed record ChargerTransferAnswer(
+    string Status, DateTimeOffset At, bool? HasSucceeded, string? FileName);

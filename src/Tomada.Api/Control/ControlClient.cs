@@ -275,6 +275,11 @@ public sealed class ControlClient : IDisposable
         ChargerAsync<RemovedChargerAnswer>(
             "ocpp/removed", Json(new RemoveChargerRequest(charger)), stop);
 
+    /// <summary>Sets the power limit of a location, and returns all limits.</summary>
+    public Task<PowerLimitAnswer[]> SetPowerLimitAsync(
+        PowerLimitRequest request, CancellationToken stop) =>
+        ChargerAsync<PowerLimitAnswer[]>("ocpp/power-limits", Json(request), stop);
+
     public void Dispose() => _http.Dispose();
 
     private async Task<T> GetAsync<T>(string path, CancellationToken stop)

@@ -22,6 +22,13 @@ internal static class CommandGroups
             ("Inspect the ledger", "trip audit"),
             ("Develop (needs the source)", "sim bench"),
         ],
+        ["tomada ocpp"] =
+        [
+            ("Connect stations", "key add list remove trace simulate"),
+            ("Operate a station", "start stop unlock reset set-availability free-charging"),
+            ("Maintain a station", "get-config set-config update-firmware get-diagnostics"),
+            ("Share power", "set-power-limit power-limits remove-power-limit"),
+        ],
         ["tomada company"] =
         [
             ("Staff and devices", "open add-device"),

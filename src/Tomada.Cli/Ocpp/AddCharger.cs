@@ -38,19 +38,29 @@ internal static class AddCharger
         {
             Description = "Multiply readings by 1,000, for a meter that labels kWh as Wh.",
         };
+        Option<bool> wattHours = new("--no-meter-kwh")
+        {
+            Description = "Switch --meter-kwh off again. Without either option, it is unchanged.",
+        };
+        Option<bool?> free = new("--free-charging")
+        {
+            Description = "Let unknown cards charge for free. 'tomada ocpp free-charging' "
+                + "switches it off. Default: unchanged, and off for a new station.",
+        };
         Option<bool> keep = new("--keep-password")
         {
             Description = "Update a station without replacing its password.",
         };
         Command command = new("add", Help)
         {
-            data, charger, evses, open, kiloWattHours, keep,
+            data, charger, evses, open, kiloWattHours, wattHours, free, keep,
         };
         command.SetAction(async (parsed, stop) =>
         {
             AddChargerRequest request = new(
                 parsed.GetRequiredValue(charger), parsed.GetRequiredValue(evses),
-                parsed.GetValue(open), parsed.GetValue(kiloWattHours), parsed.GetValue(keep));
+                parsed.GetValue(open), parsed.GetValue(kiloWattHours), parsed.GetValue(keep),
+                parsed.GetValue(wattHours), parsed.GetValue(free));
             // Report usage errors even when the node is not running.
             GatewayFile.DeviceIdOf(request.Charger);
             EvseMapping.Parse(request.Evses);

@@ -12,8 +12,8 @@ internal static class ListChargers
         """
         List the charging stations that are allowed to connect.
 
-        Shows each station's protocol, last message and model, and the requests that it rejected
-        or did not answer. Times are local. It does not show the status of the EVSEs.
+        Shows each station's protocol, last message and model, the status of its connectors, and
+        the effect of the requests that it rejected or did not respond to. Times are local.
 
         Example: tomada ocpp list --data aratu
         """;
@@ -21,8 +21,9 @@ internal static class ListChargers
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new("list", Help) { data };
-        command.SetAction(parsed =>
+        Option<FileInfo?> json = ChargerCommand.Json();
+        Command command = new("list", Help) { data, json };
+        command.SetAction(async (parsed, stop) =>
         {
             ChargerAnswer[] all = ChargerList.Read(parsed.GetRequiredValue(data).FullName);
             string[][] rows =
@@ -36,16 +37,45 @@ internal static class ListChargers
             foreach ((ChargerAnswer charger, string[] row) in all.Zip(rows.Skip(1)))
             {
                 Write(row, widths);
-                if (charger.Cannot.Length > 0)
+                foreach (string line in DetailsOf(charger))
                 {
-                    Console.WriteLine($"  unsupported: {string.Join(", ", charger.Cannot)}");
+                    Console.WriteLine($"  {line}");
                 }
             }
 
+            await ChargerCommand.WriteJsonAsync(parsed.GetValue(json), all, stop);
             return ExitCodes.Passed;
         });
         return command;
     }
+
+    private static IEnumerable<string> DetailsOf(ChargerAnswer charger) => ((string?[])
+    [
+        charger is { IsConnected: false, HeardAt: not null }
+            ? "Offline. The statuses are the last ones that it reported."
+            : null,
+        .. charger.Connectors.Select(LineOf),
+        charger.FreeCharging ? "Free charging is on." : null,
+        charger.MeterKwh ? "Readings are multiplied by 1,000 (--meter-kwh)." : null,
+        LineOf("Firmware update", charger.FirmwareUpdate),
+        LineOf("Diagnostics", charger.Diagnostics),
+        .. charger.Notes,
+    ]).OfType<string>();
+
+    private static string LineOf(ChargerConnectorAnswer each)
+    {
+        string status = (each.Status ?? "no status yet")
+            + (each.Error is null ? "" : $" ({each.Error})")
+            + (each.IsSwitchedOff ? ", switched off by an operator" : "");
+        string number = each.ConnectorId is { } id ? $"{each.Connector}/{id}" : $"{each.Connector}";
+        return each.Connector == 0
+            ? $"whole station: {status}"
+            : $"connector {number} ({each.Evse ?? "no EVSE"}): {status}";
+    }
+
+    private static string? LineOf(string name, ChargerTransferAnswer? transfer) => transfer is null
+        ? null
+        : $"{name}: {transfer.Status} at {Display.Time(transfer.At)} {transfer.FileName}".TrimEnd();
 
     private static string[] RowOf(ChargerAnswer each) =>
     [

@@ -45,9 +45,14 @@ internal static class OcppCommand
         Command command = new("ocpp", Help)
         {
             config, trace, ChargerKey.Create(), AddCharger.Create(), ListChargers.Create(),
-            RemoveCharger.Create(), TraceCharger.Create(), OrderCharger.CreateReset(),
-            OrderCharger.CreateUnlock(), SimulateChargers.Create(),
+            RemoveCharger.Create(), TraceCharger.Create(), SimulateChargers.Create(),
         };
+        Command[] operations =
+        [
+            .. OrderCharger.Create(), .. ConfigureCharger.Create(), .. ChargerTransfers.Create(),
+            .. PowerLimitCommands.Create(),
+        ];
+        Array.ForEach(operations, command.Add);
         command.SetAction((parsed, stop) => RunAsync(
             parsed.GetValue(config) ?? throw new UserException(
                 ExitCodes.Usage, "give a subcommand or --config. See 'tomada ocpp --help'."),

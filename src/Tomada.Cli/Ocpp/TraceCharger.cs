@@ -12,8 +12,8 @@ internal static class TraceCharger
         """
         Print a charging station's OCPP messages until you press Ctrl-C.
 
-        '<' marks messages from the station and '>' messages to it. Times are in UTC. It works
-        with the node's gateway and with a separate one.
+        '<' marks messages from the station and '>' messages to it. Times are in UTC. Card IDs,
+        plug codes and passwords are masked. It works with the node's gateway and a separate one.
 
         Example: tomada ocpp trace --data aratu ALP-0012
         """;

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Net;
-using System.Text;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
@@ -28,6 +27,7 @@ internal sealed class Charger
     private readonly ReservationOrders _reservations;
     private readonly ReportHandler _desk;
     private readonly MessageFile _messages;
+    private readonly CardMask _mask = new();
     private readonly TaskCompletionSource _ready =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -41,7 +41,7 @@ internal sealed class Charger
         IProgress<ChargerEvent> progress)
     {
         _company = company;
-        _parts = new ChargerParts(config, folder, options, progress);
+        _parts = new ChargerParts(config, folder, options, new MaskedEvents(_mask, progress));
         ChargerClock clock = new(folder, options.Wall, options.Patience.LiveFor);
         _connectors = new ConnectorHandler(_parts, clock);
         _transactions = new TransactionHandler(
@@ -50,11 +50,18 @@ internal sealed class Charger
         _desk = new ReportHandler(_parts, _transactions, _connectors, _reservations);
         _reservations.Cannot = () => _parts.Profile.Cannot("reservation");
         _parts.Starts.ConnectorOf = _connectors.ConnectorOf;
-        _messages = new MessageFile(folder, options.Wall);
+        _messages = new MessageFile(folder, options.Wall, _mask);
+        Manager = new ChargerManager(_parts, _connectors, _transactions);
         _isTraced = options.IsTraced(config.Id);
     }
 
-    public ChargerConfig Config => _parts.Config;
+    public ChargerConfig Config
+    {
+        get => _parts.Config;
+        set => _parts.Config = value;
+    }
+
+    public ChargerManager Manager { get; }
 
     /// <summary>The ledger's, as its station knows it; null until that is there.</summary>
     public LedgerClock? Clock => _ready.Task.IsCompletedSuccessfully ? _parts.Clock : null;
@@ -98,6 +105,8 @@ internal sealed class Charger
         await _ready.Task.WaitAsync(ct).ConfigureAwait(false);
         using OcppLink link = new(socket, Wall, Heard);
         ChargerLine line = new(link, number) { Version = version };
+        ChargerGreeting greeter = new(_parts, Manager, line, _reservations.Look);
+        greeter.HoldCalls();
         if (!_parts.TryConnect(line))
         {
             return;
@@ -108,9 +117,17 @@ internal sealed class Charger
         _parts.Profile.Connected(version.Subprotocol);
         _parts.Contact.Connected();
         _reservations.Connected();
+        Manager.Connected(line);
         NoteHeard();
-        Task greeting = new ChargerGreeting(_parts, _reservations, line).RunAsync();
-        await link.RunAsync(call => AnswerAsync(line, call), ct).ConfigureAwait(false);
+        Task greeting = greeter.RunAsync();
+        await link.RunAsync(
+            call =>
+            {
+                greeter.Received(call);
+                Manager.Hear(line, call);
+                return AnswerAsync(line, call);
+            },
+            ct).ConfigureAwait(false);
         await greeting.ConfigureAwait(false);
         _parts.Progress.Report(new ChargerEvent.Gone(Config.Id));
     }
@@ -219,36 +236,11 @@ internal sealed class Charger
                 _parts.Tell("heartbeat", version => version.Trigger("Heartbeat"));
             }
 
-            _connectors.Look(HasTransaction);
+            Manager.Look();
             _transactions.Look();
             _messages.Look();
-            if (PersonOrders.Take(_parts.Folder) is { } order)
-            {
-                _ = ObeyAsync(order);
-            }
         }
         while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false));
-    }
-
-    private bool HasTransaction(int connector) =>
-        _transactions.Has(each => each.IsOpen && each.Connector == connector);
-
-    /// <summary>Does what a person told, unless somebody would lose his charge by it.</summary>
-    private async Task ObeyAsync(PersonOrder order)
-    {
-        if (!order.IsForced && _transactions.Has(each => each.IsOpen
-            && (order.Connector == 0 || each.Connector == order.Connector)))
-        {
-            PersonOrders.Answer(_parts.Folder, new PersonAnswer(
-                order.Id, false, "a car is charging; add --force to interrupt it"));
-            return;
-        }
-
-        CallEnd end = await _parts.CallAsync(version => order.Kind == PersonOrderKind.Reset
-            ? version.Reset(order.IsForced)
-            : version.Unlock(order.Connector)).ConfigureAwait(false);
-        PersonOrders.Answer(
-            _parts.Folder, new PersonAnswer(order.Id, end.IsAccepted, end.ToString()));
     }
 
     private async Task<byte[]> AnswerAsync(ChargerLine line, OcppFrame.Call call)
@@ -270,8 +262,8 @@ internal sealed class Charger
         Keep(isFromCharger, message);
         if (_isTraced)
         {
-            _parts.Progress.Report(new ChargerEvent.Wire(
-                Config.Id, isFromCharger, Encoding.UTF8.GetString(message)));
+            _parts.Progress.Report(
+                new ChargerEvent.Wire(Config.Id, isFromCharger, _mask.Message(message)));
         }
     }
 
@@ -304,12 +296,7 @@ internal sealed class Charger
                 _reservations.Look();
                 break;
             case StationEvent.Switched switched:
-                foreach (int connector in EvseOf(switched.Evse).Connectors)
-                {
-                    _parts.Tell(
-                        "availability", version => version.Switch(connector, switched.IsOperative));
-                }
-
+                Manager.Availability.SwitchForNode(EvseOf(switched.Evse), switched.IsOperative);
                 break;
             case StationEvent.Warned warned:
                 _parts.Odd(warned.Text);

@@ -1,76 +1,144 @@
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// Asks a charger that has connected for what it may not say by itself, and sets it up.
+/// Requests a connected station's status and sends its settings, and repeats both with growing
+/// pauses until the station has given a usable response. Each boot starts this again.
 /// </summary>
-/// <param name="parts">Of the charger.</param>
-/// <param name="reservations">Sends its reservations.</param>
+/// <param name="parts">The charging station's shared state.</param>
+/// <param name="manager">Its connectors and their availability.</param>
 /// <param name="line">Its connection.</param>
+/// <param name="ready">Called when the station can take reservations.</param>
 internal sealed class ChargerGreeting(
-    ChargerParts parts, ReservationOrders reservations, ChargerLine line)
+    ChargerParts parts, ChargerManager manager, ChargerLine line, Action ready)
 {
-    /// <summary>Until it is set up, or has gone.</summary>
-    public async Task RunAsync()
+    private const string BootAction = "BootNotification";
+    private const string BootName = "boot notification";
+
+    private readonly ConnectorSeen[] _known = parts.Profile.Seen.Connectors ?? [];
+    private readonly HashSet<int> _neverResponds = [];
+    private volatile TaskCompletionSource _responded = NewSignal();
+    private volatile TaskCompletionSource _booted = NewSignal();
+    private DateTimeOffset _since = parts.Wall.GetUtcNow();
+
+    /// <summary>Holds requests back until the response to a BootNotification is sent.</summary>
+    public void Received(OcppFrame.Call call)
     {
-        Task boot = parts.Profile.Booted;
-        await Task.WhenAny(boot, Task.Delay(OcppLimits.BootAsked, parts.Wall, line.Link.Gone))
-            .ConfigureAwait(false);
-        if (!parts.Profile.IsSetUp)
+        if (call.Action == BootAction)
         {
-            parts.Profile.SetsUp();
-        }
-
-        if (!boot.IsCompleted)
-        {
-            parts.Profile.AsksForBoot();
-            await AskAsync("boot notification", line.Version.Trigger("BootNotification"))
-                .ConfigureAwait(false);
-        }
-
-        foreach (int connector in parts.Config.Evses.SelectMany(each => each.Connectors))
-        {
-            await AskAsync(
-                $"status of connector {connector}",
-                line.Version.Trigger("StatusNotification", connector)).ConfigureAwait(false);
-        }
-
-        reservations.Look();
-        if (!parts.Profile.IsSetUp)
-        {
-            await SetUpAsync().ConfigureAwait(false);
+            _since = parts.Wall.GetUtcNow();
+            _responded = _responded.Task.IsCompleted ? NewSignal() : _responded;
+            line.Link.HoldCallsUntil(_responded.Task);
         }
     }
 
-    /// <summary>
-    /// Once for each firmware: chargers write what they are set to into a memory that wears out.
-    /// </summary>
-    private async Task SetUpAsync()
+    /// <summary>Holds requests back until the station's first message has its response.</summary>
+    public void HoldCalls()
     {
-        CallEnd features = await CallAsync("features", line.Version.AskForFeatures())
+        line.Link.Answered = Answered;
+        line.Link.HoldCallsUntil(WaitAsync(_responded.Task, ManagementLimits.FirstMessageMax));
+    }
+
+    /// <summary>Runs until the connection ends.</summary>
+    public async Task RunAsync()
+    {
+        await WaitAsync(_booted.Task, OcppLimits.BootAsked).ConfigureAwait(false);
+        if (!_booted.Task.IsCompleted && !line.IsGone)
+        {
+            await RequestBootAsync().ConfigureAwait(false);
+        }
+
+        while (!line.IsGone)
+        {
+            // A station that is still starting reports its connectors as Unavailable.
+            await WaitAsync(Never(), parts.Patience.BootSettles).ConfigureAwait(false);
+            _booted = NewSignal();
+            await ConvergeAsync(_booted.Task).ConfigureAwait(false);
+        }
+    }
+
+    private void Answered(OcppFrame.Call call)
+    {
+        _responded.TrySetResult();
+        if (call.Action == BootAction)
+        {
+            _booted.TrySetResult();
+        }
+    }
+
+    private async Task RequestBootAsync()
+    {
+        parts.Profile.ExpectBoot(true);
+        CallEnd end = await AskAsync(BootName, line.Version.Trigger(BootAction))
             .ConfigureAwait(false);
-        if (features.Payload is { } answer && !line.Version.HasReservations(answer))
+        if (end is { IsAnswered: true, IsAccepted: false })
         {
-            parts.Profile.Cannot("reservation");
+            parts.Profile.ExpectBoot(false);
+        }
+    }
+
+    private async Task ConvergeAsync(Task nextBoot)
+    {
+        ChargerSetup setup = new(parts, line, CallAsync);
+        TimeSpan pause = parts.Patience.RetryFirst;
+        await RequestStatusAsync(_ => true).ConfigureAwait(false);
+        ready();
+        while (true)
+        {
+            await setup.ContinueAsync(manager.IsIdle).ConfigureAwait(false);
+            await WaitAsync(nextBoot, pause).ConfigureAwait(false);
+            if (line.IsGone || nextBoot.IsCompleted)
+            {
+                return;
+            }
+
+            pause = pause * 2 < ManagementLimits.RetryMax ? pause * 2 : ManagementLimits.RetryMax;
+            await RequestStatusAsync(IsInDoubt).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Whether a status is missing, or Unavailable although nobody asked for it.</summary>
+    private bool IsInDoubt(int connector)
+    {
+        ConnectorStatusAt[] own = [.. manager.Connectors.All.Where(
+            each => each.Connector == connector && (connector == 0 || each.HeardAt >= _since))];
+        return own.All(each => each.State == ConnectorState.Unavailable)
+            && (own.Length == 0 || !manager.Availability.IsOff(connector));
+    }
+
+    private async Task RequestStatusAsync(Func<int, bool> isNeeded)
+    {
+        IEnumerable<int> connectors = parts.Config.Evses.SelectMany(each => each.Connectors);
+        if (manager.Connectors.StatusOf(0)?.State is ConnectorState.Unavailable
+            or ConnectorState.Faulted && !line.Version.Management.ReportsSeparately)
+        {
+            connectors = connectors.Prepend(0);
         }
 
-        bool isAnswered = true;
-        foreach (Order each in line.Version.Settings())
+        foreach (int connector in connectors.Except(_neverResponds).Where(isNeeded).ToArray())
         {
-            CallEnd end = await AskAsync(each.Setting ?? each.Action, each)
-                .ConfigureAwait(false);
-            isAnswered &= end.IsAnswered;
-        }
-
-        if (isAnswered)
-        {
-            parts.Profile.HasSetUp();
+            foreach (int? connectorId in _known.Where(each => each.Connector == connector)
+                .Select(each => each.ConnectorId).DefaultIfEmpty())
+            {
+                CallEnd end = await AskAsync(
+                    $"status of connector {connector}",
+                    line.Version.Trigger("StatusNotification", connector, connectorId))
+                    .ConfigureAwait(false);
+                if (ChargerSetup.IsUnsupported(end))
+                {
+                    _neverResponds.Add(connector);
+                }
+            }
         }
     }
 
     private async Task<CallEnd> AskAsync(string what, Order order)
     {
         CallEnd end = await CallAsync(what, order).ConfigureAwait(false);
-        if (!end.IsAccepted && !line.Link.Gone.IsCancellationRequested)
+        if (end.IsAccepted)
+        {
+            parts.Profile.Can(what);
+        }
+        else if (!line.IsGone)
         {
             parts.Profile.Cannot(what);
         }
@@ -82,11 +150,21 @@ internal sealed class ChargerGreeting(
     {
         CallEnd end = await line.Link.CallLaterAsync(order.Action, order.Payload)
             .ConfigureAwait(false);
-        if (!line.Link.Gone.IsCancellationRequested)
+        if (!line.IsGone)
         {
             parts.Progress.Report(new ChargerEvent.Answered(parts.Config.Id, what, end.ToString()));
         }
 
         return end;
     }
+
+    /// <summary>Waits for a signal, a timeout or the end of the connection.</summary>
+    private async Task WaitAsync(Task signal, TimeSpan timeout) =>
+        await signal.WaitAsync(timeout, parts.Wall, line.Link.Gone)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    private static Task Never() => NewSignal().Task;
+
+    private static TaskCompletionSource NewSignal() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -12,6 +12,4 @@ namespace Tomada.Ocpp;
 [JsonSerializable(typeof(HeldReservation[]))]
 [JsonSerializable(typeof(ChargerSeen))]
 [JsonSerializable(typeof(KeptClock))]
-[JsonSerializable(typeof(PersonOrder))]
-[JsonSerializable(typeof(PersonAnswer))]
 internal sealed partial class ChargerJson : JsonSerializerContext;

@@ -6,82 +6,139 @@ namespace Tomada.Ocpp;
 /// <summary>Keeps what a charging station has reported about itself in <c>seen.json</c>.</summary>
 internal sealed class ChargerProfile(ChargerParts parts)
 {
-    private const int ModelMax = 200;
+    /// <summary>Raise it when the gateway's settings change, so that they are sent again.</summary>
+    private const int SettingsRevision = 2;
+    private const int TextLengthMax = 200;
+
     private readonly Lock _gate = new();
-    private ChargerSeen _seen = ChargerSeen.Read(parts.Folder)
+    private volatile ChargerSeen _seen = ChargerSeen.Read(parts.Folder)
         ?? new ChargerSeen(string.Empty, string.Empty, string.Empty, default, []);
 
-    private TaskCompletionSource _booted = NewSignal();
-    private volatile bool _isAsked;
+    private volatile bool _isBootRequested;
 
     public ChargerSeen Seen => _seen;
 
-    public Task Booted => _booted.Task;
+    /// <summary>Identifies the firmware and the gateway's list of settings.</summary>
+    public string SetUpKey => $"{SettingsRevision} {Seen.Version} {Seen.Model} {Seen.Firmware}";
 
-    public bool IsSetUp => _seen.SetUpFor == FirmwareOf(_seen);
+    /// <summary>Called after a BootNotification that the gateway did not request.</summary>
+    public Action Rebooted { get; set; } = () => { };
 
     private DateTimeOffset Now => parts.Wall.GetUtcNow();
 
+    /// <summary>Shortens a station's text, and removes characters that control terminals.</summary>
+    public static string Clean(string text) =>
+        string.Concat(text.Take(TextLengthMax).Select(each => char.IsControl(each) ? ' ' : each));
+
     public void Connected(string version)
     {
-        _booted = NewSignal();
-        _isAsked = false;
-        Keep(seen => seen with { Version = version, HeardAt = Now });
+        _isBootRequested = false;
+        Change(seen => seen with { Version = version, HeardAt = Now, IsConnected = true });
     }
 
-    public void AsksForBoot() => _isAsked = true;
+    /// <summary>Sets whether the next BootNotification was requested, and is no reboot.</summary>
+    public void ExpectBoot(bool isExpected) => _isBootRequested = isExpected;
 
     /// <summary>Records a BootNotification, and returns whether the station has rebooted.</summary>
     public bool Boot(BootReport report)
     {
-        string model = Cut(report.Model);
-        string firmware = Cut(report.Firmware);
-        Keep(seen => seen with { Model = model, Firmware = firmware, HeardAt = Now });
+        bool hasRebooted = !_isBootRequested;
+        _isBootRequested = false;
+        string model = Clean(report.Model);
+        string firmware = Clean(report.Firmware);
+        Change(seen => seen with
+        {
+            Model = model,
+            Firmware = firmware,
+            HeardAt = Now,
+            RebootFor = hasRebooted ? null : seen.RebootFor,
+            IsResetDue = !hasRebooted && seen.IsResetDue,
+
+            // Some stations never report Installed. Their new version proves it.
+            FirmwareUpdate = firmware != seen.Firmware
+                && seen.FirmwareUpdate is { } update && !update.HasFailed()
+                    ? update with { Status = "Installed", At = Now }
+                    : seen.FirmwareUpdate,
+        });
         parts.Progress.Report(new ChargerEvent.Booted(parts.Config.Id, model, firmware));
-        bool hasRebooted = !_isAsked;
-        _isAsked = false;
-        _booted.TrySetResult();
+        if (hasRebooted)
+        {
+            Rebooted();
+        }
+
         return hasRebooted;
     }
 
-    public void SetsUp() => Keep(seen => seen with { Cannot = [], SetUpFor = null });
-
-    public void HasSetUp() => Keep(seen => seen with { SetUpFor = FirmwareOf(seen) });
-
     /// <summary>Records a request that the station rejects or does not support.</summary>
-    public void Cannot(string what)
-    {
-        if (!_seen.Cannot.Contains(what))
-        {
-            Keep(seen => seen with { Cannot = [.. seen.Cannot, what] });
-        }
-    }
+    public void Cannot(string what) => Change(seen =>
+        seen.Cannot.Contains(what) ? seen : seen with { Cannot = seen.Cannot.Add(what) });
+
+    /// <summary>Records that the station accepted a request after all.</summary>
+    public void Can(string what) => Change(seen =>
+        seen.Cannot.Contains(what) ? seen with { Cannot = seen.Cannot.Remove(what) } : seen);
+
+    /// <summary>Records a setting that takes effect after the next reboot.</summary>
+    public void NeedsReboot(string key) =>
+        Change(seen => seen with { RebootFor = [.. (seen.RebootFor ?? []).Union([key])] });
 
     /// <summary>Records the time of the last message, at most once a minute.</summary>
     public void Heard()
     {
-        if (Now - _seen.HeardAt > TimeSpan.FromMinutes(1))
+        if (Now - _seen.HeardAt > ChargerSeen.HeardStep)
         {
-            Keep(seen => seen with { HeardAt = Now });
+            Change(seen => seen with { HeardAt = Now });
         }
     }
 
-    private void Keep(Func<ChargerSeen, ChargerSeen> change)
+    /// <summary>Records the connection and the connectors, if either has changed.</summary>
+    public void Show(ConnectorStatusAt[] statuses) => Change(seen =>
+    {
+        // After a restart of the gateway, the stored statuses stay until the station sends one.
+        ConnectorSeen[] before = seen.Connectors ?? [];
+        ConnectorSeen[] now = statuses.Length == 0 ? before : [.. statuses.Select(Describe)];
+        bool isConnected = parts.IsConnected;
+        return isConnected == seen.IsConnected && now.SequenceEqual(before)
+            ? seen
+            : seen with { IsConnected = isConnected, Connectors = now };
+    });
+
+    /// <summary>Changes the record. A full disk must not stop cars from charging.</summary>
+    public void Change(Func<ChargerSeen, ChargerSeen> change)
     {
         lock (_gate)
         {
-            _seen = change(_seen);
-            AtomicFile.WriteSynced(
-                Path.Combine(parts.Folder, ChargerSeen.FileName),
-                JsonSerializer.Serialize(_seen, ChargerJson.Default.ChargerSeen));
+            ChargerSeen before = _seen;
+            _seen = change(before);
+            if (ReferenceEquals(before, _seen))
+            {
+                return;
+            }
+
+            string path = Path.Combine(parts.Folder, ChargerSeen.FileName);
+            byte[] json =
+                JsonSerializer.SerializeToUtf8Bytes(_seen, ChargerJson.Default.ChargerSeen);
+            try
+            {
+                // Everything else is reported or requested again after a power cut.
+                if (_seen.OperatorKeys is null)
+                {
+                    AtomicFile.Write(path, json);
+                }
+                else
+                {
+                    AtomicFile.Replace(path, json, isPrivate: false);
+                }
+            }
+            catch (Exception failure) when (Files.IsFailure(failure))
+            {
+                parts.Odd($"cannot write {path}: {failure.Message}");
+            }
         }
     }
 
-    private static string FirmwareOf(ChargerSeen seen) =>
-        $"{seen.Version} {seen.Model} {seen.Firmware}";
-
-    private static string Cut(string text) => text.Length > ModelMax ? text[..ModelMax] : text;
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static ConnectorSeen Describe(ConnectorStatusAt status) => new(
+        status.Connector,
+        status.ConnectorId,
+        status is { ConnectorId: not null, IsOccupied: true } ? "Occupied" : $"{status.State}",
+        status.Error is { Length: > 0 } error ? Clean(error) : null);
 }

@@ -56,7 +56,7 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
                 ConnectorId: null or (>= 0 and <= OcppLimits.ConnectorMax),
             })
         {
-            parts.Odd($"ignored a status of connector {report.Connector}: the status is unknown, "
+            parts.Warn($"ignored a status of connector {report.Connector}: the status is unknown, "
                 + $"or a connector number is not between 0 and {OcppLimits.ConnectorMax}");
             return;
         }

@@ -1,15 +1,15 @@
 using System.Globalization;
-using System.Text;
 
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// What was said of a charger's transactions, word by word, for whoever disputes a price: a file a
-/// day, a line a message. While somebody traces the charger it has everything.
+/// Stores a station's transaction messages as evidence for disputes, with card IDs masked. Each day
+/// has a file, and each message a line. While the station is traced, every message is stored.
 /// </summary>
-/// <param name="folder">The charger's.</param>
+/// <param name="folder">The station's folder.</param>
 /// <param name="wall">The clock.</param>
-public sealed class MessageFile(string folder, TimeProvider wall)
+/// <param name="mask">Masks the station's messages.</param>
+public sealed class MessageFile(string folder, TimeProvider wall, CardMask? mask = null)
 {
     private const string Day = "yyyy-MM-dd";
 
@@ -19,6 +19,7 @@ public sealed class MessageFile(string folder, TimeProvider wall)
     private readonly Lock _gate = new();
     private readonly string _folder = Path.Combine(folder, "messages");
     private readonly string _trace = Path.Combine(folder, "trace");
+    private readonly CardMask _mask = mask ?? new CardMask();
     private volatile bool _isTraced;
 
     /// <summary>The file of today.</summary>
@@ -42,11 +43,13 @@ public sealed class MessageFile(string folder, TimeProvider wall)
     {
         if (!_isTraced && !IsOfTransaction(message))
         {
+            // Masking remembers the card, which a later error text may quote.
+            _ = message.AsSpan().IndexOf("\"Authorize\""u8) < 0 ? null : _mask.Message(message);
             return;
         }
 
         string at = OcppTime.Write(wall.GetUtcNow());
-        string text = Encoding.UTF8.GetString(message).ReplaceLineEndings(" ");
+        string text = _mask.Message(message).ReplaceLineEndings(" ");
         lock (_gate)
         {
             FileInfo today = new(Today);

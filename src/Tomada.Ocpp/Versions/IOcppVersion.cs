@@ -15,8 +15,8 @@ internal interface IOcppVersion
     /// <summary>The answer to a call; null for a call that this version does not have.</summary>
     Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk);
 
-    /// <summary>What a charger is set to, once for each firmware.</summary>
-    IEnumerable<Order> Settings();
+    /// <summary>The requests that configure and maintain a station.</summary>
+    IOcppManagement Management { get; }
 
     /// <summary>Asks whether it can hold a reservation, among other things.</summary>
     Order AskForFeatures();
@@ -27,7 +27,8 @@ internal interface IOcppVersion
     /// <summary>Asks for a message now.</summary>
     /// <param name="message">As OCPP 1.6 names it.</param>
     /// <param name="connector">From 1; null for the whole charger.</param>
-    Order Trigger(string message, int? connector = null);
+    /// <param name="connectorId">In OCPP 2.0.1, the connector within that EVSE; default 1.</param>
+    Order Trigger(string message, int? connector = null, int? connectorId = null);
 
     Order Start(int connector, string tag, int number);
 
@@ -43,5 +44,5 @@ internal interface IOcppVersion
     Order Reset(bool isForced);
 
     /// <summary>To let go of a cable.</summary>
-    Order Unlock(int connector);
+    Order Unlock(int connector, int? connectorId);
 }

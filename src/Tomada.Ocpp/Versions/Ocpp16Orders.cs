@@ -8,23 +8,7 @@ internal sealed partial class Ocpp16
 {
     private const string FeaturesKey = "SupportedFeatureProfiles";
 
-    private static readonly (string Key, string Value)[] s_settings =
-    [
-        ("MeterValueSampleInterval", "60"),
-        ("MeterValuesSampledData", "Energy.Active.Import.Register,Power.Active.Import,Voltage,"
-            + "Current.Import,SoC"),
-        ("StopTransactionOnInvalidId", "true"), ("AuthorizeRemoteTxRequests", "false"),
-        ("LocalPreAuthorize", "false"), ("WebSocketPingInterval", "30"),
-    ];
-
-    public IEnumerable<Order> Settings()
-    {
-        foreach ((string key, string value) in s_settings)
-        {
-            yield return new Order(
-                "ChangeConfiguration", new JsonObject { ["key"] = key, ["value"] = value }, key);
-        }
-    }
+    public IOcppManagement Management { get; } = new Ocpp16Management();
 
     /// <summary>Of one key alone: there are chargers that answer no longer question.</summary>
     public Order AskForFeatures() => new(
@@ -34,7 +18,7 @@ internal sealed partial class Ocpp16
         .Where(each => each.Text("key") == FeaturesKey).Select(each => each.Text("value"))
         .All(each => each?.Contains("Reservation", StringComparison.OrdinalIgnoreCase) != false);
 
-    public Order Trigger(string message, int? connector = null)
+    public Order Trigger(string message, int? connector = null, int? connectorId = null)
     {
         JsonObject payload = new() { ["requestedMessage"] = message };
         if (connector is { } number)
@@ -78,6 +62,6 @@ internal sealed partial class Ocpp16
     public Order Reset(bool isForced) => new(
         "Reset", new JsonObject { ["type"] = isForced ? "Hard" : "Soft" });
 
-    public Order Unlock(int connector) => new(
+    public Order Unlock(int connector, int? connectorId) => new(
         "UnlockConnector", new JsonObject { ["connectorId"] = connector });
 }

@@ -6,28 +6,7 @@ namespace Tomada.Ocpp;
 /// <summary>The requests that the gateway sends.</summary>
 internal sealed partial class Ocpp201
 {
-    private static readonly (string Component, string Variable, string Value)[] s_settings =
-    [
-        ("SampledDataCtrlr", "TxUpdatedInterval", "60"),
-        ("SampledDataCtrlr", "TxUpdatedMeasurands",
-            "Energy.Active.Import.Register,Power.Active.Import,Voltage,Current.Import,SoC"),
-        // A car that only stands there is no transaction.
-        ("TxCtrlr", "TxStartPoint", "PowerPathClosed"), ("TxCtrlr", "TxStopPoint", "EVConnected"),
-        ("TxCtrlr", "StopTxOnInvalidId", "true"),
-    ];
-
-    public IEnumerable<Order> Settings() => s_settings.Select(each => new Order(
-        "SetVariables",
-        new JsonObject
-        {
-            ["setVariableData"] = new JsonArray(new JsonObject
-            {
-                ["component"] = new JsonObject { ["name"] = each.Component },
-                ["variable"] = new JsonObject { ["name"] = each.Variable },
-                ["attributeValue"] = each.Value,
-            }),
-        },
-        each.Variable));
+    public IOcppManagement Management { get; } = new Ocpp201Management();
 
     public Order AskForFeatures() => new(
         "GetVariables",
@@ -45,7 +24,7 @@ internal sealed partial class Ocpp201
         each => each.Text("attributeStatus") is not ("UnknownComponent" or "UnknownVariable")
             && each.Text("attributeValue") != "false");
 
-    public Order Trigger(string message, int? connector = null)
+    public Order Trigger(string message, int? connector = null, int? connectorId = null)
     {
         // Readings of a transaction come with what else happens to it.
         JsonObject payload = new()
@@ -54,7 +33,7 @@ internal sealed partial class Ocpp201
         };
         if (connector is { } evse)
         {
-            payload["evse"] = new JsonObject { ["id"] = evse, ["connectorId"] = 1 };
+            payload["evse"] = new JsonObject { ["id"] = evse, ["connectorId"] = connectorId ?? 1 };
         }
 
         return new Order("TriggerMessage", payload);
@@ -99,6 +78,7 @@ internal sealed partial class Ocpp201
     public Order Reset(bool isForced) => new(
         "Reset", new JsonObject { ["type"] = isForced ? "Immediate" : "OnIdle" });
 
-    public Order Unlock(int connector) => new(
-        "UnlockConnector", new JsonObject { ["evseId"] = connector, ["connectorId"] = 1 });
+    public Order Unlock(int connector, int? connectorId) => new(
+        "UnlockConnector",
+        new JsonObject { ["evseId"] = connector, ["connectorId"] = connectorId ?? 1 });
 }

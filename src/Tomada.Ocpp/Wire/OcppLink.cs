@@ -40,6 +40,7 @@ internal sealed class OcppLink : IDisposable
     private readonly SemaphoreSlim _later = new(1);
     private readonly CancellationTokenSource _gone;
     private OpenCall? _open;
+    private volatile Task _held = Task.CompletedTask;
 
     public OcppLink(OcppSocket socket, TimeProvider wall, Action<bool, byte[]> heard)
     {
@@ -52,6 +53,12 @@ internal sealed class OcppLink : IDisposable
 
     /// <summary>Ends with the connection.</summary>
     public CancellationToken Gone { get; }
+
+    /// <summary>Called after the response to a call has been sent.</summary>
+    public Action<OcppFrame.Call> Answered { get; set; } = _ => { };
+
+    /// <summary>Sends no call until a task has completed.</summary>
+    public void HoldCallsUntil(Task released) => _held = released;
 
     /// <summary>Reads and answers until the station disconnected.</summary>
     public async Task RunAsync(
@@ -116,6 +123,11 @@ internal sealed class OcppLink : IDisposable
 
         try
         {
+            while (_held is { IsCompleted: false } held)
+            {
+                await held.WaitAsync(Gone).ConfigureAwait(false);
+            }
+
             OpenCall open = new(Guid.NewGuid().ToString());
             _open = open;
             byte[] message = OcppMessages.Call(open.Id, action, payload);
@@ -173,6 +185,7 @@ internal sealed class OcppLink : IDisposable
             byte[] message = await answer(call).ConfigureAwait(false);
             _heard(false, message);
             await _socket.SendAsync(message, CancellationToken.None).ConfigureAwait(false);
+            Answered(call);
         }
     }
 

@@ -32,6 +32,12 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
         string id = request.Charger;
         string station = GatewayFile.DeviceIdOf(id);
         ImmutableArray<EvseMapping> evses = EvseMapping.Parse(request.Evses);
+        if (request.MeterKwh && request.NoMeterKwh)
+        {
+            throw new UserException(
+                ExitCodes.Usage, "Use either --meter-kwh or --no-meter-kwh, not both.");
+        }
+
         using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
         GatewayConfig config = LoadOrCreateConfig();
         ImmutableArray<ChargerConfig> others = GatewayFile.Without(config, id);
@@ -57,10 +63,17 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
                 wanted.Id, evse.Connectors.Max(each => each.MaxPowerW), wanted.Connectors))],
             request.KeepPassword ? known!.PasswordHash
                 : password is null ? null : ChargerPassword.HashOf(password),
-            request.MeterKwh ? WhPerKwh : known?.MeterUnitWh);
-        GatewayFile.Save(dataDirectory, config, [.. others, charger]);
+            request.MeterKwh ? WhPerKwh : request.NoMeterKwh ? null : known?.MeterUnitWh,
+            request.FreeCharging ?? known?.FreeCharging);
+        GatewayFile.Save(
+            dataDirectory, config, [.. others, PowerLimits.Locate(charger, ledger.State)]);
         return new ChargerAccessAnswer(AddressOf(config, id), id, password);
     }
+
+    /// <exception cref="UserException">The request is invalid.</exception>
+    public Task<PowerLimitAnswer[]> SetPowerLimitAsync(
+        PowerLimitRequest request, CancellationToken stop) =>
+        PowerLimits.SetAsync(dataDirectory, request, RequireRunning().Ledger.State, stop);
 
     /// <exception cref="UserException">No charging station has this identity.</exception>
     public async Task<RemovedChargerAnswer> RemoveAsync(string id, CancellationToken stop)

@@ -5,7 +5,7 @@ using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control.Chargers;
 
-/// <summary>The routes behind <c>tomada ocpp list</c>, <c>add</c> and <c>remove</c>.</summary>
+/// <summary>The routes behind the <c>tomada ocpp</c> commands.</summary>
 internal static class ChargerEndpoints
 {
     public static void MapChargers(
@@ -26,7 +26,61 @@ internal static class ChargerEndpoints
                 "Remove an OCPP charging station. Its EVSEs stay on the ledger."),
             (RemoveChargerRequest request, HttpContext context) =>
                 RunAsync(() => chargers.RemoveAsync(request.Charger, context.RequestAborted)));
+        MapOperations(routes, new ChargerControl(dataDirectory));
+        routes.Get(
+            new("/ocpp/power-limits", "listPowerLimits", StaffRole.Look,
+                "List the power limits of locations, with each station's share."),
+            _ => RunAsync(() => Task.FromResult(PowerLimits.Read(dataDirectory))));
+        Post<PowerLimitRequest, PowerLimitAnswer[]>(
+            routes, "power-limits", "setPowerLimit", chargers.SetPowerLimitAsync,
+            "Limit the power that a location's OCPP stations draw together.");
+        Post<RemovePowerLimitRequest, PowerLimitAnswer[]>(
+            routes, "power-limits/removed", "removePowerLimit",
+            (request, stop) => PowerLimits.RemoveAsync(dataDirectory, request.Location, stop),
+            "Remove the power limit of a location.");
     }
+
+    private static void MapOperations(ControlRoutes routes, ChargerControl control)
+    {
+        Post<ChargerResetRequest, ChargerResultAnswer>(
+            routes, "reset", "resetCharger", control.ResetAsync,
+            "Restart an OCPP charging station.");
+        Post<ChargerUnlockRequest, ChargerResultAnswer>(
+            routes, "unlock", "unlockCharger", control.UnlockAsync,
+            "Unlock a connector whose cable is stuck.");
+        Post<ChargerReadRequest, ChargerConfigurationAnswer>(
+            routes, "configuration/read", "readChargerConfiguration", control.ReadAsync,
+            "Read settings from an OCPP charging station.");
+        Post<ChargerSettingRequest, ChargerResultAnswer>(
+            routes, "configuration", "changeChargerConfiguration", control.ChangeAsync,
+            "Change a setting of an OCPP charging station.");
+        Post<ChargerStartRequest, ChargerResultAnswer>(
+            routes, "start", "startCharger", control.StartAsync,
+            "Start a session for a card, or free of charge.");
+        Post<ChargerStopRequest, ChargerResultAnswer>(
+            routes, "stop", "stopCharger", control.StopAsync,
+            "Stop the session at a connector.");
+        Post<ChargerAvailabilityRequest, ChargerResultAnswer>(
+            routes, "availability", "setChargerAvailability", control.SetAvailabilityAsync,
+            "Make a station or connector operative or inoperative.");
+        Post<ChargerFirmwareRequest, ChargerResultAnswer>(
+            routes, "firmware", "updateChargerFirmware", control.UpdateFirmwareAsync,
+            "Start a firmware update. The list of stations shows its progress.");
+        Post<ChargerDiagnosticsRequest, ChargerResultAnswer>(
+            routes, "diagnostics", "getChargerDiagnostics", control.GetDiagnosticsAsync,
+            "Start a diagnostics upload. The list of stations shows its progress.");
+        Post<ChargerFreeChargingRequest, ChargerResultAnswer>(
+            routes, "free-charging", "setFreeCharging", control.SetFreeChargingAsync,
+            "Switch free charging for unknown cards on or off.");
+    }
+
+    private static void Post<TRequest, T>(
+        ControlRoutes routes, string path, string name,
+        Func<TRequest, CancellationToken, Task<T>> handle, string summary)
+        where TRequest : class => routes.Post(
+            new($"/ocpp/{path}", name, StaffRole.Operate, summary),
+            (TRequest request, HttpContext context) =>
+                RunAsync(() => handle(request, context.RequestAborted)));
 
     private static async Task<T> RunAsync<T>(Func<Task<T>> handle)
     {

@@ -1,0 +1,148 @@
+using System.CommandLine;
+using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Control.Chargers;
+using Tomada.Ocpp;
+
+namespace Tomada.Cli.Ocpp;
+
+/// <summary>Defines the <c>tomada ocpp</c> commands for the power limit of a location.</summary>
+internal static class PowerLimitCommands
+{
+    private const decimal WattsPerKilowatt = 1_000;
+
+    private const string SetHelp =
+        """
+        Limit the power that a location's stations draw together.
+
+        The gateway shares the power equally among the charging cars, through OCPP charging
+        profiles. A station that has not accepted a profile counts at its full power. The node must
+        be running.
+
+        Example: tomada ocpp set-power-limit --data aratu br-aaa/posto-1 --kw 100
+        """;
+
+    private const string ListHelp =
+        """
+        List the power limits and each station's share.
+
+        Example: tomada ocpp power-limits --data aratu
+        """;
+
+    private const string RemoveHelp =
+        """
+        Remove the power limit of a location.
+
+        The gateway clears its charging profile in each station, as soon as that is connected.
+
+        Example: tomada ocpp remove-power-limit --data aratu br-aaa/posto-1
+        """;
+
+    public static Command[] Create() => [Set(), List(), Remove()];
+
+    private static Command Set()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Argument<string> location = Location();
+        Option<string> kilowatts = new("--kw")
+        {
+            HelpName = "n",
+            Description = "The limit, in kW.",
+            Required = true,
+        };
+        Option<int> voltage = new("--voltage")
+        {
+            Description = "The grid voltage from phase to neutral, in V, for stations that need "
+                + "their limit in amperes.",
+            DefaultValueFactory = _ => PowerLimitRequest.DefaultVoltageV,
+        };
+        Command command = new("set-power-limit", SetHelp) { data, location, kilowatts, voltage };
+        command.SetAction(async (parsed, stop) =>
+        {
+            PowerLimitRequest request = new(
+                parsed.GetRequiredValue(location), WattsOf(parsed.GetRequiredValue(kilowatts)),
+                parsed.GetValue(voltage));
+            using ControlClient control =
+                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            await control.SetPowerLimitAsync(request, stop);
+            Console.WriteLine($"Set the limit of {request.Location} to {Kw(request.LimitW)}. "
+                + "'tomada ocpp power-limits' shows the shares.");
+            return ExitCodes.Passed;
+        });
+        return command;
+    }
+
+    private static Command List()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Option<FileInfo?> json = ChargerCommand.Json();
+        Command command = new("power-limits", ListHelp) { data, json };
+        command.SetAction(async (parsed, stop) =>
+        {
+            PowerLimitAnswer[] limits = PowerLimits.Read(parsed.GetRequiredValue(data).FullName);
+            Array.ForEach(limits, Print);
+            if (limits.Length == 0)
+            {
+                Console.WriteLine("No location has a power limit.");
+            }
+
+            await ChargerCommand.WriteJsonAsync(parsed.GetValue(json), limits, stop);
+            return ExitCodes.Passed;
+        });
+        return command;
+    }
+
+    private static Command Remove()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Argument<string> location = Location();
+        Command command = new("remove-power-limit", RemoveHelp) { data, location };
+        command.SetAction(async (parsed, stop) =>
+        {
+            string id = parsed.GetRequiredValue(location);
+            await PowerLimits.RemoveAsync(parsed.GetRequiredValue(data).FullName, id, stop);
+            Console.WriteLine($"Removed the power limit of {id}.");
+            return ExitCodes.Passed;
+        });
+        return command;
+    }
+
+    private static void Print(PowerLimitAnswer limit)
+    {
+        Console.WriteLine(
+            $"{limit.Location}: limit {Kw(limit.LimitW)}, allowed now {Kw(limit.AllowedW)}"
+            + (limit.AllowedW > limit.LimitW ? " (ABOVE THE LIMIT)" : ""));
+        int width = limit.Chargers.Select(each => each.Charger.Length).DefaultIfEmpty().Max();
+        foreach (PowerShareAnswer each in limit.Chargers)
+        {
+            string?[] remarks =
+            [
+                each.IsLimited ? null : "counted at full power",
+                each.IsConnected ? null : "offline",
+                each.Error is null ? null : $"did not accept its limit: {each.Error}",
+            ];
+            Console.WriteLine(($"  {each.Charger.PadRight(width)}  {Kw(each.AllowedW),10}  "
+                + string.Join(", ", remarks.OfType<string>())).TrimEnd());
+        }
+    }
+
+    /// <summary>Rejects a comma, which could mean either a fraction or thousands.</summary>
+    private static int WattsOf(string text)
+    {
+        const decimal MaxKw = ManagementLimits.PowerLimitMaxW / WattsPerKilowatt;
+        return decimal.TryParse(
+            text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal kw)
+            && kw <= MaxKw
+                ? (int)(kw * WattsPerKilowatt)
+                : throw new UserException(
+                    ExitCodes.Usage,
+                    $"--kw: '{text}' is not a number from 0 to {MaxKw:0}. Write it like 43.5.");
+    }
+
+    private static string Kw(long watts) =>
+        string.Create(CultureInfo.InvariantCulture, $"{watts / WattsPerKilowatt:0.###} kW");
+
+    private static Argument<string> Location() =>
+        new("location") { Description = "The location, as COMPANY/LOCATION." };
+}

@@ -1,0 +1,163 @@
+namespace Tomada.Ocpp;
+
+/// <summary>Executes operators' requests at one charging station.</summary>
+internal sealed class ChargerManager
+{
+    private readonly ChargerParts _parts;
+    private readonly TransactionHandler _transactions;
+    private readonly ConfigurationOrders _configuration;
+    private readonly TransferOrders _transfers;
+    private readonly HashSet<int> _unmapped = [];
+    private volatile ChargerLine? _line;
+
+    public ChargerManager(
+        ChargerParts parts, ConnectorHandler connectors, TransactionHandler transactions)
+    {
+        _parts = parts;
+        _transactions = transactions;
+        _configuration = new ConfigurationOrders(parts);
+        _transfers = new TransferOrders(parts);
+        Connectors = connectors;
+        Availability = new AvailabilityOrders(parts);
+        Power = new ChargerPower(parts, WantsPower);
+        parts.Profile.Rebooted = () =>
+        {
+            Availability.Rebooted();
+            Power.Rebooted();
+        };
+    }
+
+    public ConnectorHandler Connectors { get; }
+
+    public AvailabilityOrders Availability { get; }
+
+    public ChargerPower Power { get; }
+
+    private int[] Numbers => [.. _parts.Config.Evses.SelectMany(each => each.Connectors)];
+
+    public void Connected(ChargerLine line)
+    {
+        _line = line;
+        Power.Connected();
+    }
+
+    /// <summary>Reads the notifications that belong to an operator's request.</summary>
+    public void Hear(ChargerLine line, OcppFrame.Call call)
+    {
+        switch (call.Action)
+        {
+            case "FirmwareStatusNotification" or "SignedFirmwareStatusNotification":
+                _transfers.Hear(isFirmware: true, call.Payload);
+                break;
+            case "DiagnosticsStatusNotification" or "LogStatusNotification":
+                _transfers.Hear(isFirmware: false, call.Payload);
+                break;
+            case "NotifyReport":
+                _configuration.Hear(line.Version.Management, call.Payload);
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// <summary>Does the periodic work.</summary>
+    public void Look()
+    {
+        Connectors.Look(HasTransaction);
+        ConnectorStatusAt[] statuses = Connectors.All;
+        _parts.Profile.Show(statuses);
+        Availability.Look();
+        foreach (int connector in statuses.Select(each => each.Connector))
+        {
+            if (connector != 0 && !_parts.Config.Has(connector) && _unmapped.Add(connector))
+            {
+                _parts.Odd($"connector {connector} has no EVSE; publish one, and run "
+                    + "'tomada ocpp add' again with every EVSE of the station");
+            }
+        }
+    }
+
+    /// <summary>Whether no car is plugged in and no reservation is due.</summary>
+    public bool IsIdle() => !HasTransaction(0)
+        && !Connectors.All.Any(each => each.IsOccupied)
+        && _parts.Config.Evses.All(each => _parts.Station.TurnOf(each.Id) is null);
+
+    public async Task<OperatorAnswer> ExecuteAsync(OperatorOrder order)
+    {
+        if (WhyNot(order) is { } why)
+        {
+            return OperatorAnswer.Failed(why);
+        }
+
+        IOcppManagement version = _line!.Version.Management;
+        return await (order.Kind switch
+        {
+            OperatorOrderKind.Reset => CallAsync(each => each.Reset(order.IsForced)),
+            OperatorOrderKind.Unlock => CallAsync(each => each.Unlock(
+                order.Connector, Connectors.StatusOf(order.Connector)?.ConnectorId)),
+            OperatorOrderKind.GetConfiguration =>
+                _configuration.GetAsync(version, order.Keys ?? []),
+            OperatorOrderKind.SetConfiguration =>
+                _configuration.SetAsync(version, order.Keys![0], order.Value!),
+            OperatorOrderKind.Start => StartAsync(order),
+            OperatorOrderKind.Stop => Task.FromResult(Stop(order.Connector)),
+            OperatorOrderKind.SwitchOn or OperatorOrderKind.SwitchOff =>
+                Availability.SwitchForOperatorAsync(
+                    order.Connector == 0 ? Numbers : [order.Connector],
+                    order.Kind == OperatorOrderKind.SwitchOn),
+            OperatorOrderKind.UpdateFirmware => _transfers.UpdateFirmwareAsync(order),
+            OperatorOrderKind.GetDiagnostics => _transfers.GetDiagnosticsAsync(order),
+            _ => Task.FromResult(OperatorAnswer.Failed(
+                $"the gateway does not support request {order.Kind}. Upgrade it.")),
+        }).ConfigureAwait(false);
+    }
+
+    private string? WhyNot(OperatorOrder order)
+    {
+        bool interrupts = order.Kind is OperatorOrderKind.Reset or OperatorOrderKind.Unlock
+            || order is { Kind: OperatorOrderKind.UpdateFirmware, From: null };
+        if (interrupts && !order.IsForced && HasTransaction(order.Connector))
+        {
+            return "a car is charging; add --force to interrupt it";
+        }
+
+        if (_line is null || !_parts.IsConnected)
+        {
+            return "the charging station is not connected";
+        }
+
+        bool needsEvse = order.Kind is OperatorOrderKind.Start or OperatorOrderKind.Stop;
+        return needsEvse && !_parts.Config.Has(order.Connector)
+            ? $"connector {order.Connector} has no EVSE. Use one of {string.Join(", ", Numbers)}."
+            : null;
+    }
+
+    private async Task<OperatorAnswer> CallAsync(Func<IOcppVersion, Order> order) =>
+        OperatorAnswer.Of(await _parts.CallAsync(order).ConfigureAwait(false));
+
+    private async Task<OperatorAnswer> StartAsync(OperatorOrder order)
+    {
+        ChargerEvse evse = _parts.EvseAt(order.Connector)!;
+        if (evse.Connectors.Any(HasTransaction))
+        {
+            return OperatorAnswer.Failed($"a session is already running at EVSE {evse.Id}");
+        }
+
+        PlugAnswer answer = await _parts.Starts
+            .StartForOperatorAsync(evse with { Connectors = [order.Connector] }, order.Value)
+            .ConfigureAwait(false);
+        return new OperatorAnswer(
+            answer.State is not (PlugState.Refused or PlugState.Unreachable), answer.Why);
+    }
+
+    private OperatorAnswer Stop(int connector) => _transactions.StopAt(connector)
+        ? new OperatorAnswer(true, "Stopping")
+        : OperatorAnswer.Failed($"no session is running at connector {connector}");
+
+    /// <summary>Whether a transaction is open at a connector, or at any for number 0.</summary>
+    private bool HasTransaction(int connector) =>
+        _transactions.Has(each => each.IsOpen && (connector == 0 || each.Connector == connector));
+
+    private bool WantsPower(ChargerEvse evse) => evse.Connectors.Any(
+        each => HasTransaction(each) || Connectors.StatusOf(each) is { IsCharging: true });
+}

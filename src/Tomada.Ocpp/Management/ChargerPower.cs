@@ -1,0 +1,244 @@
+using System.Text.Json;
+using Tomada.Common;
+
+namespace Tomada.Ocpp;
+
+/// <summary>A station's charging profile, in <c>power.json</c>.</summary>
+/// <param name="HeldW">The most that it can draw. Null if it may have no limit.</param>
+/// <param name="IsConfirmed">Whether it has accepted a limit of exactly that power.</param>
+/// <param name="HasProfile">Whether it may hold a profile, which must be cleared later.</param>
+/// <param name="IsAmperes">Whether it needs amperes. Null until that is known.</param>
+/// <param name="Error">Its response to the last profile, if it did not accept it.</param>
+public sealed record PowerState(
+    long? HeldW = null, bool IsConfirmed = false, bool HasProfile = false, bool? IsAmperes = null,
+    string? Error = null)
+{
+    internal const string FileName = "power.json";
+
+    public static PowerState Read(string folder) =>
+        JsonFile.Read(Path.Combine(folder, FileName), ManagementJson.Default.PowerState) ?? new();
+}
+
+/// <summary>Sends power limits to one station, and tracks the most that it can draw.</summary>
+/// <param name="parts">The charging station's shared state.</param>
+/// <param name="wantsPower">Whether a car is charging at an EVSE.</param>
+internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> wantsPower)
+{
+    /// <summary>IEC 61851 cannot signal a lower current to a car.</summary>
+    private const int AcCurrentMinA = 6;
+
+    /// <summary>A DC station may apply amperes to its output, at up to this voltage.</summary>
+    private const int DcVoltageMaxV = 1_000;
+    private const int StepW = 10;
+    private const int ThreePhases = 3;
+
+    private readonly Lock _gate = new();
+    private volatile PowerState _state = PowerState.Read(parts.Folder);
+    private long? _failedAt;
+    private int _boots;
+    private int _isSending;
+
+    public string Charger => parts.Config.Id;
+
+    /// <summary>Whether a profile of the gateway may be stored in the station.</summary>
+    public bool HasProfile => _state.HasProfile;
+
+    private bool IsControllable
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return parts.IsConnected && !parts.Stopping.IsCancellationRequested
+                    && (_failedAt is not { } at
+                        || parts.Wall.GetElapsedTime(at) >= ManagementLimits.ResendAfter);
+            }
+        }
+    }
+
+    private int Phases => parts.Config.Phases ?? ThreePhases;
+
+    public PowerUser Describe(int voltageV)
+    {
+        PowerState state = _state;
+        ChargerEvse[] busy = [.. parts.Config.Evses.Where(wantsPower)];
+        long maxW = parts.Config.PowerMaxW;
+        long stepW = state.IsAmperes == true ? WattsPerAmpere(voltageV) : StepW;
+        long minW = AcCurrentMinA * Phases * voltageV;
+        return new PowerUser(
+            maxW, busy.Sum(each => (long)each.PowerMaxW), busy.Length,
+            (minW + stepW - 1) / stepW * stepW, stepW, Math.Min(state.HeldW ?? maxW, maxW),
+            state.IsConfirmed, IsControllable);
+    }
+
+    public void Connected()
+    {
+        lock (_gate)
+        {
+            _failedAt = null;
+        }
+    }
+
+    /// <summary>Counts the station at full power again, because it may have lost its profile.
+    /// </summary>
+    public void Rebooted()
+    {
+        lock (_gate)
+        {
+            _boots++;
+            _failedAt = null;
+            if (_state.HasProfile)
+            {
+                Save(new PowerState(HasProfile: true));
+            }
+        }
+    }
+
+    /// <summary>Sends a limit. If that fails, the station is not controllable for a while.
+    /// </summary>
+    public Task LimitAsync(long limitW, int voltageV) => SendAloneAsync(async () =>
+    {
+        bool? isAmperes = _state.IsAmperes ?? await ReadUnitAsync().ConfigureAwait(false);
+        CallEnd end = await SendAsync(limitW, voltageV, isAmperes ?? false).ConfigureAwait(false);
+        if (isAmperes is null && end is { IsAnswered: true, IsAccepted: false })
+        {
+            end = await SendAsync(limitW, voltageV, isAmperes: true).ConfigureAwait(false);
+        }
+
+        if (end.IsAccepted)
+        {
+            return true;
+        }
+
+        string error = ChargerProfile.Clean(end.ToString());
+        if (_state.Error != error)
+        {
+            parts.Odd($"did not accept its power limit ({error}); the other stations at its "
+                + "location get only the power that it cannot draw");
+        }
+
+        Change(state => state with { Error = error });
+        return false;
+    });
+
+    /// <summary>Removes the gateway's profile from a station that no longer has a limit.</summary>
+    public Task ClearAsync() => SendAloneAsync(async () =>
+    {
+        Change(_ => new PowerState(HasProfile: true));
+        CallEnd end = await parts.TellAsync(
+            "clear power limit", version => version.Management.ClearPowerLimit())
+            .ConfigureAwait(false);
+        bool isCleared = end.Status is "Accepted" or "Unknown" || ChargerSetup.IsUnsupported(end);
+        Change(_ => new PowerState(HasProfile: !isCleared));
+        return isCleared;
+    });
+
+    private async Task SendAloneAsync(Func<Task<bool>> send)
+    {
+        if (!IsControllable || Interlocked.Exchange(ref _isSending, 1) == 1)
+        {
+            return;
+        }
+
+        bool isDone = false;
+        try
+        {
+            isDone = await send().ConfigureAwait(false);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            parts.Odd($"cannot store its power limit: {failure.Message}");
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _failedAt = isDone || !parts.IsConnected ? null : parts.Wall.GetTimestamp();
+            }
+
+            Volatile.Write(ref _isSending, 0);
+        }
+    }
+
+    /// <summary>Returns whether the station needs amperes, or null if it does not report it.
+    /// </summary>
+    private async Task<bool?> ReadUnitAsync()
+    {
+        IOcppManagement? used = null;
+        CallEnd end = await parts.TellAsync(
+            "charging rate unit", version => (used = version.Management).Get(used.RateUnitKey))
+            .ConfigureAwait(false);
+        string[] units = end.Payload is { } payload
+            ? [.. used!.ReadEntries(payload).SelectMany(
+                each => (each.Value ?? string.Empty).ToUpperInvariant()
+                    .Split(',', StringSplitOptions.TrimEntries))]
+            : [];
+        if (units.Any(each => each is "POWER" or "W"))
+        {
+            return false;
+        }
+
+        return units.Any(each => each is "CURRENT" or "A") ? true : null;
+    }
+
+    private async Task<CallEnd> SendAsync(long limitW, int voltageV, bool isAmperes)
+    {
+        long unitW = isAmperes ? WattsPerAmpere(voltageV) : 1;
+        long sentW = limitW - (limitW % unitW);
+        PowerState before;
+        int boots;
+        lock (_gate)
+        {
+            if (parts.Stopping.IsCancellationRequested)
+            {
+                return CallEnd.None("the gateway is stopping");
+            }
+
+            // Stored first: if the response is lost, the station may have either limit.
+            (before, boots) = (_state, _boots);
+            Save(before with
+            {
+                HeldW = before.HeldW is { } heldW ? Math.Max(heldW, sentW) : null,
+                IsConfirmed = false,
+                HasProfile = true,
+            });
+        }
+
+        // The profile starts in the past, so that it applies even if the station's clock is slow.
+        ProfileLimit limit = new(
+            sentW / unitW, isAmperes, Phases == 1, parts.Wall.GetUtcNow().AddDays(-1));
+        CallEnd end = await parts.TellAsync(
+            "power limit", version => version.Management.LimitPower(limit)).ConfigureAwait(false);
+        lock (_gate)
+        {
+            if (boots == _boots && end.Status is not null)
+            {
+                Save(end.IsAccepted ? new PowerState(sentW, true, true, isAmperes) : before);
+            }
+        }
+
+        return end;
+    }
+
+    private long WattsPerAmpere(int voltageV) =>
+        Phases == 0 ? Math.Max(DcVoltageMaxV, ThreePhases * voltageV) : Phases * voltageV;
+
+    private void Change(Func<PowerState, PowerState> change)
+    {
+        lock (_gate)
+        {
+            Save(change(_state));
+        }
+    }
+
+    private void Save(PowerState state)
+    {
+        if (state != _state && !parts.Stopping.IsCancellationRequested)
+        {
+            AtomicFile.WriteSynced(
+                Path.Combine(parts.Folder, PowerState.FileName),
+                JsonSerializer.Serialize(state, ManagementJson.Default.PowerState));
+            _state = state;
+        }
+    }
+}

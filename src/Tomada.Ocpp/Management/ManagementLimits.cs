@@ -1,0 +1,64 @@
+namespace Tomada.Ocpp;
+
+/// <summary>Limits for configuring and managing OCPP charging stations.</summary>
+public static class ManagementLimits
+{
+    /// <summary>Maximum number of configuration keys that one request can name.</summary>
+    public const int KeysMax = 20;
+
+    /// <summary>Settings that are returned from one station. Further ones are dropped.</summary>
+    public const int EntriesMax = 5_000;
+
+    /// <summary>Maximum length of the URL of a firmware or diagnostics file.</summary>
+    public const int UrlLengthMax = 512;
+
+    /// <summary>Times that a rejected setting is sent after each boot of the station.</summary>
+    public const int RejectedTries = 3;
+
+    /// <summary>Recent card IDs per station that are also masked in free text.</summary>
+    public const int MaskedIdsKept = 16;
+
+    /// <summary>Highest power limit of a location, in W.</summary>
+    public const int PowerLimitMaxW = 1_000_000_000;
+
+    /// <summary>Lowest grid voltage of a location, from phase to neutral, in V.</summary>
+    public const int VoltageMinV = 100;
+
+    /// <summary>Highest grid voltage of a location, from phase to neutral, in V.</summary>
+    public const int VoltageMaxV = 400;
+
+    /// <summary>Interval between checks for operators' requests and their results.</summary>
+    public static TimeSpan OrderPoll { get; } = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Timeout for the result of an operator's request.</summary>
+    public static TimeSpan OrderDoneMax { get; } = TimeSpan.FromSeconds(90);
+
+    /// <summary>Timeout for an OCPP 2.0.1 station to report all its settings.</summary>
+    public static TimeSpan ReportMax { get; } = TimeSpan.FromSeconds(45);
+
+    /// <summary>How long a command follows a firmware update or diagnostics upload.</summary>
+    public static TimeSpan TransferFollowMax { get; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>
+    /// How long requests wait for the first message on a new connection, which may be a
+    /// BootNotification.
+    /// </summary>
+    public static TimeSpan FirstMessageMax { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>Pause between a station's boot and the first request for its status.</summary>
+    public static TimeSpan BootSettles { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>First pause before a status or setting is requested again. It doubles.</summary>
+    public static TimeSpan RetryFirst { get; } = TimeSpan.FromSeconds(4);
+
+    /// <summary>Longest pause before a status or setting is requested again.</summary>
+    public static TimeSpan RetryMax { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Pause before a failed charging profile or availability is sent again.</summary>
+    public static TimeSpan ResendAfter { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// Time for a car to follow a lower power limit, before another station gets that power.
+    /// </summary>
+    public static TimeSpan PowerSettles { get; } = TimeSpan.FromSeconds(5);
+}

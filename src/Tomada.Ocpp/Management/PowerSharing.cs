@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using Tomada.Primitives;
+
+namespace Tomada.Ocpp;
+
+/// <summary>Keeps the stations of each location within its power limit.</summary>
+internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEvent> progress)
+{
+    private readonly Dictionary<LocationId, Task> _steps = [];
+    private readonly HashSet<LocationId> _exceeded = [];
+
+    /// <summary>Starts the next step at each location that has finished its last one.</summary>
+    public void Look(ImmutableArray<PowerLimit> limits, IEnumerable<Charger> chargers)
+    {
+        Dictionary<LocationId, PowerLimit> byLocation =
+            limits.DistinctBy(each => each.Location).ToDictionary(each => each.Location);
+        ILookup<PowerLimit?, Charger> groups = chargers.ToLookup(
+            each => each.Config.Location is { } at ? byLocation.GetValueOrDefault(at) : null);
+        foreach (Charger each in groups[null].Where(each => each.Manager.Power.HasProfile))
+        {
+            _ = Task.Run(each.Manager.Power.ClearAsync);
+        }
+
+        foreach (PowerLimit limit in byLocation.Values)
+        {
+            if (_steps.GetValueOrDefault(limit.Location) is not { IsCompleted: false })
+            {
+                Step(limit, [.. groups[limit].Select(each => each.Manager.Power)
+                    .OrderBy(each => each.Charger, StringComparer.Ordinal)]);
+            }
+        }
+    }
+
+    private void Step(PowerLimit limit, ChargerPower[] stations)
+    {
+        PowerUser[] users = [.. stations.Select(each => each.Describe(limit.VoltageV))];
+        ImmutableArray<PowerChange> changes = PowerAllocator.NextChanges(limit.LimitW, users);
+        if (!changes.IsEmpty)
+        {
+            _steps[limit.Location] = Task.Run(() => SendAsync(limit, stations, users, changes));
+            return;
+        }
+
+        long heldW = users.Sum(each => each.HeldW);
+        if (heldW <= limit.LimitW)
+        {
+            _exceeded.Remove(limit.Location);
+        }
+        else if (_exceeded.Add(limit.Location))
+        {
+            progress.Report(new ChargerEvent.Odd(
+                string.Empty,
+                $"location {limit.Location} can draw {heldW} W, but its limit is {limit.LimitW} W. "
+                + "'tomada ocpp power-limits' shows which stations are offline or reject it."));
+        }
+    }
+
+    private async Task SendAsync(
+        PowerLimit limit, ChargerPower[] stations, PowerUser[] users,
+        ImmutableArray<PowerChange> changes)
+    {
+        await Task.WhenAll(changes.Select(
+            each => stations[each.Index].LimitAsync(each.LimitW, limit.VoltageV)))
+            .ConfigureAwait(false);
+        if (changes.Any(each => users[each.Index].Cars > 0
+            && stations[each.Index].Describe(limit.VoltageV).HeldW < users[each.Index].HeldW))
+        {
+            await Task.Delay(options.Patience.PowerSettles, options.Wall).ConfigureAwait(false);
+        }
+    }
+}

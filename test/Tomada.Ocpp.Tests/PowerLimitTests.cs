@@ -1,0 +1,93 @@
+using System.Text.Json.Nodes;
+using Tomada.Api.Control;
+using Tomada.Node.Control.Chargers;
+using static Tomada.Ocpp.Tests.Operating;
+
+namespace Tomada.Ocpp.Tests;
+
+/// <summary>A location's power limit, as its stations receive it.</summary>
+public class PowerLimitTests
+{
+    private const int LimitW = 90_000;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_limit_is_shared_survives_a_restart_and_is_removed(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(2, patience: Quick);
+        string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
+        await PowerLimits.SetAsync(world.Folder, new(location, LimitW), world.Ledger.State, Ct);
+
+        // The second station has never connected, so it counts at its full 60 kW.
+        await using SpokenCharger first = await SpokenCharger.ConnectAsync(world, version);
+        await first.BootAsync();
+        Assert.Equal((30_000, "W"), LimitOf(await first.Line.CalledAsync("SetChargingProfile")));
+
+        // It rejects watts. One ampere counts as 1 kW at a DC station.
+        await using TestCharger second = await TestCharger.ConnectAsync(
+            world.AddressOf("CP-2"), version, answer: (action, payload) => Status(
+                action == "SetChargingProfile" && LimitOf(payload).Unit == "W"
+                    ? "Rejected"
+                    : "Accepted"));
+        await second.CallAsync("BootNotification", "{}");
+        await SharesAsync(world, 45_000, 45_000);
+
+        await first.ShowAsync("Available");
+        await FreeAsync(world);
+        await first.StartAsync(Told.Now("ANYBODY"));
+        await SharesAsync(world, 60_000, 30_000);
+        string[] sent = [.. world.Heard.All.OfType<ChargerEvent.Wire>()
+            .Where(each => each.Message.Contains("SetChargingProfile", StringComparison.Ordinal))
+            .Select(each => $"{each.Charger} {LimitOf(JsonNode.Parse(each.Message)![3]!)}")];
+        Assert.Equal(["CP-2 (30, A)", "CP-1 (60000, W)"], sent[^2..]);
+
+        // The second station stays offline and keeps its 30 kW.
+        await world.RestartGatewayAsync();
+        await PowerLimits.SetAsync(world.Folder, new(location, 50_000), world.Ledger.State, Ct);
+        await using SpokenCharger again = await SpokenCharger.ConnectAsync(world, version);
+        await again.ShowAsync("Available");
+        await SharesAsync(world, 20_000, 30_000);
+
+        Assert.Empty(await PowerLimits.RemoveAsync(world.Folder, location, Ct));
+        await again.Line.CalledAsync("ClearChargingProfile");
+        await UntilAsync(() => PowerState.Read(world.ChargerFolder), state => !state.HasProfile);
+        await ForeignChargerTests.FitsAsync(world.Heard.All, version);
+    }
+
+    [Fact]
+    public async Task A_station_that_rejects_profiles_counts_at_full_power()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
+        string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
+        await using SpokenCharger charger =
+            await SpokenCharger.ConnectAsync(world, "ocpp1.6", (_, _) => Status("NotSupported"));
+        await charger.BootAsync();
+        await PowerLimits.SetAsync(world.Folder, new(location, 10_000), world.Ledger.State, Ct);
+        await world.Heard.UntilAsync<ChargerEvent.Odd>(
+            each => each.Why.Contains("but its limit is 10000 W", StringComparison.Ordinal));
+        Assert.Equal(
+            new PowerShareAnswer("CP-1", 60_000, IsLimited: false, true, "NotSupported"),
+            PowerLimits.Read(world.Folder)[0].Chargers[0]);
+    }
+
+    private static async Task FreeAsync(GatewayWorld world)
+    {
+        await new ChargerControl(world.Folder).SetFreeChargingAsync(new("CP-1", On: true), Ct);
+        await world.FollowedAsync(charger => charger.FreeCharging == true);
+    }
+
+    private static Task<long[]> SharesAsync(GatewayWorld world, params long[] wanted) => UntilAsync(
+        () => PowerLimits.Read(world.Folder)[0].Chargers.Select(each => each.AllowedW).ToArray(),
+        shares => shares.SequenceEqual(wanted) && PowerState.Read(world.ChargerFolder).IsConfirmed);
+
+    private static (int Limit, string Unit) LimitOf(JsonNode request)
+    {
+        JsonNode schedule = request["csChargingProfiles"]?["chargingSchedule"]
+            ?? request["chargingProfile"]!["chargingSchedule"]![0]!;
+        return (
+            schedule["chargingSchedulePeriod"]![0]!["limit"]!.GetValue<int>(),
+            schedule["chargingRateUnit"]!.GetValue<string>());
+    }
+}
