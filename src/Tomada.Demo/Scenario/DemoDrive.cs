@@ -40,6 +40,11 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
             world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
         Prove([.. ended.Legs]);
         await new DemoCharge(world, trip.Bruno).RunAsync(stop);
+        if (world.Options.Ocpp)
+        {
+            await new DemoCard(world).RunAsync(stop);
+        }
+
         await world.Clock.SetAsync(1, stop);
     }
 

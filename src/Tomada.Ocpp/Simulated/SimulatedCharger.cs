@@ -39,6 +39,7 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
     private readonly HttpClient _http = new();
     private string? _told;
     private readonly ConcurrentDictionary<int, TaskCompletionSource<string>> _starts = [];
+    private readonly ConcurrentDictionary<int, string> _earlyStarts = [];
     private readonly ConcurrentDictionary<int, TaskCompletionSource> _stops = [];
     private TaskCompletionSource<OcppLink> _connected = New<OcppLink>();
 
@@ -51,6 +52,13 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
     /// <summary>Waits until the gateway has told a connector to start: with which tag.</summary>
     internal Task<string> ToldToStartAsync(int connector, CancellationToken ct) =>
         (_starts[connector] = New<string>()).Task.WaitAsync(ct);
+
+    /// <summary>The car no longer waits for a remote start.</summary>
+    internal void StopWaiting(int connector) => _starts.TryRemove(connector, out _);
+
+    /// <summary>Returns the tag of a remote start that came before the car, once.</summary>
+    internal string? TakeEarlyStart(int connector) =>
+        _earlyStarts.TryRemove(connector, out string? tag) ? tag : null;
 
     /// <summary>Ends when the gateway stops a transaction.</summary>
     internal Task ToldToStopAsync(int transaction) => _stops.GetOrAdd(
@@ -176,11 +184,15 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
 
     private byte[] Answer(OcppFrame.Call call)
     {
-        if (call.Action == "RemoteStartTransaction"
-            && _starts.TryGetValue(
-                call.Payload.Int("connectorId") ?? 1, out TaskCompletionSource<string>? start))
+        if (call.Action == "RemoteStartTransaction")
         {
-            start.TrySetResult(call.Payload.Text("idTag") ?? string.Empty);
+            int connector = call.Payload.Int("connectorId") ?? 1;
+            string tag = call.Payload.Text("idTag") ?? string.Empty;
+            if (!_starts.TryRemove(connector, out TaskCompletionSource<string>? start)
+                || !start.TrySetResult(tag))
+            {
+                _earlyStarts[connector] = tag;
+            }
         }
         else if (call.Action == "RemoteStopTransaction"
             && call.Payload.Int("transactionId") is { } number)

@@ -36,22 +36,9 @@ internal sealed class SimulatedTurn(
 
     private async Task ChargeAsync(CableLine said, CancellationToken ct)
     {
-        string tag = "WALK-IN";
-        if (said.Secret is { } secret)
+        if (await TagAsync(said, ct).ConfigureAwait(false) is not { } tag)
         {
-            Task<string> told = charger.ToldToStartAsync(_connector, ct);
-            Task<PlugReply> showing = charger.ShowAsync(evse, secret, ct);
-
-            // The page answers when power flows: whoever waited for it would never start.
-            if (await Task.WhenAny(told, showing).ConfigureAwait(false) == showing
-                && await showing.ConfigureAwait(false)
-                    is { State: "REFUSED" or "UNREACHABLE" } shown)
-            {
-                await RefuseAsync(shown.Why, ct).ConfigureAwait(false);
-                return;
-            }
-
-            tag = await told.ConfigureAwait(false);
+            return;
         }
 
         JsonElement started = await charger.SayAsync(
@@ -79,6 +66,44 @@ internal sealed class SimulatedTurn(
                 AtMs: said.AtMs ?? options.Wall.GetUtcNow().ToUnixTimeMilliseconds()),
             ct).ConfigureAwait(false);
         await FollowAsync(number, ct).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the tag that starts the transaction; null if the car was rejected.
+    /// </summary>
+    private async Task<string?> TagAsync(CableLine said, CancellationToken ct)
+    {
+        string? early = charger.TakeEarlyStart(_connector);
+        if (said.Card is { } card)
+        {
+            JsonElement answer = await charger.SayAsync(
+                "Authorize", new JsonObject { ["idTag"] = card }, ct).ConfigureAwait(false);
+            if (answer.Field("idTagInfo")?.Text("status") == "Accepted")
+            {
+                return card;
+            }
+
+            await RefuseAsync("the card was rejected", ct).ConfigureAwait(false);
+            return null;
+        }
+
+        if (said.Secret is not { } secret)
+        {
+            return early ?? "WALK-IN";
+        }
+
+        Task<string> told = charger.ToldToStartAsync(_connector, ct);
+        Task<PlugReply> showing = charger.ShowAsync(evse, secret, ct);
+
+        // The page responds only when power flows, so waiting for it would never start.
+        if (await Task.WhenAny(told, showing).ConfigureAwait(false) == showing
+            && await showing.ConfigureAwait(false) is { State: "REFUSED" or "UNREACHABLE" } shown)
+        {
+            charger.StopWaiting(_connector);
+            await RefuseAsync(shown.Why, ct).ConfigureAwait(false);
+            return null;
+        }
+
+        return await told.ConfigureAwait(false);
     }
 
     private async Task FollowAsync(int number, CancellationToken ct)

@@ -47,7 +47,7 @@ internal sealed record Site(
             program ?? OutsideProcess.Today, "station", "--config", file);
     }
 
-    private static JsonObject TariffOf(string id) => new()
+    public static JsonObject TariffOf(string id) => new()
     {
         ["id"] = id,
         ["tariff"] = new JsonObject
