@@ -1,6 +1,5 @@
 using System.Globalization;
 using Tomada.Api.Control;
-using Tomada.Ledger;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cpo;
@@ -82,17 +81,14 @@ internal static class CpoSessionEndpoints
     private static CpoService CpoOf(NodeStatus status) =>
         status.Cpo ?? throw ControlProblem.NotReady();
 
-    private static string NameOf(CpoState state) =>
-        state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();
-
     private static CpoSessionPageAnswer List(NodeStatus status, HttpContext context)
     {
         const string Time = "a time such as 2026-11-23T14:00:00.000Z";
         CpoState[] states = Enum.GetValues<CpoState>();
         SessionFilter filter = new(
-            Read(s_state, string.Join(", ", states.Select(NameOf)), text =>
-                states.Any(each => NameOf(each) == text)
-                    ? states.First(each => NameOf(each) == text)
+            Read(s_state, string.Join(", ", states.Select(CpoSession.NameOf)), text =>
+                states.Any(each => CpoSession.NameOf(each) == text)
+                    ? states.First(each => CpoSession.NameOf(each) == text)
                     : throw new FormatException()),
             Read(s_review, "true or false", bool.Parse) ?? false,
             Read(s_home, "a company such as br-bbb", CompanyId.Parse),
@@ -168,7 +164,7 @@ internal static class CpoSessionEndpoints
 
     private static CpoSessionAnswer AnswerOf(NodeStatus status, CpoSession session) => new(
         session.Id.ToString(),
-        NameOf(session.State),
+        CpoSession.NameOf(session.State),
         session.Report.Evse.ToString(),
         session.Report.Connector,
         session.Home?.ToString(),
@@ -180,9 +176,7 @@ internal static class CpoSessionEndpoints
         session.Report.Doubt?.ClaimedWh,
         session.Cost,
         session.Voucher?.Cap,
-        session.Voucher is { } voucher && session.Home != status.Company
-            ? Vouchers.DeadlineOf(status.RequireLedger().State.Rules, voucher)
-            : null,
+        CpoOf(status).Review.DeadlineOf(session),
         session.Grant?.Id.ToString(),
         (session.Cdr ?? session.Reservation)?.ToString(),
         session.Stop,

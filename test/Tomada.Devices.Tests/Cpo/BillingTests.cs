@@ -167,7 +167,7 @@ public sealed class BillingTests : IAsyncDisposable
         await _world.UntilAsync(report, x => x.State == CpoState.Reporting);
         await _world.RestartAsync();
 
-        (Emsp.Rejects, Emsp.IsReachable) = (rejects, true);
+        (Emsp.TemporaryRejections, Emsp.Rejects, Emsp.IsReachable) = (2, rejects, true);
 
         CpoSession done = await _world.UntilAsync(report, x => !x.IsOpen);
         Assert.Equal(state, done.State.ToString());
@@ -221,6 +221,24 @@ public sealed class BillingTests : IAsyncDisposable
         Assert.Contains(why, held.Review);
         Assert.Empty(_world.Reports);
         Assert.Equal(1, _world.Cpo.Store.CountInReview());
+    }
+
+    [Theory]
+    [InlineData("1970-01-01T00:00:00Z", "9999-12-31T23:59:59Z")]
+    [InlineData("9999-12-31T23:59:59Z", "1970-01-01T00:00:00Z")]
+    [InlineData("9999-12-31T23:59:59Z", "9999-12-31T23:59:59Z")]
+    public async Task A_report_with_absurd_times_is_kept_for_staff(string start, string end)
+    {
+        ReportRequest report = await _world.BeginAsync() with
+        {
+            StartedAt = Timestamp.Parse(start),
+            Readings = default,
+        };
+        await _world.SendAsync(report);
+        report = report with { Readings = [new(Timestamp.Parse(end), 1_000_000)] };
+        await _world.SendAsync(report);
+
+        Assert.Equal(CpoState.Held, (await _world.FinishAsync(report)).State);
     }
 
     [Fact]

@@ -33,6 +33,8 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
 
     public string? Rejects { get; set; }
 
+    public int TemporaryRejections { get; set; }
+
     public string? Stops { get; set; }
 
     /// <summary>Changes each voucher before it is signed.</summary>
@@ -76,6 +78,8 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
         object? reply = call.Request.Decode(call.Request.Encode(request)) switch
         {
             _ when !IsReachable => null,
+            AuthorizeCall when TemporaryRejections-- > 0 =>
+                new AuthorizeResult(null, null, "later") { IsTemporary = true },
             AuthorizeCall when Rejects is not null => new AuthorizeResult(null, null, Rejects),
             AuthorizeCall asked =>
                 new AuthorizeResult(Issue(to, asked.Authorization, asked.StartedAt), null, null),

@@ -94,7 +94,8 @@ internal sealed class CardAuthorizer(
                 : new CardVerdict("reservation", new(Evse: leg.Evse, Secret: leg.Secret));
         }
 
-        if (result is { Voucher: null })
+        // After a temporary rejection, the voucher of a running session is requested again.
+        if (result is { Voucher: null } && (startedAt is null || result.IsTemporary != true))
         {
             return Rejected(
                 "rejected", ReplyCode.Unauthorized, result.Why ?? $"{card.Home} rejected the card");
@@ -113,7 +114,7 @@ internal sealed class CardAuthorizer(
 
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
-        string? stop = noCredit ?? (result is null ? WhyNotOffline(card) : null);
+        string? stop = noCredit ?? (grant.Voucher is null ? WhyNotOffline(card) : null);
         if (stop is not null && startedAt is null)
         {
             return Rejected(
@@ -123,7 +124,7 @@ internal sealed class CardAuthorizer(
         // A session that already runs is stopped, but the energy so far can still be billed.
         await store.SaveAsync(grant with { Stop = stop });
         return new CardVerdict(
-            result is null ? "offline" : "accepted", new(grant.Id, grant.StartBy));
+            grant.Voucher is null ? "offline" : "accepted", new(grant.Id, grant.StartBy));
     }
 
     private static string? WhyNotOffline(ListedCard card) =>

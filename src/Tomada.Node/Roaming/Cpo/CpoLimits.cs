@@ -94,6 +94,10 @@ internal static class CpoLimits
     /// <summary>How far the clock of an eMSP or a station may be ahead, in wall time.</summary>
     public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>How far from now a reported time can be. Any other is moved to this bound.
+    /// </summary>
+    public static TimeSpan TimeRange { get; } = TimeSpan.FromDays(3_650);
+
     /// <summary>How long a running session may send no report before staff see it.</summary>
     public static TimeSpan SilenceMax { get; } = TimeSpan.FromHours(12);
 

@@ -22,7 +22,7 @@ internal static partial class CpoMetrics
         s_authorizations.Add(1, new KeyValuePair<string, object?>("result", result));
 
     public static void Entered(CpoState state) =>
-        s_sessions.Add(1, new KeyValuePair<string, object?>("state", state.ToString()));
+        s_sessions.Add(1, new KeyValuePair<string, object?>("state", CpoSession.NameOf(state)));
 
     public static void InReview(long change) => s_review.Add(change);
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Peers.Calls;
@@ -41,10 +42,12 @@ internal sealed record CpoParts(
 
     public Timestamp WallNow => new(Wall.GetUtcNow().ToUnixTimeMilliseconds());
 
-    /// <summary>Shortens a reason to what a device message or a peer call can carry.</summary>
+    /// <summary>Makes a reason one line that a device message or a peer call can carry.</summary>
     public static string Brief(string why)
     {
-        while (System.Text.Encoding.UTF8.GetByteCount(why) > DeviceLimits.TextMax)
+        why = string.Concat(why.EnumerateRunes().Take(DeviceLimits.TextMax)
+            .Select(each => Rune.IsControl(each) ? new Rune(' ') : each));
+        while (Encoding.UTF8.GetByteCount(why) > DeviceLimits.TextMax)
         {
             why = why[..^(char.IsLowSurrogate(why[^1]) ? 2 : 1)];
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -73,7 +74,9 @@ internal sealed record CpoSession(
     SessionId? Reservation = null,
     CompanyId? Home = null)
 {
-    private static readonly Codec<string> s_text = Codecs.Text(0, 16_384);
+    // Reasons quote what stations send, so any character must be storable.
+    private static readonly Codec<string> s_text = Codecs.Bytes(0, 1 << 20).Convert(
+        Encoding.UTF8.GetString, Encoding.UTF8.GetBytes, "text");
 
     private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
         json => JsonSerializer.Deserialize(json, ReportRequest.Json)!,
@@ -119,8 +122,12 @@ internal sealed record CpoSession(
     /// <summary>The end and the energy that are billed.</summary>
     public EnergyReading Total => Decided ?? Last;
 
+    /// <summary>Returns the name that staff see.</summary>
+    public static string NameOf(CpoState state) =>
+        state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();
+
     public static Digest IdOf(EvseId evse, string session) => Digest.Tagged(
-        "tomada/v1/cpo-session", EvseId.Codec.Encode(evse), s_text.Encode(session));
+        "tomada/v1/cpo-session", EvseId.Codec.Encode(evse), Codecs.Text(1, 128).Encode(session));
 
     public static EnergyReading LastOf(ReportRequest report) => report.Readings.IsDefaultOrEmpty
         ? new EnergyReading(report.StartedAt, 0)

@@ -12,6 +12,7 @@ internal sealed class ReportIntake(
     /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
     public async Task<ReportReply?> ReportAsync(ReportRequest report)
     {
+        report = Bounded(report);
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
         CpoSession? stored = await book.UpdateAsync(id, known => known is null
             ? Create(id, report)
@@ -25,6 +26,24 @@ internal sealed class ReportIntake(
         return known.Report.Reason is null
             && (report.Reason is not null
                 || (last.At, last.EnergyWh).CompareTo((known.Last.At, known.Last.EnergyWh)) > 0);
+    }
+
+    /// <summary>Brings absurd times into a range that can be priced. Staff still see them.
+    /// </summary>
+    private ReportRequest Bounded(ReportRequest report)
+    {
+        long nowMs = parts.Ledger.Now().UnixMs;
+        long rangeMs = (long)CpoLimits.TimeRange.TotalMilliseconds;
+        return report with
+        {
+            StartedAt = Bound(report.StartedAt),
+            Readings = report.Readings.IsDefault
+                ? []
+                : [.. report.Readings.Select(each => each with { At = Bound(each.At) })],
+        };
+
+        Timestamp Bound(Timestamp time) =>
+            new(Math.Clamp(time.UnixMs, nowMs - rangeMs, nowMs + rangeMs));
     }
 
     private CpoSession? Create(Digest id, ReportRequest report)

@@ -14,6 +14,12 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
 {
     private const string Closed = "the operator ended the session";
 
+    /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
+    public Timestamp? DeadlineOf(CpoSession session) =>
+        session.Voucher is { } voucher && session.Home != parts.Ledger.Self
+            ? Vouchers.DeadlineOf(parts.Ledger.State().Rules, voucher)
+            : null;
+
     /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
     /// <param name="id">The session.</param>
     /// <param name="energyWh">The energy; default: the reported energy.</param>
@@ -25,7 +31,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             EnergyReading total = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh);
             LedgerState state = parts.Ledger.State();
             int attempt = (SessionBilling.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
-            if ((WhyUnchangeable(state, session) ?? WhyNotBilled(state, session, total, attempt))
+            if ((WhyUnchangeable(session) ?? WhyNotBilled(state, session, total, attempt))
                 is { } why)
             {
                 return new(session, why);
@@ -42,10 +48,10 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         {
             LedgerState state = parts.Ledger.State();
             bool isLive = SessionBilling.FindCdr(state, session).IsLive;
-            string? why = WhyUnchangeable(state, session);
+            string? why = WhyUnchangeable(session);
             if (why is null && (isLive || session.State == CpoState.Billed))
             {
-                why = WhyExpired(state, session);
+                why = WhyExpired(session);
             }
 
             return why is null
@@ -100,7 +106,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         IsEndSent = false,
     };
 
-    private static string? WhyUnchangeable(LedgerState state, CpoSession session) => session switch
+    private static string? WhyUnchangeable(CpoSession session) => session switch
     {
         { State: CpoState.Reserved } =>
             "the ledger bills a reserved session. Dismiss it, or lower its CDR with "
@@ -111,11 +117,9 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         _ => null,
     };
 
-    private string? WhyExpired(LedgerState state, CpoSession session) =>
-        session.Voucher is { } voucher && session.Home != parts.Ledger.Self
-        && Vouchers.DeadlineOf(state.Rules, voucher) is var deadline
-        && parts.Ledger.Now() > deadline
-            ? $"its voucher expired at {deadline}. Settle it with {voucher.Home} directly"
+    private string? WhyExpired(CpoSession session) =>
+        DeadlineOf(session) is { } deadline && parts.Ledger.Now() > deadline
+            ? $"its voucher expired at {deadline}. Settle it with {session.Home} directly"
             : null;
 
     private string? WhyNotBilled(
@@ -154,7 +158,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
 
         return attempt > SessionId.AttemptMax
             ? $"it was already reported {SessionId.AttemptMax} times, which is the limit"
-            : WhyExpired(state, session);
+            : WhyExpired(session);
     }
 
     private async Task<ReviewResult> DecideAsync(
