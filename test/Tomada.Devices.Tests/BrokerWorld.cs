@@ -57,8 +57,10 @@ internal sealed class BrokerWorld : IAsyncDisposable
     /// <param name="wall">The broker's clock; null: the machine's.</param>
     /// <param name="moment">Where the ledger is; null: rows do not know it.</param>
     /// <param name="ofRegistry">The clock by which tokens end; null: the machine's.</param>
+    /// <param name="node">What dn/node publishes; null: <see cref="Node"/>.</param>
     public static async Task<BrokerWorld> StartAsync(
-        TimeProvider? wall = null, Func<LogMoment>? moment = null, TimeProvider? ofRegistry = null)
+        TimeProvider? wall = null, Func<LogMoment>? moment = null, TimeProvider? ofRegistry = null,
+        Func<NodeBody>? node = null)
     {
         string folder = Directory.CreateTempSubdirectory("tomada-").FullName;
         NodeStore store = NodeStore.Open(folder, DeviceStore.Extension);
@@ -72,8 +74,8 @@ internal sealed class BrokerWorld : IAsyncDisposable
         }
 
         world.Broker = await EmbeddedBroker.StartAsync(
-            new BrokerListeners(s_free, s_free, s_free, [OutsideName]), registry, log, () => Node,
-            wall ?? TimeProvider.System,
+            new BrokerListeners(s_free, s_free, s_free, [OutsideName]), registry, log,
+            node ?? (() => Node), wall ?? TimeProvider.System,
             TestContext.Current.CancellationToken);
         return world;
     }

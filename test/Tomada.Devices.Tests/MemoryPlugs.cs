@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Tomada.DeviceApi;
 
 namespace Tomada.Devices.Tests;
 
@@ -13,6 +14,8 @@ internal sealed class MemoryPlugs(bool goesOn = false) : IPlugSource
         await _plugs.Reader.ReadAsync(ct);
 
     public bool GoesOn(byte[] secret) => goesOn;
+
+    public bool GoesOn(MessageId transaction) => goesOn;
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 }

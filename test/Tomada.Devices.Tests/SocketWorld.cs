@@ -106,8 +106,9 @@ internal sealed class SocketWorld : IAsyncDisposable
     }
 
     /// <summary>What the company says of the leg, again after each connection.</summary>
-    public void Reserve() => Assert.Equal(ReplyCode.Ok, Socket.Reserve(new ReserveCommand(
-        Leg, s_evse, Window, 900_000, LegRequest.HashSecret(s_secret), _energyWh)));
+    public void Reserve(bool? retries = null) =>
+        Assert.Equal(ReplyCode.Ok, Socket.Reserve(new ReserveCommand(
+            Leg, s_evse, Window, 900_000, LegRequest.HashSecret(s_secret), _energyWh, retries)));
 
     /// <summary>What it says when the driver has reserved more.</summary>
     public void Extend(TimeSpan more, long energyWh) =>

@@ -191,6 +191,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         TripEnded { End: TripState.Completed } => "the trip is completed",
         TripEnded { End: TripState.Canceled } => "the trip is canceled",
         TripEnded => "the trip is partly completed",
+        AttemptFailed => "the attempt failed, and the reservation remains",
         SessionStarted each => $"charging began at {each.Evse}",
         CdrIssued each =>
             $"{each.Cdr.EnergyWh} Wh cost {each.Cdr.Total}, which {each.Cdr.Home} owes "

@@ -201,6 +201,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         TripEnded { End: TripState.Completed } => "a viagem foi concluída",
         TripEnded { End: TripState.Canceled } => "a viagem foi cancelada",
         TripEnded => "a viagem foi concluída em parte",
+        AttemptFailed => "a tentativa falhou, e a reserva continua válida",
         SessionStarted each => $"a recarga começou em {each.Evse}",
         CdrIssued each =>
             $"pelas regras, {each.Cdr.EnergyWh} Wh custam {each.Cdr.Total}, que {each.Cdr.Home} "

@@ -36,7 +36,7 @@ internal sealed class BrokenInvariant(
         PeriodClosed or LossesReturned => "I2",
         TripExpired => "I4",
         CdrAccepted => "I5",
-        SessionStarted => "I6",
+        SessionStarted or AttemptFailed => "I6",
         CdrIssued or CdrPriced => "I7",
         TripWaits or TripServed or TripHeld or TripConfirmed or TripRefused or LegEnded
             or LegExtended or LegGivenUp or LegPassedOver or LegBroken or TripEnded => "I10",

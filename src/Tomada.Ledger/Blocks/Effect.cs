@@ -33,6 +33,7 @@ public abstract record Effect
         .Case(49, LegExtended.Codec)
         .Case(50, LegGivenUp.Codec)
         .Case(51, LegPassedOver.Codec)
+        .Case(52, AttemptFailed.Codec)
         .Case(60, SessionStarted.Codec)
         .Case(61, CdrIssued.Codec)
         .Case(62, CdrPriced.Codec)
@@ -182,6 +183,15 @@ public sealed record SessionStarted(SessionId Session, EvseId Evse) : Effect
     public static new Codec<SessionStarted> Codec { get; } = RecordCodec<SessionStarted>.Part()
         .Field(1, "session", x => x.Session, SessionId.Codec)
         .Field(2, "evse", x => x.Evse, EvseId.Codec);
+}
+
+/// <summary>
+/// A session failed right after its start. It has no CDR, and its leg is confirmed again.
+/// </summary>
+public sealed record AttemptFailed(SessionId Session) : Effect
+{
+    public static new Codec<AttemptFailed> Codec { get; } = RecordCodec<AttemptFailed>.Part()
+        .Field(1, "session", x => x.Session, SessionId.Codec);
 }
 
 /// <summary>A session ended, and the ledger issued its charge detail record (CDR).</summary>

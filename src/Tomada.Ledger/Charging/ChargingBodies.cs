@@ -105,11 +105,15 @@ public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) 
 /// <param name="End">The end of the session.</param>
 /// <param name="StationSignature">The charging station's signature of the end.</param>
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
+/// <param name="FailedAttempt">True if the station keeps the reservation for another attempt. It
+/// has no effect if the session is too long or delivered too much energy for that.</param>
 public sealed record EndSession(
-    SessionEnd End, byte[] StationSignature, Digest? SignedData = null) : Body
+    SessionEnd End, byte[] StationSignature, Digest? SignedData = null, bool? FailedAttempt = null)
+    : Body
 {
     public static new Codec<EndSession> Codec { get; } = RecordCodec<EndSession>.Versioned(1)
         .Field(1, "end", x => x.End, SessionEnd.Codec)
         .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec)
-        .OptionalValue(3, "signedData", x => x.SignedData, Digest.Codec);
+        .OptionalValue(3, "signedData", x => x.SignedData, Digest.Codec)
+        .OptionalValue(4, "failedAttempt", x => x.FailedAttempt, Codecs.Bool);
 }

@@ -20,4 +20,37 @@ public static class FailedAttempts
         && energyWh < LedgerLimits.FailedAttemptWh
         && end.UnixMs - start.UnixMs <= LedgerLimits.FailedAttemptMsMax
         && end < window.Until;
+
+    /// <summary>
+    /// Returns the leg to CONFIRMED if the session qualifies. The session leaves the state without
+    /// a CDR, so a leg still has at most one CDR, one flat fee and one price cap.
+    /// </summary>
+    internal static bool TryUndo(Working state, Session session, EndReason reason)
+    {
+        SessionId id = session.Id;
+        Leg leg = TripRules.FindLeg(state, id.Leg)!;
+        if (!state.Edition.RetriesFailedAttempts
+            || !state.Members.Contains(session.Home)
+            || !state.Members.Contains(leg.Owner)
+            || !Allows(
+                id.Attempt, session.Start.At, session.LastAt, session.EnergyWh, leg.Request.Window))
+        {
+            return false;
+        }
+
+        Timestamp lapse = Deadlines.Find(state, DeadlineKind.SessionSilence, id.ToString())!.Value;
+        Deadlines.Clear(state, DeadlineKind.SessionSilence, id.ToString());
+        Deadlines.Set(state, DeadlineKind.LegUnused, id.Leg.ToString(), lapse);
+        state.Of(Tables.NewestSessions).Remove(session.Evse);
+        PlugRules.Note(state, session);
+        state.Sessions.Remove(id);
+        state.Of(Tables.Readings).Remove(id);
+        TripRules.Replace(state, id.Leg, leg with
+        {
+            State = LegState.Confirmed,
+            Faulted = reason == EndReason.Fault ? true : leg.Faulted,
+        });
+        state.Emit(new AttemptFailed(id));
+        return true;
+    }
 }

@@ -3,9 +3,9 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// StartSession, ReportMeter and EndSession: what an owner brings of a charging session, signed by
-/// the station. A session starts once per leg, with the leg's secret, and ends by its EndSession
-/// or, when its owner stays silent until the window's grace is over, by the rules.
+/// StartSession, ReportMeter and EndSession: the messages that a station signed, submitted by its
+/// CPO. A leg has one session besides its failed attempts. A session starts with the leg's secret,
+/// and ends by EndSession or when the grace period after its window is over.
 /// </summary>
 internal static class SessionRules
 {
@@ -113,14 +113,19 @@ internal static class SessionRules
             return refusal;
         }
 
-        Keep(state, session.Id, end.At, end.MeterWh);
-        Complete(state, session with
+        Session ended = session with
         {
             LastSequence = end.Sequence,
             LastAt = end.At,
             LastMeterWh = end.MeterWh,
             SignedData = body.SignedData,
-        });
+        };
+        if (body.FailedAttempt != true || !FailedAttempts.TryUndo(state, ended, end.Reason))
+        {
+            Keep(state, session.Id, end.At, end.MeterWh);
+            Complete(state, ended);
+        }
+
         return Outcome.Applied;
     }
 

@@ -14,7 +14,8 @@ internal static class BrokenLegInvariants
         Leg leg = trip!.Legs[id.Number - 1];
         bool isUnused = broken.Reason == BreakReason.NotUsed;
         Invariant.Require(
-            leg.State == (isUnused ? LegState.Unused : LegState.Broken) && leg.Attempt == 0,
+            leg.State == (isUnused ? LegState.Unused : LegState.Broken)
+                && (leg.Attempt == 0 || !rows.Sessions.ContainsKey(new SessionId(id, leg.Attempt))),
             $"I10 leg {id} is {leg.State}, and broken before a session");
         // Pricing is costly, so a penalty that only moved to another state is not priced again.
         bool isKnown = before is not null && broken == before with

@@ -177,6 +177,7 @@ public readonly record struct Edition(int Number)
     {
         VoteWriteOff => WritesOffPayments,
         ReportCharge or RevokeCharge => HasVouchers,
+        EndSession { FailedAttempt: not null } when !RetriesFailedAttempts => false,
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
         PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,

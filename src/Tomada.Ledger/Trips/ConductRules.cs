@@ -53,7 +53,7 @@ public static class ConductRules
                 Count(state, leg.Owner, day => day with { Served = day.Served + 1 });
                 Count(state, trip.Home, day => day with { Used = day.Used + 1 });
                 break;
-            case LegState.Unused:
+            case LegState.Unused when leg.Faulted != true:
                 Count(state, trip.Home, day => day with { Unused = day.Unused + 1 });
                 break;
             case LegState.Broken:

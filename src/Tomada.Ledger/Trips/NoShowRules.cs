@@ -75,7 +75,8 @@ public static class NoShowRules
         }
 
         // Edition 2 would apply the minimum price even to a tariff without such elements.
-        if (tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) != true)
+        if (leg.Faulted == true
+            || tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) != true)
         {
             return request.PriceCap with { Amount = 0 };
         }

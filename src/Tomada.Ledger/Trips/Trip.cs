@@ -78,6 +78,8 @@ public enum LegState
 /// </param>
 /// <param name="Price">What the rules computed that the leg can cost as its CPO accepted it; the
 /// CPO's penalty is a share of it. Absent before edition 3 and at the eMSP's own EVSEs.</param>
+/// <param name="Faulted">True if a fault of the station ended an attempt. The driver came, so the
+/// leg has no no-show fee.</param>
 public sealed record Leg(
     int Number,
     LegRequest Request,
@@ -85,7 +87,8 @@ public sealed record Leg(
     int Attempt,
     Timestamp? GivenUpAt = null,
     TripId? ReplacedBy = null,
-    Money? Price = null)
+    Money? Price = null,
+    bool? Faulted = null)
 {
     public static Codec<Leg> Codec { get; } = RecordCodec<Leg>.Part()
         .Field(1, "number", x => x.Number, Codecs.Int(1, LegId.NumberMax))
@@ -94,7 +97,8 @@ public sealed record Leg(
         .Field(4, "attempt", x => x.Attempt, Codecs.Int(0, SessionId.AttemptMax))
         .OptionalValue(5, "givenUpAt", x => x.GivenUpAt, Timestamp.Codec)
         .OptionalValue(6, "replacedBy", x => x.ReplacedBy, TripId.Codec)
-        .OptionalValue(7, "price", x => x.Price, Money.Codec);
+        .OptionalValue(7, "price", x => x.Price, Money.Codec)
+        .OptionalValue(8, "faulted", x => x.Faulted, Codecs.Bool);
 
     /// <summary>The company whose EVSE it is.</summary>
     public CompanyId Owner => Request.Evse.Company;

@@ -10,13 +10,13 @@ internal sealed class Plug
 {
     private readonly LedgerWorld _world;
 
-    private Plug(LedgerWorld world, CompanyId owner, LegId leg, int slot)
+    private Plug(LedgerWorld world, CompanyId owner, LegId leg, int slot, int attempt = 1)
     {
         _world = world;
         Owner = owner;
         Window = LedgerWorld.Slot(slot);
         Start = new SessionStart(
-            new SessionId(leg, 1),
+            new SessionId(leg, attempt),
             world.State.Trips[leg.Trip].Legs[leg.Number - 1].Request.Evse,
             LedgerWorld.Secret(slot),
             At(minutes: 1),
@@ -59,6 +59,17 @@ internal sealed class Plug
         world.AppendAt(plug.At(minutes: 22));
         Assert.Equal(Outcome.Applied, plug.End(1, plug.At(minutes: 21), energyWh).Outcome);
         return plug;
+    }
+
+    /// <summary>The next attempt on the same leg.</summary>
+    public Plug Again(int slot) => new(_world, Owner, Id.Leg, slot, Id.Attempt + 1);
+
+    /// <summary>Ends the session, without readings, as a failed attempt.</summary>
+    public EndSession Failure(Timestamp at, long energyWh, EndReason reason = EndReason.Driver)
+    {
+        SessionEnd end = new(Id, 1, at, Start.MeterWh + energyWh, reason);
+        return new EndSession(
+            end, Sign(null, end.SignedMessage(_world.State.Network)), FailedAttempt: true);
     }
 
     public Timestamp At(int minutes) => Window.From.Plus(TimeSpan.FromMinutes(minutes));

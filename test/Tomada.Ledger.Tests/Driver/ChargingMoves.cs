@@ -14,7 +14,7 @@ internal static class ChargingMoves
             // A station that was offline reports a start that is long past.
             Timestamp at = window.Contains(turn.Now) ? turn.Now : window.From;
             SessionStart start = new(
-                new SessionId(leg.Id, turn.Or(1, 2)),
+                new SessionId(leg.Id, leg.Leg.Attempt + turn.Or(1, 2)),
                 leg.Request.Evse,
                 turn.Or(leg.Trip.Driver, Digest.Zero).ToArray(),
                 turn.Or(turn.Dice.Mostly(at, window.From), window.Until),
@@ -45,6 +45,33 @@ internal static class ChargingMoves
                 end,
                 turn.SignAt(session.Evse, end.SignedMessage(turn.State.Network)),
                 turn.State.Edition.HasVouchers ? turn.Dice.Maybe(3, Digest.Zero) : null));
+        }
+    }
+
+    /// <summary>Ends a session as a failed attempt, within or just past the limits.</summary>
+    public static void FailAttempt(Turn turn)
+    {
+        if (!turn.State.Edition.RetriesFailedAttempts)
+        {
+            return;
+        }
+
+        foreach (Session session in Active(turn))
+        {
+            long ms = turn.Dice.Mostly(
+                1_000, LedgerLimits.FailedAttemptMsMax, LedgerLimits.FailedAttemptMsMax + 1);
+            long wh = turn.Dice.Mostly(
+                0, LedgerLimits.FailedAttemptWh - 1, LedgerLimits.FailedAttemptWh);
+            SessionEnd end = new(
+                session.Id,
+                session.LastSequence + 1,
+                new Timestamp(session.LastAt.UnixMs + ms),
+                Math.Min(session.LastMeterWh + wh, LedgerLimits.MeterWhMax),
+                turn.Dice.Any<EndReason>());
+            turn.AdvanceTo(end.At.UnixMs);
+            turn.Send(session.Evse.Company, new EndSession(
+                end, turn.SignAt(session.Evse, end.SignedMessage(turn.State.Network)),
+                FailedAttempt: true));
         }
     }
 

@@ -32,6 +32,7 @@ internal static class Scripts
         OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
+        FailAttempt,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -59,7 +60,9 @@ internal static class Scripts
 
     private static Move[] Session(Dice dice) =>
     [
-        .. Some(dice, Extend), ToWindow, Start, .. Some(dice, Meter, Extend, Meter),
+        .. Some(dice, Extend), ToWindow, Start,
+        .. dice.Mostly<Move[]>([], [FailAttempt, Start], [FailAttempt]),
+        .. Some(dice, Meter, Extend, Meter),
         dice.Mostly<Move>(End, ToOwnDeadline),
     ];
 

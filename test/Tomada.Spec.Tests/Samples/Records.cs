@@ -198,6 +198,7 @@ internal static class Records
         new LegBroken(Broken),
         new TripWaits(Sample.Trip, Trip.DecideBy),
         new TripServed(Sample.Trip, 1),
+        new AttemptFailed(Sample.Session),
         new LegGivenUp(new LegId(Sample.Trip, 1)),
         new LegPassedOver(new LegId(Sample.Trip, 1)),
         new LegExtended(

@@ -160,6 +160,7 @@ internal static class Format
         Of("LegEnded", LegEnded.Codec),
         Of("TripEnded", TripEnded.Codec),
         Of("LegBroken", LegBroken.Codec),
+        Of("AttemptFailed", AttemptFailed.Codec),
         Of("SessionStarted", SessionStarted.Codec),
         Of("CdrIssued", CdrIssued.Codec),
         Of("CdrPriced", CdrPriced.Codec),

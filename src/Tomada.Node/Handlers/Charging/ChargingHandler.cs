@@ -81,7 +81,7 @@ internal sealed class ChargingHandler(
             Session? known = state.Sessions.GetValueOrDefault(id);
             int next = known is null ? 0 : known.LastSequence + 1;
             waiting.DropBelow(next);
-            if (known is null && IsCharging(state, waiting.Evse))
+            if (known is null && (IsCharging(state, waiting.Evse) || IsAhead(state, id)))
             {
                 // The end of the session before is on its way. Both could come into one block in
                 // the wrong order, and a start that the rules refuse rests before it is tried
@@ -125,6 +125,7 @@ internal sealed class ChargingHandler(
         foreach ((SessionId id, Waiting waiting) in _sessions)
         {
             if (waiting.Next(0) is { } start && !state.Sessions.ContainsKey(id)
+                && !IsAhead(state, id)
                 && (!earliest.TryGetValue(start.Evse, out SessionBody? other)
                     || start.At < other.At)
                 && !submitter.WasRefused(KeyOf(id, 0)))
@@ -144,11 +145,22 @@ internal sealed class ChargingHandler(
     private static bool IsOver(LedgerState state, SessionId id) =>
         state.Sessions.TryGetValue(id, out Session? known)
             ? known.State == SessionState.Completed
-            : state.Trips.TryGetValue(id.Leg.Trip, out Trip? trip)
-                && id.Leg.Number <= trip.Legs.Length
-                && trip.Legs[id.Leg.Number - 1] is var leg
-                && (id.Attempt != leg.Attempt + 1
-                    || leg.State is not (LegState.Held or LegState.Accepted or LegState.Confirmed));
+            : LegOf(state, id) is { } leg && !MayStart(state, leg, id.Attempt);
+
+    private static bool MayStart(LedgerState state, Leg leg, int attempt)
+    {
+        bool isOpen = leg.State is LegState.Held or LegState.Accepted or LegState.Confirmed;
+        return state.Edition.RetriesFailedAttempts
+            ? attempt > leg.Attempt && (isOpen || leg.State == LegState.Charging)
+            : attempt == leg.Attempt + 1 && isOpen;
+    }
+
+    /// <summary>Whether an earlier attempt of the same leg has yet to reach the ledger.</summary>
+    private static bool IsAhead(LedgerState state, SessionId id) =>
+        id.Attempt > LegOf(state, id)?.Attempt + 1;
+
+    private static Leg? LegOf(LedgerState state, SessionId id) =>
+        state.Trips.GetValueOrDefault(id.Leg.Trip)?.Legs.ElementAtOrDefault(id.Leg.Number - 1);
 
     /// <summary>
     /// Whether the trip of what a station said at that ledger time has ended and left the state. A
@@ -174,7 +186,8 @@ internal sealed class ChargingHandler(
         SessionEvent.Ended => new EndSession(
             new SessionEnd(
                 body.Session, body.TxSeq, body.At, body.MeterWh, (EndReason)body.Reason!.Value),
-            body.Signature),
+            body.Signature,
+            FailedAttempt: body.FailedAttempt == true ? true : null),
         _ => throw new System.Diagnostics.UnreachableException(body.Event.ToString()),
     };
 

@@ -33,6 +33,7 @@ internal sealed class TripFold(TripId trip, int legs)
         LegExtended each => each.Leg.Trip,
         LegGivenUp each => each.Leg.Trip,
         SessionStarted each => each.Session.Leg.Trip,
+        AttemptFailed each => each.Session.Leg.Trip,
         _ => null,
     };
 
@@ -58,6 +59,9 @@ internal sealed class TripFold(TripId trip, int legs)
                 break;
             case SessionStarted started:
                 _legs[started.Session.Leg.Number - 1] = LegState.Charging;
+                break;
+            case AttemptFailed failed:
+                _legs[failed.Session.Leg.Number - 1] = LegState.Confirmed;
                 break;
             case LegEnded ended:
                 _legs[ended.Leg.Number - 1] = ended.End;

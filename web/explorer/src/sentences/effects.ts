@@ -59,6 +59,7 @@ export const effects: Record<string, Consequence> = {
       ? tell.say('legUnused', { stop: tell.stop(body.leg) })
       : null,
   ),
+  AttemptFailed: always('attemptFailed'),
   LegGivenUp: effect(part<Contract['LedgerLegGivenUp']>()({ leg: text }), (body, tell) =>
     tell.say('legGivenUp', { stop: tell.stop(body.leg) })),
   LegPassedOver: effect(part<Contract['LedgerLegPassedOver']>()({ leg: text }), (body, tell) =>

@@ -85,6 +85,7 @@ export const en = {
   tripConfirmed: 'the trip is confirmed at all its stops',
   oneConfirmed: 'one trip is confirmed at all its stops',
   manyConfirmed: '{n} trips are confirmed at all their stops',
+  attemptFailed: 'the attempt failed, and the reservation remains',
   legPassedOver: '{stop} waited for no answer any more',
   tripRefused: 'the whole trip is refused, and nothing of it stays held',
   tripExpired: '{trip} was not confirmed in time, and nothing of it stays held',

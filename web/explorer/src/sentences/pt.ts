@@ -88,6 +88,7 @@ export const pt: Record<Phrase, string> = {
   tripConfirmed: 'a viagem está confirmada em todas as paradas',
   oneConfirmed: 'uma viagem está confirmada em todas as paradas',
   manyConfirmed: '{n} viagens estão confirmadas em todas as paradas',
+  attemptFailed: 'a tentativa falhou, e a reserva continua válida',
   legPassedOver: 'a {stop} já não esperava resposta',
   tripRefused: 'a viagem inteira foi recusada, e nada dela fica retido',
   tripExpired: 'a {trip} não foi confirmada a tempo, e nada dela fica retido',
