@@ -71,7 +71,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             options.Wall);
         _conflicts = new ConflictHandler(
             _ledger, broker, store, _submitter, _stations, options.Wall);
-        _charging = new ChargingHandler(_ledger, _submitter, _stations, options.Wall);
+        _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
         _clearing = new ClearingHandler(_ledger, _submitter, options.Logger, options.Emsp);
         ReceiptHandler receipts = new(broker, store, options.Receipts);
         PlanHandler plans = new(

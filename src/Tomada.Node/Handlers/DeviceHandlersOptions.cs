@@ -5,6 +5,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -66,6 +67,9 @@ public sealed record DeviceHandlersOptions
 
     /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
     internal Func<ICpoStations, CpoService>? Cpo { get; init; }
+
+    /// <summary>Keeps the signed meter values of reserved sessions.</summary>
+    internal SignedValueService? SignedValues { get; init; }
 
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;

@@ -7,6 +7,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Charging;
@@ -16,7 +17,8 @@ namespace Tomada.Node.Handlers.Charging;
 /// a gap is asked for again. What the ledger has is read from its state, never remembered.
 /// </summary>
 internal sealed class ChargingHandler(
-    HandlerLedger ledger, Submitter submitter, StationHandler stations, TimeProvider wall)
+    HandlerLedger ledger, Submitter submitter, StationHandler stations, TimeProvider wall,
+    SignedValueService? signed = null)
 {
     private readonly SortedDictionary<SessionId, Waiting> _sessions = [];
     private readonly MissingSessions _lost = new(ledger, stations, wall);
@@ -103,13 +105,55 @@ internal sealed class ChargingHandler(
                     continue;
                 }
 
-                submitter.Submit(KeyOf(id, next), BodyOf(body), ct);
+                submitter.Submit(KeyOf(id, next), TransactionOf(body, known), ct);
             }
             else if (!waiting.IsEmpty && waiting.MayAsk(wall))
             {
                 stations.Resend(waiting.Evse, id, next);
             }
         }
+    }
+
+    /// <summary>Whether a message ends a session that the ledger closed without it.</summary>
+    public bool IsLate(SessionBody end) =>
+        end is { Event: SessionEvent.Ended, FailedAttempt: not true }
+        && ledger.State() is var state
+        && IsOver(state, end.Session)
+        && state.Sessions.GetValueOrDefault(end.Session)?.LastMeterWh != end.MeterWh;
+
+    /// <summary>
+    /// Returns an end as the ledger billed it, with a doubt for staff, if the end has energy that
+    /// the ledger no longer accepts. Returns any other message unchanged.
+    /// </summary>
+    /// <param name="start">The session's start, if it has arrived.</param>
+    /// <param name="end">A message of the session.</param>
+    public SessionBody MarkIfLate(SessionBody? start, SessionBody end)
+    {
+        long? billed =
+            ledger.State().Sessions.GetValueOrDefault(end.Session)?.LastMeterWh ?? start?.MeterWh;
+        if (!IsLate(end) || billed is not { } meterWh || meterWh >= end.MeterWh)
+        {
+            return end;
+        }
+
+        string why = $"{end.MeterWh - meterWh} Wh were reported after the reservation had closed";
+        return end with { MeterWh = meterWh, Doubt = new(why, end.MeterWh - start?.MeterWh) };
+    }
+
+    private Body TransactionOf(SessionBody body, Session? session)
+    {
+        Body transaction = BodyOf(body);
+        if (transaction is not EndSession end || session is null || body.FailedAttempt == true)
+        {
+            return transaction;
+        }
+
+        long energyWh = body.MeterWh - session.Start.MeterWh;
+        return end with
+        {
+            SignedData = signed?.Keep(
+                session.Id, session.Home, session.Evse, energyWh, body.SignedValues ?? []),
+        };
     }
 
     private static string KeyOf(SessionId session, int sequence) => string.Create(

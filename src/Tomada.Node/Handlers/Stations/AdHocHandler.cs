@@ -90,7 +90,8 @@ internal sealed class AdHocHandler : ICpoStations
                 }
 
                 break;
-            case UpTopic.Session when message.Body is SessionBody { Doubt: not null } end:
+            case UpTopic.Session when message.Body is SessionBody end
+                && (end.Doubt is not null || _charging.IsLate(end)):
                 _loop.Spawn(() => NoteDoubtAsync(end.Session), ct);
                 break;
             default:
@@ -261,7 +262,7 @@ internal sealed class AdHocHandler : ICpoStations
         }
     }
 
-    /// <summary>Lists a reserved session for staff if its logged end carries a doubt.</summary>
+    /// <summary>Lists a reserved session for staff if its end is in doubt or too late.</summary>
     private async Task NoteDoubtAsync(SessionId session)
     {
         List<(MessageId Id, SessionBody Body)> logged = [];
@@ -275,13 +276,19 @@ internal sealed class AdHocHandler : ICpoStations
         }
 
         (MessageId id, SessionBody? end) = logged.Find(each =>
-            each.Body is { Event: SessionEvent.Ended, Doubt: not null }
+            each.Body.Event == SessionEvent.Ended
+            && (each.Body.Doubt is not null || _charging.IsLate(each.Body))
             && _charging.IsSigned(each.Body));
-        if (end is not null)
+        if (end is null)
         {
-            SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(
-                each => each.Event == SessionEvent.Started && _charging.IsSigned(each));
-            await Cpo.Reserved.NoteDoubtAsync(start, end, id);
+            return;
+        }
+
+        SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(
+            each => each.Event == SessionEvent.Started && _charging.IsSigned(each));
+        if (_charging.MarkIfLate(start, end) is { Doubt: not null } doubtful)
+        {
+            await Cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
         }
     }
 }

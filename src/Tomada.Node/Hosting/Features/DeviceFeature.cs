@@ -51,6 +51,7 @@ internal sealed class DeviceFeature(
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = Roads,
                 Cpo = CreateCpo,
+                SignedValues = signed.Service,
                 Emsp = emsp.Service,
             },
             tasks.Stopping));
