@@ -10,6 +10,7 @@ namespace Tomada.Devices.Tests;
 internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgress<StationEvent>
 {
     private readonly Channel<StationEvent> _events = Channel.CreateUnbounded<StationEvent>();
+    private readonly List<Received> _early = [];
     private CancellationTokenSource _stop = new();
     private MemoryPlugs _plugs = new();
     private Task _running = Task.CompletedTask;
@@ -64,13 +65,14 @@ internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgre
     {
         while (true)
         {
-            Received next = await broker.NextAsync();
+            Received next = _early.FirstOrDefault() ?? await broker.NextAsync();
+            _early.Remove(next);
             if (next.Topic is not UpTopic.Request request)
             {
                 continue;
             }
 
-            if (request.Op == op && next.Envelope.TryRead(out T? body, out string? why))
+            if (request.Op == op && next.Envelope.TryRead(out T? body, out _))
             {
                 if (which is null || which(body))
                 {
@@ -140,9 +142,16 @@ internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgre
         };
         Station = new Station(options, this);
         _running = Station.RunAsync(_stop.Token);
-        Task<(BootRequest Body, MessageId Id)> boot = RequestAsync<BootRequest>(RequestOp.Boot);
-        Assert.True((await boot).Body.AdHoc);
-        Answer(RequestOp.Boot, Reply.Done((await boot).Id));
+        Received boot;
+        while ((boot = await broker.NextAsync()).Topic != new UpTopic.Request(RequestOp.Boot))
+        {
+            _early.Add(boot);
+        }
+
+        // A request can overtake the boot request. Those from before the restart are void.
+        _early.RemoveAll(each => each.Envelope.Bs != boot.Envelope.Bs);
+        Assert.True(boot.Envelope.TryRead(out BootRequest? body, out _) && body.AdHoc == true);
+        Answer(RequestOp.Boot, Reply.Done(boot.Envelope.Id));
     }
 
     private async Task StopAsync()

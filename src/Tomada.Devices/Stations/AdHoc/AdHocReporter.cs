@@ -58,8 +58,7 @@ internal sealed class AdHocReporter(AdHocJournal journal, NodeRequests node, Act
             return await AuthorizeAsync(record, card, ct).ConfigureAwait(false);
         }
 
-        Reply? reply = await node.SendAsync(
-            RequestOp.Report, record.Report, ClientLimits.ReportTimeout, ct).ConfigureAwait(false);
+        Reply? reply = await node.ReportAsync(record.Report, ct).ConfigureAwait(false);
         if (reply is not { Ok: true })
         {
             Warn(record, reply?.Why ?? "the node did not respond");

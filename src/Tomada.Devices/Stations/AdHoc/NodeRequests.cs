@@ -24,8 +24,8 @@ internal sealed class NodeRequests(DeviceLink link)
     public Task WaitForConnectionAsync(CancellationToken ct) => link.WaitForConnectionAsync(ct);
 
     /// <summary>Returns null if there is no reply in time.</summary>
-    public Task<Reply?> SendAsync<T>(RequestOp op, T body, TimeSpan timeout, CancellationToken ct)
-        where T : class, IDeviceBody<T> => SendAsync(op, body, timeout, _ => false, ct);
+    public Task<Reply?> ReportAsync(ReportRequest report, CancellationToken ct) =>
+        SendAsync(RequestOp.Report, report, ClientLimits.ReportTimeout, IsBeforeBoot, ct);
 
     public async Task<CardDecision> AuthorizeAsync(AuthorizeRequest request, CancellationToken ct)
     {
@@ -35,8 +35,8 @@ internal sealed class NodeRequests(DeviceLink link)
         }
 
         Reply? reply = await SendAsync(
-            RequestOp.Authorize, request, ClientLimits.AuthorizeTimeout,
-            code => code == ReplyCode.NotFound, ct).ConfigureAwait(false);
+            RequestOp.Authorize, request, ClientLimits.AuthorizeTimeout, IsBeforeBoot, ct)
+            .ConfigureAwait(false);
         if (reply is null)
         {
             return new CardDecision(
@@ -73,6 +73,9 @@ internal sealed class NodeRequests(DeviceLink link)
             _ => new(null, reply.TryRead(out StartReply? start, out _) ? start.LeaveBy : null),
         };
     }
+
+    // A request can overtake the boot request that names the station's EVSEs.
+    private static bool IsBeforeBoot(ReplyCode code) => code == ReplyCode.NotFound;
 
     private async Task<Reply?> SendAsync<T>(
         RequestOp op, T body, TimeSpan timeout, Func<ReplyCode, bool> mayPass, CancellationToken ct)
