@@ -28,8 +28,7 @@ internal static partial class CpoMetrics
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Session {Session} at {Evse} needs review: {Why}. See 'tomada session list "
-            + "--review'.")]
+        Message = "Session {Session} at {Evse} needs review with 'tomada session show': {Why}")]
     public static partial void LogReview(ILogger logger, string session, EvseId evse, string why);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Stopping session {Session}: {Why}")]
