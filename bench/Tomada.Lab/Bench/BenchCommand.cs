@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Lab.Bench;
 
@@ -14,6 +15,7 @@ internal static class BenchCommand
         Consensus(),
         Trips(),
         Sync(),
+        Cards(),
         Growth(),
         Clearing(),
         BlockBench.Create(),
@@ -156,6 +158,18 @@ internal static class BenchCommand
         command.SetAction((parsed, stop) => Task.Run(
             () => SyncBench.RunAsync(parsed.GetRequiredValue(transactions), stop),
             CancellationToken.None));
+        return command;
+    }
+
+    private static Command Cards()
+    {
+        Option<int> cards =
+            Number("--cards", 1_000_000, 1, CardLimits.CardsMax, "Cards in the list");
+        Command command = new("cards", "Measure how fast a card list reaches another member.")
+        {
+            cards,
+        };
+        command.SetAction((parsed, stop) => CardsBench.RunAsync(parsed.GetValue(cards), stop));
         return command;
     }
 

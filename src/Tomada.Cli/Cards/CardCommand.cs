@@ -117,7 +117,8 @@ internal static class CardCommand
         command.SetAction(async (parsed, stop) =>
         {
             CardSelection selection = selector.Read(parsed) ?? throw new UserException(
-                ExitCodes.Usage, "No card is selected. Give its ID, --number, --label or --driver.");
+                ExitCodes.Usage,
+                "No card is selected. Give its ID, --number, --label or --driver.");
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             long[] numbers = (await send(control)(selection, stop)).Numbers;

@@ -18,8 +18,8 @@ internal static class CardOutput
         int[] widths = [.. header.Select((_, column) => rows.Max(row => row[column].Length))];
         foreach (string[] row in rows)
         {
-            Console.WriteLine(
-                string.Join("  ", row.Zip(widths, (text, width) => text.PadRight(width))).TrimEnd());
+            IEnumerable<string> cells = row.Zip(widths, (text, width) => text.PadRight(width));
+            Console.WriteLine(string.Join("  ", cells).TrimEnd());
         }
     }
 }

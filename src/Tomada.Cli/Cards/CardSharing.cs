@@ -34,7 +34,8 @@ internal static class CardSharing
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<string[]> companies = new("companies") { Description = "The members' IDs." };
-        Option<bool> all = new("--all") { Description = "Share with all present and future members." };
+        Option<bool> all =
+            new("--all") { Description = "Share with all members, also future ones." };
         Option<bool> none = new("--none") { Description = "Share with no member." };
         Command command = new("share", ShareHelp) { data, companies, all, none };
         command.SetAction(async (parsed, stop) =>
@@ -88,7 +89,8 @@ internal static class CardSharing
             [] => "no member",
             var some => string.Join(", ", some),
         };
-        Console.WriteLine($"You have {Display.Count(status.Cards, "card")}, shared with {members}.");
+        Console.WriteLine(
+            $"You have {Display.Count(status.Cards, "card")}, shared with {members}.");
         if (!status.HasLists)
         {
             Console.WriteLine(
@@ -129,7 +131,7 @@ internal static class CardSharing
     [
         .. member.Sent.Conflicts.Select(each =>
             $"At {member.Company}, another company also lists your card {each.Number} ({each.Id}). "
-            + (each.Stands ? "Your claim stands." : "Its claim stands.")),
+            + (each.Stands ? "Your claim stands." : "The other claim stands.")),
         .. (member.Received?.Conflicts ?? []).Select(each =>
             $"Here, {member.Company} and another company list {each.Id}. "
             + $"The claim of {each.Holder} stands."),

@@ -57,7 +57,8 @@ internal static class ListCards
 
     /// <summary>Prints an array with one card on each line, page by page.</summary>
     private static async Task WriteJsonAsync(
-        ControlClient control, ListCardsRequest request, CardPageAnswer page, CancellationToken stop)
+        ControlClient control, ListCardsRequest request, CardPageAnswer page,
+        CancellationToken stop)
     {
         string separator = "\n";
         Console.Write("[");

@@ -32,7 +32,7 @@ internal static class CardEndpoints
         routes.Post(
             new("/cards/search", "listCards", StaffRole.Look, "List the company's cards."),
             (ListCardsRequest request, HttpContext context) =>
-                RunAsync(status, cards => List(cards, request, context)));
+                ListAsync(status, request, context));
         routes.Post(
             new("/cards", "addCard", StaffRole.Operate, "Add a card."),
             (AddCardRequest request, HttpContext context) => RunAsync(status, cards =>
@@ -97,8 +97,8 @@ internal static class CardEndpoints
         }
     }
 
-    private static CardPageAnswer List(
-        CardService cards, ListCardsRequest request, HttpContext context)
+    private static async Task<CardPageAnswer> ListAsync(
+        NodeStatus status, ListCardsRequest request, HttpContext context)
     {
         // Searching by ID tests a guess, which would reveal a masked ID.
         if (request.ShowIds || request.Cards?.Id is not null)
@@ -106,9 +106,9 @@ internal static class CardEndpoints
             StaffGuard.RequireRole(context, StaffRole.Operate);
         }
 
-        List<OwnCardAnswer> found = cards.Own.List(
+        List<OwnCardAnswer> found = await RunAsync(status, cards => cards.Own.List(
             request.Cards is { } selection ? FilterOf(selection) : CardFilter.All,
-            request.After, CardLimits.ShownMax + 1, request.ShowIds);
+            request.After, CardLimits.ShownMax + 1, request.ShowIds));
         return new CardPageAnswer(
             [.. found.Take(CardLimits.ShownMax)],
             found.Count > CardLimits.ShownMax ? found[^2].Number : null);

@@ -79,7 +79,9 @@ internal sealed class ControlNode : IAsyncDisposable
         _called.Add(operation.GetProperty("operationId").GetString()!);
         if (body is not null && status != (int)HttpStatusCode.BadRequest)
         {
-            AssertMatches(operation.GetProperty("requestBody"), "application/json", body, line);
+            JsonElement accepted = operation.GetProperty("requestBody");
+            string type = accepted.GetProperty("content").EnumerateObject().Single().Name;
+            AssertMatches(accepted, type, body, line);
         }
 
         if (!operation.GetProperty("responses").TryGetProperty($"{status}", out JsonElement listed))

@@ -28,6 +28,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
     {
         await PublishAsync();
         await UseDevicesAsync();
+        await UseCardsAsync();
         string trip = await ProposeRejectedTripAsync();
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
         foreach (string path in (string[])
@@ -136,6 +137,18 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /devices/erased", Car, 422);
         await _node.CallAsync("POST /devices/revoked", Car);
         await _node.CallAsync("POST /ocpp/removed", """{"charger":"a"}""");
+    }
+
+    private async Task UseCardsAsync()
+    {
+        await _node.CallAsync("POST /cards", """{"id":"04A22B7A","expires":"2030-12-31"}""");
+        await _node.CallAsync("POST /cards/import?replace=true", "id,label\n04A22B7A,1001\n");
+        await _node.CallAsync("POST /cards/blocked", """{"label":"1001"}""");
+        await _node.CallAsync("POST /cards/search", """{"cards":{"number":1}}""");
+        await _node.CallAsync("POST /cards/unblocked", """{"number":1}""");
+        await _node.CallAsync("POST /cards/removed", """{"id":"04:a2:2b:7a"}""");
+        await _node.CallAsync("POST /cards/sharing", """{"all":true}""");
+        await _node.CallAsync("GET /cards/status");
     }
 
     private async Task<string> ProposeRejectedTripAsync()

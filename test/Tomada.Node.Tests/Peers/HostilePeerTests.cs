@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
@@ -144,6 +145,8 @@ public sealed class HostilePeerTests : IAsyncLifetime
             [(byte)FrameKind.Founding, .. new byte[PeerLimits.FoundingBytesMax]],
             [(byte)FrameKind.Announcement, .. new byte[PeerLimits.DatagramBytesMax + 1]],
             [200, 1, 2, 3],
+            [(byte)FrameKind.Call, 1, 2, 3],
+            [(byte)FrameKind.Call, .. new byte[CallFrame.HeaderBytes + CallLimits.CallBytesMax]],
             [(byte)FrameKind.Replication],
             [(byte)FrameKind.Alive, .. new byte[Pulse.Size]],
             [(byte)FrameKind.Alive, .. new byte[Pulse.Size - 2]],

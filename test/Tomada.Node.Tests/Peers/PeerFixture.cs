@@ -60,6 +60,9 @@ internal sealed class TestPeer : IAsyncDisposable
 
     public NodeConfig Config { get; private set; } = null!;
 
+    /// <summary>The ledger state that the peer network sees once it is entered.</summary>
+    public LedgerState State { get; set; } = null!;
+
     public CompanyId Company => CompanyId.Parse(_company);
 
     public static async Task<TestPeer> StartAsync(
@@ -103,8 +106,8 @@ internal sealed class TestPeer : IAsyncDisposable
     public async Task<Genesis> EnterAsync(CancellationToken stop)
     {
         Genesis genesis = await Founding.Founded.WaitAsync(stop);
-        LedgerState state = LedgerState.FromGenesis(genesis);
-        Network.EnterNetwork(genesis.NetworkId, () => state);
+        State = LedgerState.FromGenesis(genesis);
+        Network.EnterNetwork(genesis.NetworkId, () => State);
         return genesis;
     }
 

@@ -67,7 +67,7 @@ internal sealed class CardBatch : IDisposable
     /// <param name="cardsMax">The most cards that the company may have.</param>
     /// <exception cref="CardsDifferException">Known cards have other values.</exception>
     /// <exception cref="FormatException">The company would have too many cards.</exception>
-    public ImportCardsAnswer Commit(bool replaces, long now, int cardsMax)
+    public ImportCardsAnswer Store(bool replaces, long now, int cardsMax)
     {
         _connection.Execute("COMMIT");
         List<long> blocked = [];
@@ -139,7 +139,7 @@ internal sealed class CardBatch : IDisposable
             """
             INSERT INTO cards
             SELECT NULL, id, type, label, driver, expires_at, whitelist, ?1,
-              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id)
+              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id), NULL
             FROM staged s
             WHERE NOT EXISTS (SELECT 1 FROM cards c WHERE c.id = s.id AND c.is_removed = 0)
             """,

@@ -6,7 +6,7 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>Finds the header of a CSV file of cards, and reads rows by it.</summary>
 internal sealed partial class CardColumns
 {
-    /// <summary>The names of each column, reduced to letters: ours, OCPI's and Portuguese.</summary>
+    /// <summary>The names of each column as letters only, in English and Portuguese.</summary>
     private static readonly Dictionary<string, Column> s_names = new (Column Column, string Names)[]
     {
         (Column.Id, "id uid card cardid carduid rfid rfiduid idtag idtoken tag tagid token cartão "

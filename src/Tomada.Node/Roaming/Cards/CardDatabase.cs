@@ -156,13 +156,27 @@ internal sealed class CardDatabase : IDisposable
         }
     }
 
+    private static void RollBack(SqliteConnection connection)
+    {
+        try
+        {
+            connection.Execute("ROLLBACK");
+        }
+        catch (SqliteException)
+        {
+            // SQLite has already rolled back, as it does when the disk fails.
+        }
+    }
+
     private T Transact<T>(SqliteConnection connection, string begin, Func<SqliteConnection, T> work)
     {
+        bool isDone = false;
         try
         {
             connection.Execute(begin);
             T result = work(connection);
             connection.Execute("COMMIT");
+            isDone = true;
             return result;
         }
         catch (SqliteException failure)
@@ -174,9 +188,9 @@ internal sealed class CardDatabase : IDisposable
         }
         finally
         {
-            if (SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0)
+            if (!isDone)
             {
-                connection.Execute("ROLLBACK");
+                RollBack(connection);
             }
         }
     }

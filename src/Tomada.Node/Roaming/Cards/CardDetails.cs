@@ -53,8 +53,8 @@ internal sealed record CardDetails(
         if (CardId.IsSpreadsheetNumber(text))
         {
             throw new FormatException(
-                "A spreadsheet turned the card ID into a number, so digits may be lost. Format the "
-                + "column as text and enter the IDs again.");
+                "A spreadsheet turned the card ID into a number. Format the column as text and "
+                + "retype it.");
         }
 
         return CardId.Normalize(text) ?? throw new FormatException(

@@ -52,7 +52,8 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
 
     private void ReadRow(string[] row, long line, CardColumns columns, CardBatch batch)
     {
-        if (row.All(string.IsNullOrWhiteSpace) || columns.IsHeader(row))
+        // A row without letters and digits is empty, or a rule such as "---".
+        if (!row.Any(value => value.Any(char.IsLetterOrDigit)) || columns.IsHeader(row))
         {
             return;
         }
@@ -67,6 +68,11 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
         try
         {
             CardDetails card = columns.Parse(row, zone);
+            if (card.Id.StartsWith("TOTAL", StringComparison.Ordinal))
+            {
+                Reject(line, "This is a total and not a card. Delete the line.");
+            }
+
             _oddIds += card.Id.Length is 7 or 13 && card.Id.All(char.IsAsciiDigit) ? 1 : 0;
             if (batch.Stage(card, line) is { } first)
             {
@@ -92,7 +98,8 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
         if (_errorCount > 0)
         {
             throw new FormatException(
-                $"No card was imported, because {Display.Count(_errorCount, "line is", "lines are")}"
+                "No card was imported, because "
+                + Display.Count(_errorCount, "line is", "lines are")
                 + $" invalid.\n{string.Join('\n', _errors)}"
                 + (_errorCount > _errors.Count ? $"\n{_errorCount - _errors.Count} more." : ""));
         }

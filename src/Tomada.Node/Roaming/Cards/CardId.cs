@@ -10,14 +10,14 @@ internal static partial class CardId
         $"1 to {DeviceLimits.CardMax} ASCII characters, not counting spaces, ':' and '-'";
 
     /// <summary>
-    /// Returns the ID in upper case, without spaces, colons, hyphens and a hexadecimal prefix. Returns
+    /// Returns the ID in upper case, without spaces, colons, hyphens and the prefix 0x. Returns
     /// null if it cannot be an ID.
     /// </summary>
     public static string? Normalize(string text)
     {
         Span<char> id = stackalloc char[DeviceLimits.CardMax];
         int length = 0;
-        foreach (char each in HexPrefix().Replace(text, ""))
+        foreach (char each in text)
         {
             if (each is ':' or '-' || char.IsWhiteSpace(each))
             {
@@ -32,7 +32,8 @@ internal static partial class CardId
             id[length++] = char.ToUpperInvariant(each);
         }
 
-        return length == 0 ? null : new string(id[..length]);
+        id = id[..length];
+        return id.IsEmpty ? null : new string(HexPrefix().IsMatch(id) ? id[2..] : id);
     }
 
     /// <summary>Matches 1.23E+10, 1234.0 and 1,234,567, in which digits may be lost.</summary>
@@ -41,7 +42,7 @@ internal static partial class CardId
     /// <summary>Hides all but the last quarter of an ID, and shows at most 4 characters.</summary>
     public static string Mask(string id) => "****" + id[^Math.Min(4, id.Length / 4)..];
 
-    [GeneratedRegex(@"^\s*0x(?=[0-9a-f]+\s*$)", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^0X[0-9A-F]+$")]
     private static partial Regex HexPrefix();
 
     [GeneratedRegex(

@@ -34,8 +34,12 @@ internal sealed record ListEntry(
     string Id, byte[] Alias, CardState State, CardType Type, Whitelist Whitelist,
     Timestamp? ExpiresAt)
 {
+    private static readonly Codec<string> s_id = Codecs.Text(1, DeviceLimits.CardMax).Convert(
+        id => CardId.Normalize(id) == id ? id : throw new FormatException("It is not normalized."),
+        id => id);
+
     public static Codec<ListEntry> Codec { get; } = RecordCodec<ListEntry>.Part()
-        .Field(1, "id", x => x.Id, Codecs.Text(1, DeviceLimits.CardMax))
+        .Field(1, "id", x => x.Id, s_id)
         .Field(2, "alias", x => x.Alias, CardListCalls.Alias)
         .Field(3, "state", x => x.State, Codecs.Enum<CardState>())
         .Field(4, "type", x => x.Type, Codecs.Enum<CardType>())

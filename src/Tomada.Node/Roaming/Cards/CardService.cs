@@ -65,7 +65,7 @@ internal sealed partial class CardService : IAsyncDisposable
         batch.Stage(card, line: 1);
         try
         {
-            batch.Commit(request.Replace, _wall.NowMs(), _cardsMax);
+            batch.Store(request.Replace, _wall.NowMs(), _cardsMax);
         }
         catch (CardsDifferException differ)
         {
@@ -86,7 +86,7 @@ internal sealed partial class CardService : IAsyncDisposable
         string[] warnings = new CardFile(options, _wall.LocalTimeZone, _cardsMax).Read(file, batch);
         try
         {
-            ImportCardsAnswer result = batch.Commit(options.Replace, _wall.NowMs(), _cardsMax);
+            ImportCardsAnswer result = batch.Store(options.Replace, _wall.NowMs(), _cardsMax);
             _database.Checkpoint();
             return result with { Warnings = warnings };
         }
@@ -116,12 +116,13 @@ internal sealed partial class CardService : IAsyncDisposable
     public async Task RunAsync(CancellationToken stop)
     {
         Dictionary<CompanyId, Task> sending = [];
-        using CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
         try
         {
             while (true)
             {
-                await RestartSendersAsync(sending, ending.Token);
+                await StartSendersAsync(sending, ending.Token);
                 await Task.Delay(await TryTidyAsync(stop), _wall, stop);
             }
         }
@@ -153,7 +154,7 @@ internal sealed partial class CardService : IAsyncDisposable
     }
 
     /// <summary>Gives each member a running sender. A sender ends when its member leaves.</summary>
-    private async Task RestartSendersAsync(
+    private async Task StartSendersAsync(
         Dictionary<CompanyId, Task> sending, CancellationToken stop)
     {
         foreach ((CompanyId cpo, Task ended) in sending.Where(x => x.Value.IsCompleted).ToArray())

@@ -18,11 +18,13 @@ internal static class CardTables
           card_count INTEGER NOT NULL) STRICT;
 
         -- The company's own cards. change is the number of the card's latest change. A removed card
-        -- keeps its row for sessions that are reported late, and its id until the CPOs have erased it.
+        -- keeps its row for sessions that are reported late. It keeps its id until the CPOs have
+        -- erased it.
         CREATE TABLE cards (
           number INTEGER PRIMARY KEY, id TEXT, type INTEGER NOT NULL, label TEXT, driver TEXT,
           expires_at INTEGER, whitelist INTEGER NOT NULL, added_at INTEGER NOT NULL,
-          blocked_at INTEGER, is_removed INTEGER NOT NULL, change INTEGER NOT NULL) STRICT;
+          blocked_at INTEGER, is_removed INTEGER NOT NULL, change INTEGER NOT NULL,
+          removed_at INTEGER) STRICT;
         CREATE UNIQUE INDEX cards_by_id ON cards (id) WHERE is_removed = 0;
         CREATE INDEX cards_by_change ON cards (change) WHERE id IS NOT NULL;
         CREATE INDEX cards_by_driver ON cards (driver) WHERE driver IS NOT NULL;

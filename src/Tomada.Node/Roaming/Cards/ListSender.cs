@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -20,6 +21,9 @@ internal enum SendResult
 internal sealed partial class ListSender(
     CompanyId cpo, SentLists lists, IPeerCalls calls, TimeProvider wall, ILogger log)
 {
+    // Each restart resends the whole list, so a CPO must not be able to demand them without end.
+    private readonly TokenBucket _restarts = new(1 / 60.0, CardLimits.RestartsMax, wall);
+
     // After a start, the stored position may come from a backup. Sending changes before the CPO
     // has confirmed the position would hide that.
     private bool _isPositionKnown;
@@ -83,7 +87,6 @@ internal sealed partial class ListSender(
             return SendResult.NoResponse;
         }
 
-        bool wasPositionKnown = _isPositionKnown;
         _isPositionKnown =
             await CardDatabase.RunLongAsync(() => lists.Acknowledge(cpo, list, page, receipt));
         if (receipt.Rejection is not null)
@@ -94,14 +97,19 @@ internal sealed partial class ListSender(
         // An honest CPO always takes the start of a stream, and a page at its own position. One
         // that does not must not keep this node busy.
         bool isIgnored = _isPositionKnown
-            ? wasPositionKnown && receipt.Position < page.Through
+            ? receipt.Position < page.Through
             : page.After == 0 && receipt.Stream != page.Stream;
         if (isIgnored)
         {
             return SendResult.NoResponse;
         }
 
-        if (!_isPositionKnown || !page.IsLast || receipt.Position != page.Through)
+        if (!_isPositionKnown)
+        {
+            return _restarts.TryTake() ? SendResult.More : SendResult.Idle;
+        }
+
+        if (!page.IsLast || receipt.Position != page.Through)
         {
             return SendResult.More;
         }

@@ -48,7 +48,9 @@ internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
     public List<long> Remove(CardFilter filter) => Change(filter, (db, number) =>
     {
         bool isNewBlock = Block(db, number);
-        db.Execute("UPDATE cards SET is_removed = 1, label = NULL WHERE number = ?1", number);
+        db.Execute(
+            "UPDATE cards SET is_removed = 1, removed_at = ?2, label = NULL WHERE number = ?1",
+            number, wall.NowMs());
         NumberChange(db, number);
         return isNewBlock;
     });

@@ -30,7 +30,8 @@ internal sealed partial class ReceivedLists(
     CompanyId self, CardDatabase database, int cardsMax, TimeProvider wall, ILogger log)
 {
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _gates = [];
-    private readonly TokenBuckets<CompanyId> _restarts = new(1 / 60.0, CardLimits.RestartsMax, wall);
+    private readonly TokenBuckets<CompanyId> _restarts =
+        new(1 / 60.0, CardLimits.RestartsMax, wall);
 
     public List<CompanyId> Emsps => database.Read(
         db => db.Select("SELECT emsp FROM lists", row => CompanyId.Parse(row.GetString(0))));
@@ -81,7 +82,8 @@ internal sealed partial class ReceivedLists(
             INSERT INTO listed VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8,
               (SELECT ifnull(max(claim) + 1, 0) FROM listed WHERE id = ?1))
             ON CONFLICT DO UPDATE SET
-              alias = ?3, type = ?4, whitelist = ?5, expires_at = ?6, is_blocked = ?7, generation = ?8
+              alias = ?3, type = ?4, whitelist = ?5, expires_at = ?6, is_blocked = ?7,
+              generation = ?8
             """,
             card.Id, emsp, card.Alias, (int)card.Type, (int)card.Whitelist,
             CardTables.OrNull(card.ExpiresAt?.UnixMs),
@@ -140,7 +142,7 @@ internal sealed partial class ReceivedLists(
 
         return new ListReceipt(
             after.Stream, after.Position, after.Cards, after.Conflicts,
-            [.. ConflictsOf(emsp).Select(each => new ListConflict(each.Alias, each.Holder == emsp))],
+            [.. ConflictsOf(emsp).Select(x => new ListConflict(x.Alias, x.Holder == emsp))],
             rejection);
     }
 
@@ -255,6 +257,7 @@ internal sealed partial class ReceivedLists(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Emsp} lists card IDs that another company lists too. Run 'tomada card status'.")]
+        Message = "{Emsp} lists card IDs that another company lists too. Run "
+            + "'tomada card status'.")]
     private static partial void LogConflicts(ILogger logger, CompanyId emsp);
 }

@@ -194,9 +194,9 @@ internal sealed class SentLists(CardDatabase database, CardAliases aliases, Time
     private long? LastErasable(SqliteConnection db) => db.Select(
         """
         SELECT max(change) FROM (
-          SELECT change, blocked_at FROM cards INDEXED BY cards_to_erase
+          SELECT change, removed_at FROM cards INDEXED BY cards_to_erase
           WHERE is_removed = 1 AND id IS NOT NULL ORDER BY change LIMIT ?2)
-        WHERE blocked_at <= ?1 OR change <= (
+        WHERE removed_at <= ?1 OR change <= (
           SELECT ifnull(min(acknowledged), 1e18) FROM sent_lists WHERE ended_at IS NULL)
         """,
         row => row.NumberOrNull(0),

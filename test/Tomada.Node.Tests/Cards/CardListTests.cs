@@ -1,0 +1,310 @@
+using System.Text;
+using Tomada.Api.Control;
+using Tomada.Node.Roaming.Cards;
+using static Tomada.Node.Tests.Cards.CardWorld;
+
+namespace Tomada.Node.Tests.Cards;
+
+public sealed class CardListTests : IAsyncDisposable
+{
+    private const string Ana = "04A22B7A115C80";
+    private const string Bia = "04B1C2D3E4F580";
+    private const string Caio = "04C7D8E9F0A180";
+
+    private readonly CardWorld _world = new();
+
+    // A service receives calls once it has started.
+    public CardListTests() => _ = (A, B, C);
+
+    private CardService A => _world.A;
+
+    private CardService B => _world.B;
+
+    private CardService C => _world.C;
+
+    private DateTimeOffset Now => _world.Wall.GetUtcNow();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Fact]
+    public async Task Each_CPO_gets_an_alias_that_only_it_can_use()
+    {
+        long number = A.Add(new(Ana, Driver: "car/ana", Whitelist: "never")).Number;
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+
+        ListedCard atB = B.Cards.Find("04:a2:2b:7a 11-5c-80")!;
+        Assert.Equal(new ListedCard(A.Self, atB.Alias, true, Whitelist.Never, true), atB);
+        Assert.NotEqual(atB.Alias, C.Cards.Find(Ana)!.Alias);
+        OwnCard card = new(number, "ana", Whitelist.Never, null, null);
+        Assert.Equal(card, A.Cards.Resolve(B.Self, atB.Alias));
+        Assert.Equal(card, A.Cards.Resolve(A.Self, A.Cards.Find("0x" + Ana)!.Alias));
+        Assert.Null(A.Cards.Resolve(C.Self, atB.Alias));
+        Assert.Null(A.Cards.Resolve(B.Self, "not an alias"));
+        Assert.Null(B.Cards.Find(Bia));
+        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(_world.FileOf(B) + "-wal")
+            == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+    }
+
+    [Fact]
+    public async Task The_eMSP_is_liable_until_the_CPO_acknowledges_a_block_or_for_a_day()
+    {
+        List<long> raised = [];
+        A.Cards.Blocked += raised.Add;
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+        DateTimeOffset blockedAt = Now;
+        A.Own.Block(CardFilter.OfId(Ana));
+        _world.Wall.Advance(TimeSpan.FromMinutes(5));
+        A.Own.Block(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+
+        Assert.Equal([1], raised);
+        Assert.False(B.Cards.Find(Ana)!.IsValid);
+        Assert.Equal((blockedAt, Now), EndOf(B));
+        Assert.Equal((blockedAt, blockedAt.AddDays(1)), EndOf(C));
+        Assert.Equal((blockedAt, blockedAt), EndOf(A));
+
+        A.Own.Unblock(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+        Assert.True(B.Cards.Find(Ana)!.IsValid);
+        Assert.Equal((null, null), EndOf(B));
+
+        (DateTimeOffset?, DateTimeOffset?) EndOf(CardService cpo)
+        {
+            OwnCard card = A.Cards.Resolve(cpo.Self, cpo.Cards.Find(Ana)!.Alias)!;
+            return (card.InvalidFrom, card.LiableUntil);
+        }
+    }
+
+    [Fact]
+    public async Task A_block_overtakes_a_long_transfer_and_a_lost_reply_repeats_nothing()
+    {
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        Import(A, Many(2 * CardLimits.PageCardsMax + 1));
+        A.Own.Block(CardFilter.OfId(Ana));
+        _world.Calls.LosesReply = (_, _, _) => true;
+        Assert.Equal(SendResult.NoResponse, await StepAsync(A, B));
+        Assert.False(B.Cards.Find(Ana)!.IsValid);
+        Assert.Equal(CardLimits.PageCardsMax + 1, B.Received.Find(A.Self)!.Cards);
+        Assert.Equal("UNREACHABLE", A.Status().Members[0].Sent.State);
+
+        _world.Calls.LosesReply = (_, _, _) => false;
+        await _world.RestartAsync(A);
+        await SendAsync(A, B);
+        SentCardsAnswer sent = A.Status().Members[0].Sent;
+        Assert.Equal(("CURRENT", A.Own.Count, 0), (sent.State, sent.Cards, sent.Pending));
+        Assert.Equal(0, B.Received.Find(A.Self)!.Generation);
+    }
+
+    [Fact]
+    public async Task A_restored_eMSP_replaces_its_list_while_its_cards_keep_working()
+    {
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        await _world.BackUpAsync(A);
+        A.Add(new(Bia));
+        await SendAsync(A, B);
+        string forgotten = B.Cards.Find(Bia)!.Alias;
+
+        // The new card gets the card number and the change number that the forgotten one had.
+        await _world.RestoreAsync(A);
+        _world.Wall.Advance(TimeSpan.FromSeconds(1));
+        A.Add(new(Caio));
+        Import(A, Many(CardLimits.PageCardsMax));
+        Assert.Null(A.Cards.Resolve(B.Self, forgotten));
+        await SendAsync(A, B, () => Assert.True(B.Cards.Find(Ana) is { IsListFresh: true }));
+
+        Assert.Null(B.Cards.Find(Bia));
+        Assert.NotNull(B.Cards.Find(Caio));
+        Assert.Equal(A.Own.Count, B.Received.Find(A.Self)!.Cards);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_CPO_that_lost_changes_gets_the_list_again(bool hasBackup)
+    {
+        Import(A, $"{Ana}\n{Bia}");
+        await SendAsync(A, B);
+        await _world.BackUpAsync(B);
+        A.Own.Remove(CardFilter.OfId(Bia));
+        A.Add(new(Caio));
+        await SendAsync(A, B);
+        await A.TidyAsync(Stop);
+
+        await (hasBackup ? _world.RestoreAsync(B) : _world.RestartAsync(B, File.Delete));
+        await SendAsync(A, B);
+        Assert.Equal([Ana, Caio], KnownAt(B));
+    }
+
+    [Fact]
+    public async Task An_eMSP_that_lost_its_database_sends_what_it_has_now()
+    {
+        Import(A, $"{Ana}\n{Bia}");
+        await SendAsync(A, B);
+        await _world.RestartAsync(A, File.Delete);
+        A.Add(new(Ana));
+        await SendAsync(A, B, () => Assert.NotNull(B.Cards.Find(Ana)));
+        Assert.Equal([Ana], KnownAt(B));
+        Assert.NotNull(A.Cards.Resolve(B.Self, B.Cards.Find(Ana)!.Alias));
+    }
+
+    [Fact]
+    public async Task A_list_is_fresh_for_a_day_and_a_card_expires_after_its_last_day()
+    {
+        A.Add(new(Ana, Expires: "2027-01-01"));
+        await SendAsync(A, B);
+        _world.Wall.Advance(TimeSpan.FromHours(24) - TimeSpan.FromSeconds(1));
+        Assert.True(B.Cards.Find(Ana) is { IsListFresh: true, IsValid: true });
+        _world.Wall.Advance(TimeSpan.FromSeconds(1));
+        Assert.True(B.Cards.Find(Ana) is { IsListFresh: false, IsValid: false });
+        Assert.False(A.Cards.Find(Ana)!.IsValid);
+        await SendAsync(A, B);
+        Assert.True(B.Cards.Find(Ana)!.IsListFresh);
+    }
+
+    [Fact]
+    public async Task A_list_is_erased_when_sharing_ends_or_its_member_leaves()
+    {
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+        string alias = B.Cards.Find(Ana)!.Alias;
+        A.Share([C.Self]);
+        Assert.Equal(Now, A.Cards.Resolve(B.Self, alias)!.InvalidFrom);
+        Assert.Equal("WITHDRAWING", A.Status().Members[0].Sent.State);
+        await SendAsync(A, B);
+        Assert.Equal("NOT_SHARED", A.Status().Members[0].Sent.State);
+        Assert.False(IsOnDisk(B, Ana));
+
+        A.Share(null);
+        await SendAsync(A, B);
+        Assert.Null(A.Cards.Resolve(B.Self, B.Cards.Find(Ana)!.Alias)!.InvalidFrom);
+
+        _world.Members.Remove(A.Self);
+        Assert.Null(C.Cards.Find(Ana));
+        Assert.True(IsOnDisk(C, Ana));
+        await C.TidyAsync(Stop);
+        Assert.False(IsOnDisk(C, Ana));
+    }
+
+    [Fact]
+    public async Task A_removed_ID_is_kept_until_every_CPO_has_erased_it_or_for_a_day()
+    {
+        Import(A, $"{Ana}\n{Bia}");
+        A.Own.Block(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+        _world.Wall.Advance(TimeSpan.FromDays(2));
+        A.Own.Remove(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+        await A.TidyAsync(Stop);
+        Assert.True(IsOnDisk(A, Ana));
+
+        _world.Wall.Advance(CardLimits.FreshFor);
+        await A.TidyAsync(Stop);
+        Assert.False(IsOnDisk(A, Ana));
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+        Assert.Equal([Bia], KnownAt(C));
+        Assert.Equal(0, B.Received.Find(A.Self)!.Generation);
+    }
+
+    [Fact]
+    public async Task The_earlier_claim_stands_and_both_companies_learn_of_the_conflict()
+    {
+        B.Add(new(Ana));
+        A.Add(new(Ana));
+        await SendAsync(B, C);
+        await SendAsync(A, C);
+        await SendAsync(B, C);
+        Assert.Equal(B.Self, C.Cards.Find(Ana)!.Home);
+        Assert.Equal([new(1, "****C80", false)], A.Status().Members[1].Sent.Conflicts);
+        Assert.Equal([new(1, "****C80", true)], B.Status().Members[1].Sent.Conflicts);
+        Assert.Equal([new("****C80", "br-bbb")], C.Status().Members[0].Received!.Conflicts);
+
+        // Sending the list again keeps the claim.
+        await _world.RestartAsync(B, File.Delete);
+        B.Add(new(Ana));
+        await SendAsync(B, C);
+        Assert.Equal(B.Self, C.Cards.Find(Ana)!.Home);
+
+        B.Own.Remove(CardFilter.OfId(Ana));
+        await SendAsync(B, C);
+        Assert.Equal((A.Self, 0), (C.Cards.Find(Ana)!.Home, C.Received.Find(A.Self)!.Conflicts));
+        C.Add(new(Ana));
+        Assert.Equal((C.Self, 1), (C.Cards.Find(Ana)!.Home, C.Received.Find(A.Self)!.Conflicts));
+        C.Own.Remove(CardFilter.OfId(Ana));
+        Assert.Equal((A.Self, 0), (C.Cards.Find(Ana)!.Home, C.Received.Find(A.Self)!.Conflicts));
+        Assert.NotEmpty(_world.Log.All);
+        Assert.All(_world.Log.All, x => Assert.DoesNotContain("C80", x, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_list_past_its_quota_is_rejected_but_its_blocks_apply()
+    {
+        await _world.RestartAsync(B, cardsMax: 2);
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        Import(A, $"{Bia}\n{Caio}");
+        A.Own.Block(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+        Assert.Equal([Ana], KnownAt(B));
+        Assert.False(B.Cards.Find(Ana)!.IsValid);
+        Assert.Equal("OVER_QUOTA", A.Status().Members[0].Sent.State);
+
+        A.Own.Remove(CardFilter.OfId(Bia));
+        await SendAsync(A, B);
+        Assert.Equal([Ana, Caio], KnownAt(B));
+    }
+
+    [Fact]
+    public async Task A_member_cannot_restart_its_list_without_end()
+    {
+        List<ListRejection?> results = [];
+        for (int stream = 1; stream <= CardLimits.RestartsMax + 1; stream++)
+        {
+            ListPage page = new(stream, 0, 0, IsLast: true, [], []);
+            results.Add((await B.Received.ReceiveAsync(A.Self, page, Stop)).Rejection);
+        }
+
+        Assert.Equal(CardLimits.RestartsMax, results.IndexOf(ListRejection.TooManyRestarts));
+    }
+
+    [Fact]
+    public async Task A_running_service_sends_a_change_without_waiting_for_a_timer()
+    {
+        _world.Members.Remove(C.Self);
+        TaskCompletionSource arrived = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        CardService cpo = B;
+        _world.Calls.LosesReply = (_, _, _) =>
+            cpo.Cards.Find(Ana) is not null && arrived.TrySetResult();
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
+        Task running = A.RunAsync(stop.Token);
+        A.Add(new(Ana));
+        await arrived.Task.WaitAsync(TimeSpan.FromSeconds(60), Stop);
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
+    private static string Many(int count) =>
+        string.Join('\n', Enumerable.Range(0, count).Select(i => $"AA{i:X6}"));
+
+    private static string[] KnownAt(CardService cpo) =>
+        [.. new[] { Ana, Bia, Caio }.Where(id => cpo.Cards.Find(id) is not null)];
+
+    private bool IsOnDisk(CardService service, string id) =>
+        new[] { _world.FileOf(service), _world.FileOf(service) + "-wal" }.Any(path =>
+        {
+            using StreamReader file = new(path, Encoding.Latin1, false, new FileStreamOptions
+            {
+                Share = FileShare.ReadWrite,
+            });
+            return file.ReadToEnd().Contains(id, StringComparison.Ordinal);
+        });
+}
