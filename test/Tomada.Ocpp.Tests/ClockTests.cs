@@ -54,5 +54,18 @@ public sealed class ClockTests : IDisposable
         Assert.False(clock.IsLate(clock.When(_wall.GetUtcNow() - zone)));
     }
 
+    [Fact]
+    public void Timeouts_do_not_run_while_a_station_is_offline()
+    {
+        ChargerContact contact = new(_wall);
+        contact.Heard();
+        _wall.Advance(TimeSpan.FromHours(1));
+        Assert.Equal(TimeSpan.Zero, contact.OnlineSince(s_start));
+        contact.Connected();
+        _wall.Advance(TimeSpan.FromSeconds(2));
+        contact.Heard();
+        Assert.Equal(TimeSpan.FromSeconds(2), contact.OnlineSince(s_start));
+    }
+
     private ChargerClock NewClock() => new(_folder, _wall, OcppLimits.LiveFor);
 }

@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Devices.Tests;
@@ -11,6 +12,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -51,18 +53,21 @@ internal sealed class GatewayWorld : IAsyncDisposable
     private Gateway _gateway = null!;
     private IPEndPoint? _listen;
 
-    private GatewayWorld()
+    private GatewayWorld(int factor)
     {
-        _store = NodeStore.Open(Folder, DeviceStore.Extension);
+        _store = NodeStore.Open(Folder, DeviceStore.Extension, CpoStore.Extension);
         Ledger = new LocalLedger(
             s_company,
             Rules.Default with
             {
-                ClockFactor = Factor,
+                ClockFactor = factor,
                 DecisionMaxMs = 3_600_000,
                 LeadMs = (long)Lead.TotalMilliseconds,
             });
+        Cards = new TestCards(Ledger);
     }
+
+    public TestCards Cards { get; }
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("tomada-").FullName;
 
@@ -74,6 +79,9 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public LocalLedger Ledger { get; }
 
     public Heard Heard { get; } = new();
+
+    public IEnumerable<string> Warnings =>
+        Heard.All.OfType<ChargerEvent.Odd>().Select(each => each.Why);
 
     /// <summary>The gateway's.</summary>
     public SkippingClock Wall { get; } = new();
@@ -102,11 +110,12 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <param name="isFree">Whether unknown cards may charge.</param>
     /// <param name="evses">EVSEs per charging station. The second is dc-1-2, at connector 2.
     /// </param>
+    /// <param name="factor">The speed of the ledger clock. Booking needs the default.</param>
     public static async Task<GatewayWorld> StartAsync(
         int chargers = 1, string? password = null, int passwordOf = 1, TlsFiles? tls = null,
-        Patience? patience = null, bool isFree = false, int evses = 1)
+        Patience? patience = null, bool isFree = false, int evses = 1, int factor = Factor)
     {
-        GatewayWorld world = new()
+        GatewayWorld world = new(factor)
         {
             Tls = tls,
             Patience = patience ?? new Patience(),
@@ -233,6 +242,28 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public Task<Cdr> CdrAsync(LegId leg) => Ledger.WaitForAsync(
         state => state.Cdrs.Values.FirstOrDefault(each => each.Session.Leg == leg));
 
+    /// <summary>Waits until the node has processed the end of so many ad hoc sessions.</summary>
+    public async Task<CpoSession[]> AdHocAsync(int count)
+    {
+        CpoSession[] ended = [];
+        await PollAsync(() => (ended = [.. _desks.Cpo!.Store.List(new(), long.MaxValue, count + 1)
+            .Select(each => each.Session).Where(each => each.State != CpoState.Charging)])
+            .Length >= count);
+        return ended;
+    }
+
+    public Task WarnedAsync(string text) => Heard.UntilAsync<ChargerEvent.Odd>(
+        each => each.Why.Contains(text, StringComparison.Ordinal));
+
+    public static async Task PollAsync(Func<bool> holds)
+    {
+        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
+        while (!holds())
+        {
+            await look.WaitForNextTickAsync(Ct);
+        }
+    }
+
     /// <summary>The company's node ends, and begins anew at the same address.</summary>
     public async Task RestartNodeAsync()
     {
@@ -277,6 +308,11 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 Store = _store,
                 DataDirectory = Folder,
                 Listen = listen,
+                Cpo = stations => new CpoService(
+                    new CpoParts(
+                        Ledger.Desk, Cards, Cards, stations, TimeProvider.System,
+                        NullLogger.Instance),
+                    _store),
             },
             Ct);
         _deskWork = _desks.RunAsync(_stop.Token);

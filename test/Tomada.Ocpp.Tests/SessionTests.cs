@@ -127,8 +127,11 @@ public class SessionTests
         await StoppedAsync(charger, told);
         await StoppedAsync(charger, told);
         await world.ShownAsync(EvseStatus.OUTOFORDER);
-        Assert.Equal(0, (await world.CdrAsync(leg.Leg)).EnergyWh);
+
+        // The energy that it delivers meanwhile is billed.
+        await charger.StopAsync(told, 4_000);
         await charger.ShowAsync("Available");
+        Assert.Equal(4_000, (await world.CdrAsync(leg.Leg)).EnergyWh);
         await world.ShownAsync(EvseStatus.Available);
     }
 

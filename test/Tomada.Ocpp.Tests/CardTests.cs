@@ -1,0 +1,152 @@
+using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cpo;
+
+namespace Tomada.Ocpp.Tests;
+
+/// <summary>Cards at a charging station, up to the session in the CPO's node.</summary>
+public class CardTests
+{
+    private const string Unknown = "08C0FFEE";
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_card_starts_and_stops_a_session_and_leaves_no_trace(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(factor: 1);
+        await using SpokenCharger charger = await ConnectAsync(world, version);
+        await AcceptedAsync(charger, TestCards.Card);
+        Told told = Told.Now(TestCards.Card, 1_000);
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        await charger.MeterAsync(told, 1_040);
+        Assert.Equal("Blocked", (await charger.AuthorizeAsync(TestCards.OtherCard)).Status);
+        Assert.Equal("Accepted", (await charger.AuthorizeAsync(TestCards.Card)).Status);
+        await charger.StopAsync(told, 1_100);
+
+        CpoSession session = Assert.Single(await world.AdHocAsync(1));
+        Assert.Equal((CpoState.Recorded, 100, 20), Summary(session));
+        Assert.NotNull(session.Report.Authorization);
+        await GatewayWorld.PollAsync(() => !Directory
+            .GetFiles(Path.Combine(world.ChargerFolder, "transactions"), "*.json")
+            .Any(path => File.ReadAllText(path).Contains(told.Tag, StringComparison.Ordinal)));
+        Assert.DoesNotContain(
+            world.Warnings, each => each.Contains(TestCards.OtherCard, StringComparison.Ordinal));
+
+        // A repeated start is still recognized without the card.
+        string id = told.Id;
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        Assert.Equal(id, told.Id);
+    }
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task An_unknown_card_is_rejected_and_what_it_takes_is_listed(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using SpokenCharger charger = await ConnectAsync(world, version);
+        Assert.Equal("Blocked", (await charger.AuthorizeAsync(Unknown)).Status);
+        Told told = Told.Now(Unknown);
+        Assert.Equal("Invalid", await charger.StartAsync(told));
+        Assert.Equal(told.Id, await charger.ToldToStopAsync());
+        await charger.StopAsync(told, 300);
+
+        CpoSession session = Assert.Single(await world.AdHocAsync(1));
+        Assert.Equal(300, session.Report.Readings[^1].EnergyWh);
+        Assert.Null(session.Report.Authorization);
+        Assert.NotNull(session.Review);
+    }
+
+    [Fact]
+    public async Task Free_charging_accepts_an_unknown_card_and_records_the_session()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        Assert.Equal("Accepted", (await charger.AuthorizeAsync(Unknown)).Status);
+        Told told = Told.Now(Unknown);
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        await charger.StopAsync(told, 300);
+        Assert.True(Assert.Single(await world.AdHocAsync(1)).Report.Free);
+    }
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_card_opens_its_holders_reservation_by_the_group(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using SpokenCharger charger = await ConnectAsync(world, version);
+        BookedLeg leg = await world.BookAsync(steps: 280);
+        string group = (await charger.ToldToReserveAsync()).Group;
+        await world.UntilAsync(leg.Window.From);
+        world.Cards.Reservation = new LegSecret(leg.Leg, GatewayWorld.Evse, leg.Secret);
+
+        Assert.Equal(group, await AcceptedAsync(charger, TestCards.Card));
+        Told told = Told.Now(TestCards.Card);
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        await world.ShownAsync(EvseStatus.Charging);
+        Assert.Equal(group, await AcceptedAsync(charger, leg.Code));
+        await charger.StopAsync(told, 700);
+        Assert.Equal(700, (await world.CdrAsync(leg.Leg)).EnergyWh);
+    }
+
+    [Fact]
+    public async Task A_card_session_that_ran_offline_is_billed_with_its_own_times()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(factor: 1);
+        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        Told told = new(TestCards.Card, 0, QuirkCharger.At(TimeSpan.FromMinutes(50)));
+        await charger.StartAsync(told);
+        await charger.StopAsync(told, 9_000, QuirkCharger.At(TimeSpan.FromMinutes(20)));
+
+        CpoSession session = Assert.Single(await world.AdHocAsync(1));
+        Assert.Equal((CpoState.Recorded, 9_000, 1_800), Summary(session));
+        Assert.InRange(
+            session.Report.Readings[^1].At.Since(session.Report.StartedAt).TotalMinutes, 29, 32);
+    }
+
+    [Fact]
+    public async Task A_start_at_a_connector_without_an_EVSE_is_rejected_and_ends_nothing()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        Told running = Told.Now(Unknown);
+        await charger.StartAsync(running);
+        JsonObject answer = await charger.Line.CallAsync("StartTransaction", $$"""
+            {"connectorId":2,"idTag":"OTHER","meterStart":0,"timestamp":"{{QuirkCharger.Now}}"}
+            """);
+        Assert.Equal("Invalid", (string?)answer["idTagInfo"]!["status"]);
+        await world.WarnedAsync("connector 2, which has no EVSE");
+        Told other = new("OTHER", 0, "") { Id = answer["transactionId"]!.ToJsonString() };
+        await charger.StopAsync(other, 900);
+        await charger.StopAsync(running, 200);
+        Assert.Equal(200, Assert.Single(await world.AdHocAsync(1)).Report.Readings[^1].EnergyWh);
+    }
+
+    private static (CpoState, long, long?) Summary(CpoSession session) =>
+        (session.State, session.Report.Readings[^1].EnergyWh, session.Cost?.Amount);
+
+    /// <summary>Presents a tag again if a slow machine misses the time limit.</summary>
+    /// <returns>Its group.</returns>
+    private static async Task<string?> AcceptedAsync(SpokenCharger charger, string tag)
+    {
+        const int TapsMax = 5;
+        for (int taps = 1; ; taps++)
+        {
+            if (await charger.AuthorizeAsync(tag) is ("Accepted", var group))
+            {
+                return group;
+            }
+
+            Assert.True(taps < TapsMax, "the tag was rejected");
+        }
+    }
+
+    private static async Task<SpokenCharger> ConnectAsync(GatewayWorld world, string version)
+    {
+        SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
+        await charger.BootAsync();
+        await charger.ShowAsync("Available");
+        await world.ShownAsync(EvseStatus.Available);
+        return charger;
+    }
+}
