@@ -109,7 +109,11 @@ public class SessionTests
         await StoppedAsync(charger, told);
         await charger.StopAsync(told, 9_000);
         Cdr cdr = await world.CdrAsync(leg.Leg);
-        Assert.Equal((9_000, leg.Window.Until), (cdr.EnergyWh, cdr.Period.Until));
+        Assert.Equal(9_000, cdr.EnergyWh);
+
+        // The session lasts until the stop. A millisecond of rounding is 0.3 s of ledger time.
+        Assert.InRange(
+            cdr.Period.Until.UnixMs, leg.Window.Until.UnixMs - 1_000, world.Ledger.Now().UnixMs);
     }
 
     [Fact]

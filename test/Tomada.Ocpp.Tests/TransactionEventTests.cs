@@ -92,7 +92,8 @@ public class TransactionEventTests
         await using TestCharger line = await ConnectAsync(world);
         await SendAsync(line, new(0, "Started") { Evse = 1, Wh = 100, Token = "ONE" });
         await SendAsync(
-            line, new(1, "Updated") { Wh = 300, Trigger = "StopAuthorized", State = "EVConnected" });
+            line,
+            new(1, "Updated") { Wh = 300, Trigger = "StopAuthorized", State = "EVConnected" });
         await SendAsync(
             line, new(2, "Updated") { Token = "TWO", Trigger = "Authorized", State = "Charging" });
         await SendAsync(line, new(3, "Ended") { Wh = 800 });
@@ -159,7 +160,9 @@ public class TransactionEventTests
         string[] optional =
         [
             next.Evse is null ? "" : $$""","evse":{"id":{{next.Evse}},"connectorId":1}""",
-            next.Token is null ? "" : $$""","idToken":{"idToken":"{{next.Token}}","type":"Local"}""",
+            next.Token is null ? "" : $$"""
+                ,"idToken":{"idToken":"{{next.Token}}","type":"Local"}
+                """,
             next.Wh is null ? "" : $$"""
                 ,"meterValue":[{"timestamp":"{{next.At}}","sampledValue":[{"value":{{next.Wh}}}]}]
                 """,

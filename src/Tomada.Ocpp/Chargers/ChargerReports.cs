@@ -45,6 +45,9 @@ internal sealed record StartReport(
     /// <summary>Whether it is known to have happened earlier than it was reported.</summary>
     public bool IsOffline { get; init; }
 
+    /// <summary>The session ID, if the transaction has one already.</summary>
+    public Guid? Session { get; init; }
+
     public EventSequence? Events { get; init; }
 }
 

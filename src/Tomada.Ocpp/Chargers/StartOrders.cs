@@ -82,15 +82,29 @@ internal sealed class StartOrders(ChargerParts parts)
         }
     }
 
-    /// <summary>Removes and returns the remote start that a transaction belongs to.</summary>
+    /// <summary>Returns the remote start that a transaction belongs to.</summary>
     /// <param name="start">The start as it was reported, possibly after an outage.</param>
     /// <param name="evse">Its EVSE.</param>
     /// <param name="at">Its time by the gateway's clock.</param>
-    public ExpectedStart? Take(StartReport start, EvseId evse, DateTimeOffset at) =>
+    public ExpectedStart? Match(StartReport start, EvseId evse, DateTimeOffset at) =>
         Find(start.RemoteStartId, start.Tag) is { } found && found.Evse == evse.ToString()
-            && at < found.Until + OcppLimits.ClockOffMax && Remove(found)
+            && at < found.Until + OcppLimits.ClockOffMax
             ? found
             : null;
+
+    /// <summary>Removes a remote start. Call it only after its transaction is on disk.</summary>
+    public void Remove(ExpectedStart? expected)
+    {
+        lock (_gate)
+        {
+            if (expected is not null && _expected.Remove(expected))
+            {
+                Save();
+                _taken.TrySetResult();
+                _taken = New();
+            }
+        }
+    }
 
     /// <summary>Erases expired remote starts. Those with a card are not kept for outages.</summary>
     public void Look()
@@ -184,22 +198,6 @@ internal sealed class StartOrders(ChargerParts parts)
         secret is null ? null : Convert.ToHexStringLower(secret),
         parts.Wall.GetUtcNow() + OcppLimits.PlugInMax,
         Random.Shared.Next(1, int.MaxValue));
-
-    private bool Remove(ExpectedStart expected)
-    {
-        lock (_gate)
-        {
-            if (!_expected.Remove(expected))
-            {
-                return false;
-            }
-
-            Save();
-            _taken.TrySetResult();
-            _taken = New();
-            return true;
-        }
-    }
 
     private PlugAnswer Wait(ChargerEvse evse, byte[] secret, EvseTurn turn)
     {

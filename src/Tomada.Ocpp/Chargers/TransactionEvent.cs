@@ -69,6 +69,9 @@ internal sealed record EventSequence(
 internal sealed record PendingTransaction(
     string Name, EventSequence Events, ImmutableArray<MeterSample> Readings)
 {
+    /// <summary>The ID of the session that it will become.</summary>
+    public Guid Session { get; init; } = Guid.CreateVersion7();
+
     public int? Evse { get; init; }
 
     public int? ConnectorId { get; init; }

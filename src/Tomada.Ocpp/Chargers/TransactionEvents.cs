@@ -114,14 +114,12 @@ internal sealed class TransactionEvents(
             return Start(pending, evse);
         }
 
-        _pending.RemoveAll(each => each.Name == pending.Name);
-        _pending.Add(pending);
+        Keep(pending);
         if (_pending.Count > OcppLimits.PendingTransactionsMax)
         {
             Close(_pending[0]);
         }
 
-        Save();
         return null;
     }
 
@@ -150,15 +148,14 @@ internal sealed class TransactionEvents(
     {
         // After a crash, the transaction can be both stored and pending.
         OcppTransaction? known = store.Find(pending.Name, isName: true);
-        OcppTransaction started = known is { IsRefused: false, IsHalted: false, IsOpen: true }
-            && known.Events?.StartedAt == pending.Events.StartedAt
+        OcppTransaction started = known is not null && known.Session == pending.Session
             ? known
             : Open(pending, evse, known);
         if (pending.Stop is { } stop)
         {
             transactions.Stop(started, stop with { Readings = pending.Readings });
         }
-        else if (started.IsOpen)
+        else
         {
             transactions.Read(started, pending.Readings, !pending.IsOffline);
         }
@@ -179,6 +176,7 @@ internal sealed class TransactionEvents(
         {
             // The next payer begins where the previous one ends.
             register ??= TransactionEnergy.LastRegister(before);
+            Keep(pending with { Readings = [new MeterSample(at, register), .. pending.Readings] });
             transactions.Stop(
                 before, new StopReport(before.Name, register, at, false, []) { HasLeft = true });
         }
@@ -190,6 +188,7 @@ internal sealed class TransactionEvents(
             RemoteStartId = pending.RemoteStartId,
             IsOffline = pending.IsOffline || pending.Stop is not null || at != pending.ReadyAt,
             Events = pending.Events,
+            Session = pending.Session,
         });
     }
 
@@ -214,10 +213,11 @@ internal sealed class TransactionEvents(
         {
             transactions.Stop(after with { IsHalted = before.IsHalted }, stop);
         }
-        else if (after.IsOpen)
+        else
         {
             transactions.Read(after, next.Readings, !next.IsOffline);
-            if (after.IsHalted && !before.IsHalted && next.Readings.IsEmpty)
+            if (after is { IsOpen: true, IsHalted: true } && !before.IsHalted
+                && next.Readings.IsEmpty)
             {
                 flow.Orders.AskForReading(after);
             }
@@ -252,6 +252,13 @@ internal sealed class TransactionEvents(
         }
 
         return possible is [int only] ? only : null;
+    }
+
+    private void Keep(PendingTransaction pending)
+    {
+        _pending.RemoveAll(each => each.Name == pending.Name);
+        _pending.Add(pending);
+        Save();
     }
 
     private void Forget(PendingTransaction pending)

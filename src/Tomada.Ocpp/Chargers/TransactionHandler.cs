@@ -95,7 +95,8 @@ internal sealed class TransactionHandler
             return _store[unassigned.Number];
         }
 
-        OcppTransaction started = _flow.Energy.Start(_starts.Create(start, evse), start);
+        ExpectedStart? expected = _parts.Starts.Match(start, evse.Id, _clock.When(start.At));
+        OcppTransaction started = _flow.Energy.Start(_starts.Create(start, evse, expected), start);
         if (!started.IsLate && Has(each => IsChargingBeside(each, started)))
         {
             _parts.Odd($"transaction {started.Number} rejected: another connector of {evse.Id} is "
@@ -104,6 +105,7 @@ internal sealed class TransactionHandler
         }
 
         _flow.Open(started);
+        _parts.Starts.Remove(expected);
         return started;
     }
 
@@ -141,8 +143,7 @@ internal sealed class TransactionHandler
             return;
         }
 
-        if (Find(report.Transaction, report.Connector, report.Readings[^1].At) is not
-            { IsOpen: true } open)
+        if (Find(report.Transaction, report.Connector, report.Readings[^1].At) is not { } open)
         {
             return;
         }
@@ -161,9 +162,21 @@ internal sealed class TransactionHandler
     public void Read(OcppTransaction open, ImmutableArray<MeterSample> readings, bool isLive = true)
     {
         DateTimeOffset? newest = readings.LastOrDefault()?.At;
+        bool isNow = isLive && !readings.IsEmpty;
+        if (!open.IsOpen)
+        {
+            // It still runs although its session is closed, so nobody pays for it.
+            if (isNow && open.End is not { IsAssumed: false } && !_clock.IsLate(TimeOf(newest)))
+            {
+                _flow.Orders.SendStop(open);
+            }
+
+            return;
+        }
+
         _clock.Follow(isLive ? newest : null);
         open = _store.Save(Count(open, readings) with { HeardAt = Now });
-        if (open.IsLate && isLive && !readings.IsEmpty && !_clock.IsLate(_clock.When(newest)))
+        if (open.IsLate && isNow && !_clock.IsLate(_clock.When(newest)))
         {
             _flow.TakeUp(open);
         }

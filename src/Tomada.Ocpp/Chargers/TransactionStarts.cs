@@ -22,9 +22,8 @@ internal sealed class TransactionStarts(
     }
 
     /// <summary>Creates a transaction at an EVSE, without storing it.</summary>
-    public OcppTransaction Create(StartReport start, ChargerEvse evse)
+    public OcppTransaction Create(StartReport start, ChargerEvse evse, ExpectedStart? expected)
     {
-        ExpectedStart? expected = parts.Starts.Take(start, evse.Id, clock.When(start.At));
         DateTimeOffset? acceptedAt = tags.Take(start.Tag);
         DateTimeOffset? presentedAt = expected?.Until - OcppLimits.PlugInMax ?? acceptedAt;
         if (!start.IsOffline && IsLive(start, evse, presentedAt))
@@ -62,7 +61,7 @@ internal sealed class TransactionStarts(
         store.NextNumber, start.Name, start.Connector, string.Empty, start.Tag, null, KeyOf(start),
         at, Now)
     {
-        Session = Guid.CreateVersion7(),
+        Session = start.Session ?? Guid.CreateVersion7(),
         ConnectorId = start.ConnectorId,
         Events = start.Events,
         MeterFactor = parts.Config.MeterFactor,
