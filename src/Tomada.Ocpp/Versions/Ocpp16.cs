@@ -4,11 +4,11 @@ using System.Text.Json.Nodes;
 namespace Tomada.Ocpp;
 
 /// <summary>OCPP 1.6-J.</summary>
-internal sealed partial class Ocpp16 : IOcppVersion
+internal sealed class Ocpp16 : Ocpp16Orders
 {
-    public string Subprotocol => "ocpp1.6";
+    public override string Subprotocol => "ocpp1.6";
 
-    public async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
+    public override async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
     {
         JsonElement said = call.Payload;
         switch (call.Action)

@@ -4,11 +4,15 @@ using System.Text.Json.Nodes;
 namespace Tomada.Ocpp;
 
 /// <summary>The requests that the gateway sends.</summary>
-internal sealed partial class Ocpp16
+internal abstract class Ocpp16Orders : IOcppVersion
 {
     private const string FeaturesKey = "SupportedFeatureProfiles";
 
     public IOcppManagement Management { get; } = new Ocpp16Management();
+
+    public abstract string Subprotocol { get; }
+
+    public abstract Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk);
 
     /// <summary>Of one key alone: there are chargers that answer no longer question.</summary>
     public Order AskForFeatures() => new(

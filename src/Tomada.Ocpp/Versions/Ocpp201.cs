@@ -6,14 +6,14 @@ namespace Tomada.Ocpp;
 /// <summary>
 /// OCPP 2.0.1. What it calls an EVSE has the numbers that version 1.6 gives to connectors.
 /// </summary>
-internal sealed partial class Ocpp201 : IOcppVersion
+internal sealed class Ocpp201 : Ocpp201Orders
 {
     // The specification allows 36 characters. Some charging stations send more.
     private const int NameMax = 128;
 
-    public string Subprotocol => "ocpp2.0.1";
+    public override string Subprotocol => "ocpp2.0.1";
 
-    public async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
+    public override async Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk)
     {
         JsonElement said = call.Payload;
         switch (call.Action)
@@ -148,9 +148,6 @@ internal sealed partial class Ocpp201 : IOcppVersion
     };
 
     private static string? TokenOf(JsonElement said) => said.Field("idToken")?.Text("idToken");
-
-    private static JsonObject Token(string tag) =>
-        new() { ["idToken"] = tag, ["type"] = "Central" };
 
     private static JsonObject Write(TagAnswer answer, string no)
     {

@@ -4,9 +4,13 @@ using System.Text.Json.Nodes;
 namespace Tomada.Ocpp;
 
 /// <summary>The requests that the gateway sends.</summary>
-internal sealed partial class Ocpp201
+internal abstract class Ocpp201Orders : IOcppVersion
 {
     public IOcppManagement Management { get; } = new Ocpp201Management();
+
+    public abstract string Subprotocol { get; }
+
+    public abstract Task<JsonObject?> AnswerAsync(OcppFrame.Call call, ReportHandler desk);
 
     public Order AskForFeatures() => new(
         "GetVariables",
@@ -81,4 +85,7 @@ internal sealed partial class Ocpp201
     public Order Unlock(int connector, int? connectorId) => new(
         "UnlockConnector",
         new JsonObject { ["evseId"] = connector, ["connectorId"] = connectorId ?? 1 });
+
+    protected static JsonObject Token(string tag) =>
+        new() { ["idToken"] = tag, ["type"] = "Central" };
 }

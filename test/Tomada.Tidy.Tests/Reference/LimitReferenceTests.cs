@@ -23,6 +23,7 @@ public partial class LimitReferenceTests
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("Cards", "Node", "CardLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
+        ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),
         ("Trip planner", "Routing", "RoutingLimits"),
