@@ -28,7 +28,7 @@ internal static class OrderCharger
         Start a session for a card, or free of charge.
 
         A card is authorized and billed as if the driver had tapped it. A free session is recorded
-        too, without a price.
+        too, but not billed.
 
         Example: tomada ocpp start --data aratu ALP-0012 --plug 1 --free
         """;
@@ -56,7 +56,7 @@ internal static class OrderCharger
         """
         Switch free charging for unknown cards on or off.
 
-        Free sessions are recorded without a price. The change applies within a second, and the
+        Free sessions are recorded but not billed. The change applies within a second, and the
         station stays connected.
 
         Example: tomada ocpp free-charging --data aratu ALP-0012 on
