@@ -24,7 +24,7 @@ public sealed record AddCardRequest(
 /// <param name="Label">A label. It selects every card that has it.</param>
 /// <param name="Driver">The ID of a car device. It selects all cards of that driver.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record CardSelection(
+public sealed record CardsRequest(
     string? Id = null, long? Number = null, string? Label = null, string? Driver = null);
 
 /// <summary>A request for a page of cards.</summary>
@@ -33,7 +33,7 @@ public sealed record CardSelection(
 /// <param name="ShowIds">Whether IDs are returned in full. It needs the role operate.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ListCardsRequest(
-    CardSelection? Cards = null, long After = 0, bool ShowIds = false);
+    CardsRequest? Cards = null, long After = 0, bool ShowIds = false);
 
 /// <summary>The members that get the company's card list.</summary>
 /// <param name="All">True for all present and future members.</param>

@@ -248,14 +248,14 @@ public sealed class ControlClient : IDisposable
     public Task<CardPageAnswer> CardsAsync(ListCardsRequest request, CancellationToken stop) =>
         PostAsync<CardPageAnswer>("cards/search", Json(request), stop);
 
-    public Task<ChangedCardsAnswer> BlockCardsAsync(CardSelection cards, CancellationToken stop) =>
+    public Task<ChangedCardsAnswer> BlockCardsAsync(CardsRequest cards, CancellationToken stop) =>
         PostAsync<ChangedCardsAnswer>("cards/blocked", Json(cards), stop);
 
     public Task<ChangedCardsAnswer> UnblockCardsAsync(
-        CardSelection cards, CancellationToken stop) =>
+        CardsRequest cards, CancellationToken stop) =>
         PostAsync<ChangedCardsAnswer>("cards/unblocked", Json(cards), stop);
 
-    public Task<ChangedCardsAnswer> RemoveCardsAsync(CardSelection cards, CancellationToken stop) =>
+    public Task<ChangedCardsAnswer> RemoveCardsAsync(CardsRequest cards, CancellationToken stop) =>
         PostAsync<ChangedCardsAnswer>("cards/removed", Json(cards), stop);
 
     /// <summary>Chooses the members that get the company's card list.</summary>

@@ -23,7 +23,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(CpoSessionAnswer))]
 [JsonSerializable(typeof(CpoSessionPageAnswer))]
 [JsonSerializable(typeof(SessionNoteRequest))]
-[JsonSerializable(typeof(CardSelection))]
+[JsonSerializable(typeof(CardsRequest))]
 [JsonSerializable(typeof(DeviceRequest))]
 [JsonSerializable(typeof(EmptyRequest))]
 [JsonSerializable(typeof(JoinRequest))]

@@ -109,14 +109,14 @@ internal static class CardCommand
 
     private static Command Change(
         string name, string help, string done,
-        Func<ControlClient, Func<CardSelection, CancellationToken, Task<ChangedCardsAnswer>>> send)
+        Func<ControlClient, Func<CardsRequest, CancellationToken, Task<ChangedCardsAnswer>>> send)
     {
         Option<DirectoryInfo> data = Options.Data();
         Command command = new(name, help) { data };
         CardSelector selector = new(command);
         command.SetAction(async (parsed, stop) =>
         {
-            CardSelection selection = selector.Read(parsed) ?? throw new UserException(
+            CardsRequest selection = selector.Read(parsed) ?? throw new UserException(
                 ExitCodes.Usage,
                 "No card is selected. Give its ID, --number, --label or --driver.");
             using ControlClient control =

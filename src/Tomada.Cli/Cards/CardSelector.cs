@@ -31,9 +31,9 @@ internal sealed class CardSelector
     }
 
     /// <summary>Returns null if nothing is selected.</summary>
-    public CardSelection? Read(ParseResult parsed)
+    public CardsRequest? Read(ParseResult parsed)
     {
-        CardSelection cards = new(
+        CardsRequest cards = new(
             parsed.GetValue(_id), parsed.GetValue(_number), parsed.GetValue(_label),
             parsed.GetValue(_driver));
         object?[] given = [cards.Id, cards.Number, cards.Label, cards.Driver];

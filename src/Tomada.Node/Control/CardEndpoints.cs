@@ -60,7 +60,7 @@ internal static class CardEndpoints
             string path, string name, string summary,
             Func<OwnCards, Func<CardFilter, List<long>>> change) => routes.Post(
             new(path, name, StaffRole.Operate, summary),
-            (CardSelection selection, HttpContext context) => RunAsync(status, cards =>
+            (CardsRequest selection, HttpContext context) => RunAsync(status, cards =>
             {
                 if (change(cards.Own)(FilterOf(selection)) is not [var first, ..] numbers)
                 {
@@ -114,7 +114,7 @@ internal static class CardEndpoints
             found.Count > CardLimits.ShownMax ? found[^2].Number : null);
     }
 
-    private static CardFilter FilterOf(CardSelection selection) => selection switch
+    private static CardFilter FilterOf(CardsRequest selection) => selection switch
     {
         ({ } id, null, null, null) => CardFilter.OfId(CardDetails.ParseId(id)),
         (null, { } number, null, null) => CardFilter.OfNumber(number),

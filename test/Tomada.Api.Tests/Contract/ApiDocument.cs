@@ -180,9 +180,12 @@ internal static class ApiDocument
                 ? new OpenApiSchemaReference("Digest", document)
                 : new OpenApiSchema
                 {
-                    Type = parameter.Type == typeof(string)
-                        ? JsonSchemaType.String
-                        : JsonSchemaType.Integer,
+                    Type = Type.GetTypeCode(parameter.Type) switch
+                    {
+                        TypeCode.String => JsonSchemaType.String,
+                        TypeCode.Boolean => JsonSchemaType.Boolean,
+                        _ => JsonSchemaType.Integer,
+                    },
                     Minimum = Text(parameter.Min),
                     Maximum = Text(parameter.Max),
                     Default = parameter.Default,

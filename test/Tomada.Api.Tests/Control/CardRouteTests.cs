@@ -29,7 +29,7 @@ public sealed class CardRouteTests
         Assert.Equal((null, "AA000BB7"), (last.After, last.Cards[^1].Id));
 
         await client.RevokeAsync("car", "ana", Stop);
-        ListCardsRequest ofAna = new(new CardSelection(Driver: "ana"));
+        ListCardsRequest ofAna = new(new CardsRequest(Driver: "ana"));
         Assert.Equal("BLOCKED", (await client.CardsAsync(ofAna, Stop)).Cards.Single().Status);
         await client.EraseAsync("car", "ana", Stop);
         Assert.Empty((await client.CardsAsync(ofAna, Stop)).Cards);
