@@ -165,7 +165,7 @@ internal static class BenchCommand
     {
         Option<int> cards =
             Number("--cards", 1_000_000, 1, CardLimits.CardsMax, "Cards in the list");
-        Command command = new("cards", "Measure how fast a card list reaches another member.")
+        Command command = new("cards", "Measure card lists and authorizations between members.")
         {
             cards,
         };

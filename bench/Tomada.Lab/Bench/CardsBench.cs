@@ -6,13 +6,14 @@ using Tomada.Demo.Scenario;
 
 namespace Tomada.Lab.Bench;
 
-/// <summary>Measures a card list on its way from one node process to another.</summary>
+/// <summary>Measures card lists and authorizations between two node processes.</summary>
 internal static class CardsBench
 {
     private const int TargetCards = 1_000_000;
     private const int TargetSeconds = 120;
     private const int TargetMegabytes = 150;
     private const int BlockTargetSeconds = 2;
+    private const int AuthorizeTargetMs = 100;
     private const int Blocks = 20;
 
     // Odd, so multiplying by it shuffles the 7-byte IDs without repeating one.
@@ -28,6 +29,7 @@ internal static class CardsBench
             (DemoCompany emsp, DemoCompany cpo) = (system.Companies[0], system.Companies[1]);
             await ImportAsync(emsp, Path.Combine(folder, "cards.csv"), cards, stop);
             bool isMet = await TransferAsync(emsp, cpo, cards, stop);
+            isMet &= await AuthorizeAsync(cpo, cards, stop);
             isMet &= await BlockAsync(emsp, cards, stop);
             return isMet ? ExitCodes.Passed : ExitCodes.Failed;
         }
@@ -79,6 +81,15 @@ internal static class CardsBench
         Report("disk, CPO", $"{atCpo:0.0} MB (target: {TargetMegabytes} MB for {TargetCards:N0})");
         Report("disk, eMSP", $"{atEmsp:0.0} MB");
         return cards > TargetCards || (seconds <= TargetSeconds && atCpo <= TargetMegabytes);
+    }
+
+    private static async Task<bool> AuthorizeAsync(
+        DemoCompany cpo, int cards, CancellationToken stop)
+    {
+        Latencies times = await AuthorizationBench.RunAsync(cpo, cards, stop);
+        int rate = AuthorizationBench.PerSecond;
+        Report("authorize", $"{times}, {rate} per second (target: p99 {AuthorizeTargetMs} ms)");
+        return times.Percentile(99) <= AuthorizeTargetMs;
     }
 
     private static async Task<bool> BlockAsync(DemoCompany emsp, int cards, CancellationToken stop)

@@ -1,0 +1,109 @@
+using Tomada.Common;
+using Tomada.Demo.Scenario;
+using Tomada.Devices;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Lab.Bench;
+
+/// <summary>
+/// Presents one company's cards at another company's stations at a fixed rate. It measures from the
+/// tap to the station's decision, which includes MQTT, the call to the eMSP and both disk writes.
+/// </summary>
+internal static class AuthorizationBench
+{
+    public const int PerSecond = 50;
+
+    private const int WarmUpSeconds = 10;
+    private const int MeasuredSeconds = 20;
+    private const int Stations = 25;
+    private const int PowerW = 150_000;
+
+    /// <summary>Returns the times of the measured authorizations.</summary>
+    public static async Task<Latencies> RunAsync(
+        DemoCompany cpo, int cards, CancellationToken stop)
+    {
+        FleetConfig fleet = await PublishAsync(cpo, stop);
+        Station[] stations =
+            [.. fleet.ToOptions().Select(each => new Station(each, new Progress<StationEvent>()))];
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task running = Task.WhenAll(stations.Select(each => each.RunAsync(ending.Token)));
+        try
+        {
+            using PeriodicTimer timer = new(TimeSpan.FromSeconds(1) / PerSecond);
+            while ((await cpo.Control.StationsAsync(stop)).Count(each => each.Online) < Stations)
+            {
+                await timer.WaitForNextTickAsync(stop);
+            }
+
+            Latencies warmUp = new();
+            Latencies measured = new();
+            List<Task> taps = [];
+            int count = Math.Min(cards, PerSecond * (WarmUpSeconds + MeasuredSeconds));
+            int firstMeasured = count * WarmUpSeconds / (WarmUpSeconds + MeasuredSeconds);
+            for (int i = 0; i < count && await timer.WaitForNextTickAsync(stop); i++)
+            {
+                taps.Add(TapAsync(
+                    stations[i % Stations], i, i < firstMeasured ? warmUp : measured, stop));
+            }
+
+            await Task.WhenAll(taps);
+            return measured;
+        }
+        finally
+        {
+            await ending.CancelAsync();
+            await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(stations.Select(each => each.DisposeAsync().AsTask()));
+        }
+    }
+
+    private static async Task TapAsync(
+        Station station, int card, Latencies times, CancellationToken stop)
+    {
+        CardAnswer answer = await times.MeasureAsync(
+            () => station.AuthorizeAsync(CardsBench.IdOf(card), null, stop));
+        if (answer.Why is { } why)
+        {
+            throw UserException.Failed($"A valid card was rejected: {why}");
+        }
+    }
+
+    private static async Task<FleetConfig> PublishAsync(DemoCompany cpo, CancellationToken stop)
+    {
+        Latencies decisions = new();
+        TariffId tariff = new(cpo.Id, "dc");
+        LocationId location = new(cpo.Id, "hub");
+        PriceComponent energy = new(TariffDimension.Energy, 2_090_000, 1);
+        await cpo.SubmitAsync(
+            new PutTariff(tariff, new Tariff(Currency.Brl, [new TariffElement([energy])])),
+            decisions,
+            stop);
+        await cpo.SubmitAsync(
+            new PutLocation(location, "Hub", "Road 1", "Town", 0, 0, "America/Maceio"),
+            decisions,
+            stop);
+        List<StationConfig> stations = [];
+        for (int i = 0; i < Stations; i++)
+        {
+            EvseId evse = new(cpo.Id, $"station-{i}");
+            string folder = Directory.CreateDirectory(Path.Combine(cpo.Folder, evse.Name)).FullName;
+            using StationKey key = StationKey.LoadOrCreate(folder);
+            Connector connector = new(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, PowerW);
+            await cpo.SubmitAsync(
+                new PutEvse(evse, location, key.Public, [connector], tariff), decisions, stop);
+            Timestamp now = Timestamp.Parse((await cpo.Control.StatusAsync(stop)).LedgerNow);
+            await cpo.SubmitAsync(
+                new SetEvseAvailability(
+                    evse, Availability.Available, now.Plus(TimeSpan.FromDays(1))),
+                decisions,
+                stop);
+            string secret = (await cpo.Control.EnrolAsync("station", evse.Name, stop)).Secret;
+            stations.Add(new StationConfig(evse.Name, secret, folder, [new(evse, PowerW)]));
+        }
+
+        string cables = Directory.CreateDirectory(Path.Combine(cpo.Folder, "cables")).FullName;
+        return new FleetConfig(cpo.Id, cpo.Endpoints.Mqtt!, cables, [.. stations]);
+    }
+}
