@@ -23,7 +23,7 @@ internal sealed class CpoService
         SessionPricing pricing = new(Store);
         VoucherChecks checks = new(parts, _book, pricing);
         EmspCalls emsp = new(parts, _book, pricing, checks);
-        SessionBilling billing = new(parts, _book, pricing);
+        SessionBilling billing = new(parts, _book, pricing, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders = new(parts, Store, _book, pricing, checks);
         _createWorker = id => new SessionWorker(id, parts, _book, pricing, emsp, billing);
         Cards = new CardAuthorizer(parts, Store, pricing, checks);

@@ -8,10 +8,9 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Decides whether an ended session is billed, and brings the ledger in line with that. It reads
 /// from the ledger what was already done, and the ledger accepts each attempt only once.
 /// </summary>
-internal sealed class SessionBilling(CpoParts parts, SessionBook book, SessionPricing pricing)
+internal sealed class SessionBilling(
+    CpoParts parts, SessionBook book, SessionPricing pricing, SemaphoreSlim slots)
 {
-    private readonly SemaphoreSlim _slots = new(CpoLimits.SubmissionsMax);
-
     /// <summary>Returns the session's newest CDR, and whether it still stands.</summary>
     public static (Cdr? Cdr, bool IsLive) FindCdr(LedgerState state, CpoSession session) =>
         session.Voucher is { } voucher && Vouchers.CdrOf(state, voucher.Leg) is { } cdr
@@ -84,14 +83,14 @@ internal sealed class SessionBilling(CpoParts parts, SessionBook book, SessionPr
     /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>
     public async Task<bool> SubmitAsync(CpoSession session, CancellationToken ct)
     {
-        await _slots.WaitAsync(ct);
+        await slots.WaitAsync(ct);
         try
         {
             return await StepAsync(session, ct);
         }
         finally
         {
-            _slots.Release();
+            slots.Release();
         }
     }
 
