@@ -103,7 +103,7 @@ public sealed class Station : IAsyncDisposable
         AcceptedCard accepted = new(card, reply, Clock.Now, evse);
         EvseId? at = reply.Evse ?? evse ?? (_sockets.Count == 1 ? _sockets.Keys.Single() : null);
         CardAnswer answer = at is { } id && _sockets.TryGetValue(id, out StationSocket? socket)
-            ? await CheckAsync(socket, reply, deadline.Since(Clock.WallNow), ct)
+            ? await socket.CheckAsync(reply, deadline.Since(Clock.WallNow), ct)
                 .ConfigureAwait(false)
             : new CardAnswer(at is null ? null : $"this station has no EVSE {at}");
         if (answer.Why is null)
@@ -302,22 +302,6 @@ public sealed class Station : IAsyncDisposable
             Secret = start.Secret,
             Connector = start.Connector,
         });
-    }
-
-    /// <summary>Checks that an accepted card can start a session at the EVSE now.</summary>
-    private async Task<CardAnswer> CheckAsync(
-        StationSocket socket, AuthorizeReply reply, TimeSpan timeout, CancellationToken ct)
-    {
-        if (reply.Secret is not { } secret)
-        {
-            WalkInAnswer free = await socket.AskAsync(timeout, ct).ConfigureAwait(false);
-            return new CardAnswer(free.Why, free.LeaveBy);
-        }
-
-        await socket.WaitForEndAsync(timeout, ct).ConfigureAwait(false);
-        return socket.WhyNot(secret, Clock.Now, isPast: false) is { } why
-            ? new CardAnswer(why)
-            : new CardAnswer(null, Evse: socket.Id, Secret: secret);
     }
 
     private void Warn(string text) => _progress.Report(new StationEvent.Warned(Name, text));

@@ -144,11 +144,27 @@ internal sealed class StationSocket(SocketParts parts)
         }
     }
 
+    /// <summary>Checks that an accepted card can start a session here now.</summary>
+    public async Task<CardAnswer> CheckAsync(
+        AuthorizeReply reply, TimeSpan timeout, CancellationToken ct)
+    {
+        if (reply.Secret is not { } secret)
+        {
+            WalkInAnswer free = await AskAsync(timeout, ct).ConfigureAwait(false);
+            return new CardAnswer(free.Why, free.LeaveBy);
+        }
+
+        await WaitForEndAsync(timeout, ct).ConfigureAwait(false);
+        return WhyNot(secret, Clock.Now, isPast: false) is { } why
+            ? new CardAnswer(why)
+            : new CardAnswer(null, Evse: Id, Secret: secret);
+    }
+
     /// <summary>
     /// Waits a moment while a session is charging. The gateway may have passed on its end just
     /// before the next card was presented.
     /// </summary>
-    public async Task WaitForEndAsync(TimeSpan timeout, CancellationToken ct)
+    private async Task WaitForEndAsync(TimeSpan timeout, CancellationToken ct)
     {
         Task? late = null;
         while (timeout > TimeSpan.Zero && NextWhile(m => m.IsInUse) is { } changed)
