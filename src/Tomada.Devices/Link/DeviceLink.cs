@@ -271,9 +271,11 @@ public sealed class DeviceLink : IAsyncDisposable
             _heartbeat.NoteSent();
             return result.ToPublished();
         }
-        catch (Exception failed) when (LinkMessages.IsTransport(failed))
+        catch (Exception failed)
+            when (LinkMessages.IsTransport(failed) || failed is NullReferenceException)
         {
-            // The library tells of being stopped as of a loss: as a time that ran out.
+            // MQTTnet reports a cancellation as a timeout. It throws NullReferenceException if the
+            // connection closes during a publish.
             ct.ThrowIfCancellationRequested();
             return null;
         }
