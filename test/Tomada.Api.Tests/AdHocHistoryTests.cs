@@ -168,6 +168,6 @@ public sealed class AdHocHistoryTests : IDisposable
         return new HistoryView(_state, _index);
     }
 
-    private IEnumerable<StatementItemAnswer> Statement(HistoryView history, int period) =>
+    private StatementItemAnswer[] Statement(HistoryView history, int period) =>
         StatementEndpoints.Page(history, _proofs, s_emsp, period, long.MaxValue).Items;
 }
