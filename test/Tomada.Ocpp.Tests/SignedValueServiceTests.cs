@@ -5,6 +5,8 @@ using Tomada.DeviceApi;
 using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.SignedValues;
@@ -73,6 +75,27 @@ public sealed class SignedValueServiceTests : IDisposable
             Assert.True(
                 SignedValueEvidence.IsReasonOf(_ledger.State.Of(Tables.Disputes)[cdr.Session]));
         }
+    }
+
+    [Theory]
+    [InlineData(5_000, CdrState.Accepted)]
+    [InlineData(8_000, CdrState.Disputed)]
+    public async Task The_eMSP_decides_about_a_CDR_only_when_it_has_the_values(
+        long billedWh, CdrState state)
+    {
+        SessionId session = Bill(billedWh, _meter.Session(5_000)).Session;
+        ClearingHandler clearing = new(
+            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
+            NullLogger.Instance, signed: _emsp);
+        clearing.Start(_ledger.State);
+        clearing.Work(Ct);
+        Assert.Equal(CdrState.Issued, _ledger.State.Cdrs[session].State);
+
+        await _emsp.WorkAsync(Ct);
+        clearing.Work(Ct);
+        clearing.Work(Ct);
+
+        Assert.Equal(state, _ledger.State.Cdrs[session].State);
     }
 
     [Fact]

@@ -37,7 +37,8 @@ internal sealed class ControlNode : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static async Task<ControlNode> StartAsync()
+    /// <param name="prepare">Writes to the data directory before the node starts.</param>
+    public static async Task<ControlNode> StartAsync(Action<string>? prepare = null)
     {
         ControlNode node = new();
         string data = node.DataDirectory;
@@ -48,6 +49,7 @@ internal sealed class ControlNode : IAsyncDisposable
             new NetworkConfig("alone", null, InvitationHash.Of("alone", "abra-te-sesamo"), 1, true),
             null, new(any), new(MqttMode.Embedded, any), new(any), new(any)).Save(data);
         NodeKeys.Create(data, company, TimeProvider.System).Dispose();
+        prepare?.Invoke(data);
         node._running = NodeHost.RunAsync(data, node._stop.Token);
         using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(20));
         while (NodeEndpoints.TryLoad(data)?.Mqtt is null)

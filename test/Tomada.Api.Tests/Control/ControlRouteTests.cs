@@ -44,6 +44,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
         }
 
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
+        await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
+        await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
+        await _node.CallAsync("POST /meter-keys", """{"key":"00"}""", 400);
         JsonElement link = await _node.CallAsync("POST /links", """{"roles":["money"]}""");
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
         await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
