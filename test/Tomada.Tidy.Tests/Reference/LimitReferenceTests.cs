@@ -23,6 +23,8 @@ public partial class LimitReferenceTests
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("Cards", "Node", "CardLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
+        ("Metering", "Ocpp", "MeterLimits"),
+        ("Signed meter values", "Node", "SignedValueLimits"),
         ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),
