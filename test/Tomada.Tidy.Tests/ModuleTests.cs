@@ -15,7 +15,10 @@ public partial class ModuleTests
     private static readonly Dictionary<string, string[]> s_modules = new()
     {
         ["Tomada.Cli"] =
-            ["Commands", "Cards", "Audit", "Ocpp", "Clearing", "Publish", "Import", "Help", Root],
+        [
+            "Commands", "Sessions", "Cards", "Audit", "Ocpp", "Clearing", "Publish",
+            "Import", "Help", Root,
+        ],
         ["Tomada.Node"] =
         [
             "Hosting", "Handlers", "PublicApi", "Control", "Roaming", "Chain", "Peers", "Devices",

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
-using Tomada.Cli.Commands;
 using Tomada.Common;
 using Tomada.Primitives;
 

@@ -83,8 +83,8 @@ internal sealed class AdHocHandler : ICpoStations
                 break;
             case UpTopic.Meter at when message.TryRead(out MeterBody? sample):
                 EvseId evse = new(_ledger.Self, at.Evse);
-                if (sample.Session is not null && _stations.StationOf(evse) == message.From
-                    && Cpo.Reserved.TryPace(evse))
+                if (sample.Session is { } session && _ledger.State().Sessions.ContainsKey(session)
+                    && _stations.StationOf(evse) == message.From && Cpo.Reserved.TryPace(evse))
                 {
                     _loop.Spawn(() => Cpo.Reserved.SendAsync(evse, sample, ct), ct);
                 }

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 
-namespace Tomada.Cli.Commands;
+namespace Tomada.Cli;
 
 /// <summary>Checks the range of whole-number options.</summary>
 internal static class Ranges
