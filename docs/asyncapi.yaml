@@ -2273,6 +2273,8 @@ components:
             required: ["format","data"]
           minItems: 0
           maxItems: 4
+        failedAttempt:
+          type: ["boolean","null"]
       required: ["event","txSeq","session","evse","at","meterWh","offline","signature"]
     heartbeat:
       type: "object"
@@ -5203,6 +5205,8 @@ components:
           type: "integer"
           minimum: 1
           maximum: 1000000
+        retries:
+          type: ["boolean","null"]
       required: ["leg","evse","window","leadMs","secretHash","energyWh"]
     command-release:
       type: "object"
@@ -5493,6 +5497,10 @@ components:
               pattern: "^[A-Z]{3}$"
               description: "ISO 4217"
           required: ["amount","currency"]
+        authorization:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
       required: ["session","evse","period","energyWh","price"]
     event-progress:
       type: "object"

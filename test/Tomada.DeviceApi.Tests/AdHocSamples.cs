@@ -91,6 +91,11 @@ internal static class AdHocSamples
             $$"""{{{E}},"energyWh":20000,"connector":2,"untilFull":true}""",
             seen);
         One(progress, Progress, seen);
+        One(
+            new PriceBody(Session, Evse, Window, 400, Price, Hash),
+            $$"""{"session":"{{A}}/2/1",{{E}},"period":{{W}},"energyWh":400,"price":{{M}}"""
+            + $$""","authorization":"{{B}}"}""",
+            seen);
         One(new SessionsRequest(5), """{"limit":5}""", seen);
         One(new SessionsReply([progress]), $$"""{"sessions":[{{Progress}}]}""", seen);
     }

@@ -41,11 +41,7 @@ public sealed class CarGrammar
             (_, stop) => Shell.TakeAsync(stop)));
         _root.Add(Drive());
         _root.Add(Charge());
-        foreach (Command each in new SessionCommands(shell).Make(With))
-        {
-            _root.Add(each);
-        }
-
+        new SessionCommands(shell).Make(With).ToList().ForEach(_root.Add);
         _root.Add(Simple("history", "List this car's trips, newest first.",
             (_, stop) => Shell.HistoryAsync(true, stop)));
         _root.Add(Receipt());

@@ -52,7 +52,8 @@ internal sealed class SessionCommands(Func<CarShell> shell)
             new Command("watch", "Show the energy, power and cost until the session ends."),
             (_, stop) => WatchAsync(stop));
         yield return with(
-            new Command("stop", "Stop the running session remotely."), (_, stop) => StopAsync(stop));
+            new Command("stop", "Stop the running session remotely."),
+            (_, stop) => StopAsync(stop));
         yield return with(
             new Command("sessions", "List the running and latest sessions, newest first."),
             (_, stop) => ListAsync(stop));
@@ -65,7 +66,8 @@ internal sealed class SessionCommands(Func<CarShell> shell)
             : "")
         + $", {session.Cost}";
 
-    private static StopRequest IdOf(ProgressBody session) => new(session.Leg, session.Authorization);
+    private static StopRequest IdOf(ProgressBody session) =>
+        new(session.Leg, session.Authorization);
 
     // The general advice for these codes is about reservations.
     private static CarResult ResultOf(Reply reply) => reply.Ok
@@ -191,6 +193,7 @@ internal sealed class SessionCommands(Func<CarShell> shell)
             : throw new CarRefusedException(ResultOf(reply));
     }
 
-    private Task<Reply> AskAsync(Func<CancellationToken, Task<Reply>> ask, CancellationToken stop) =>
+    private Task<Reply> AskAsync(
+        Func<CancellationToken, Task<Reply>> ask, CancellationToken stop) =>
         CarAnswers.GetAsync(Car, ask, TimeSpan.Zero, stop);
 }

@@ -42,7 +42,7 @@ internal static class DriverSessionEndpoints
                 _ => session.Owner == self ? "OWN" : "ENDED",
             },
             session.Card?.Number, session.Driver, session.Cdr?.Session.ToString(),
-            session.Cdr is null ? null : session.WhyReview(state.EnergyWh));
+            session.Cdr is null ? null : session.WhyReview(state.Evse, state.EnergyWh));
     }
 
     private static DriverSessionPageAnswer List(HttpContext context, NodeStatus status)

@@ -72,7 +72,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _conflicts = new ConflictHandler(
             _ledger, broker, store, _submitter, _stations, options.Wall);
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
-        _clearing = new ClearingHandler(_ledger, _submitter, options.Logger, options.Emsp);
+        _clearing = new ClearingHandler(
+            _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         ReceiptHandler receipts = new(broker, store, options.Receipts);
         PlanHandler plans = new(
             _ledger,

@@ -178,6 +178,7 @@ public class AuthorizeTests
 
         Assert.Equal((ReplyCode.Unavailable, ReplyCode.Ok), (lost.Code, done.Code));
         Assert.Equal(first, again);
-        Assert.Equal([first, first], world.Starts.Select(each => (Digest?)each.Voucher!.Voucher.Id));
+        Assert.Equal(
+            [first, first], world.Starts.Select(each => (Digest?)each.Voucher!.Voucher.Id));
     }
 }

@@ -86,10 +86,11 @@ internal sealed class EmspWorld : IAsyncDisposable
             Brl(cost ?? energyWh / 5), isEnded, null, null));
 
     /// <summary>Puts a session that ends now on the ledger.</summary>
-    public SessionId Report(SignedVoucher voucher, Timestamp start, long energyWh)
+    public SessionId Report(
+        SignedVoucher voucher, Timestamp start, long energyWh, EvseId? evse = null)
     {
         ReportCharge report = Vouchers.Report(
-            Ledger.State, voucher, Evse,
+            Ledger.State, voucher, evse ?? Evse,
             TariffContent.Find(Ledger.State, voucher.Voucher.Tariffs[0])!,
             ReportedPeriods.Of(start, [new TimedReading(Now, energyWh)]), ChargeWitness.Station);
         Assert.Equal(Outcome.Applied, Ledger.Submit(Owner, report).Outcome);

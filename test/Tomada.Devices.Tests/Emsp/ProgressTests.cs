@@ -142,6 +142,19 @@ public class ProgressTests
     }
 
     [Fact]
+    public async Task A_CDR_of_an_EVSE_that_was_not_authorized_is_left_for_staff()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher first = await world.VoucherAsync();
+        world.Wall.Advance(10 * s_minute);
+        SessionId id = world.Report(first, first.Voucher.IssuedAt, 5_000, EvseId.Parse("br-bbb/x"));
+
+        Clear(world);
+
+        Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
+    }
+
+    [Fact]
     public async Task A_CDR_whose_voucher_the_node_has_lost_is_listed_for_staff()
     {
         await using EmspWorld world = new();

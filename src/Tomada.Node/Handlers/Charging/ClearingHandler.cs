@@ -135,7 +135,7 @@ internal sealed partial class ClearingHandler(
             return null;
         }
 
-        return adHoc is null ? DriverSession.NoVoucher : adHoc.WhyReview(cdr.EnergyWh);
+        return adHoc is null ? DriverSession.NoVoucher : adHoc.WhyReview(cdr.Evse, cdr.EnergyWh);
     }
 
     private void RememberPower(LedgerState state, SessionId id)

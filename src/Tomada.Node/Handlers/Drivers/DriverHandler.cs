@@ -343,8 +343,8 @@ internal sealed class DriverHandler
     {
         if (driver is not null)
         {
-            _parts.Broker.TrySend(
-                new DeviceAddress(Self, DeviceKind.Car, driver), topic, _parts.Broker.NewId(), body);
+            DeviceAddress car = new(Self, DeviceKind.Car, driver);
+            _parts.Broker.TrySend(car, topic, _parts.Broker.NewId(), body);
         }
     }
 }

@@ -53,6 +53,7 @@ internal sealed class DeviceFeature(
                 Cpo = CreateCpo,
                 SignedValues = signed.Service,
                 Emsp = emsp.Service,
+                SignedValues = signed.Service,
             },
             tasks.Stopping));
         status.Cpo = Handlers.Cpo;

@@ -29,8 +29,8 @@ internal sealed class EmspFeature(
         DeviceStore devices = new(store);
         Service = Own(new EmspService(
             new EmspParts(
-                HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards, keys.SignIdentity,
-                leg => DriverLegs.Find(devices, settings.Config.Company, leg),
+                HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards,
+                keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
                 settings.Config.Sessions ?? new SessionsConfig(), logger),
             settings.DataDirectory));
         status.Emsp = Service;

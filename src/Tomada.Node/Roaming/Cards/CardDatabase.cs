@@ -140,7 +140,7 @@ internal sealed class CardDatabase : IDisposable
     }
 
     /// <summary>SQLite gives its log files the mode of the main file.</summary>
-    private static void CreatePrivate(string path)
+    internal static void CreatePrivate(string path)
     {
         if (!File.Exists(path))
         {

@@ -69,12 +69,18 @@ internal sealed record DriverSession(
     public bool HasEnded => Progress is { IsEnded: true } || Cdr is not null;
 
     /// <summary>Returns why a person should check the CDR of an ad hoc session, or null.</summary>
+    /// <param name="evse">The EVSE of the CDR.</param>
     /// <param name="energyWh">The energy of the CDR.</param>
-    public string? WhyReview(long energyWh)
+    public string? WhyReview(EvseId evse, long energyWh)
     {
         if (PowerW == 0)
         {
             return NoVoucher;
+        }
+
+        if (!Evses.Contains(evse))
+        {
+            return $"the session was not authorized at EVSE {evse}";
         }
 
         return Progress is { IsEnded: true } last && energyWh > last.EnergyWh

@@ -148,7 +148,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         // If the call is lost, the reply to the next progress carries the stop.
         await MarkStoppedAsync(session.Leg, why, ct).ConfigureAwait(false);
-        StopCall call = new(session.Authorization, session.Voucher is null ? session.Leg : null, why);
+        LegId? leg = session.Voucher is null ? session.Leg : null;
+        StopCall call = new(session.Authorization, leg, why);
         return await CallStopAsync(session.Owner, call, ct).ConfigureAwait(false);
     }
 

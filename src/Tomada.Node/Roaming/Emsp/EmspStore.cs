@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Roaming.Emsp;
@@ -28,6 +29,7 @@ internal sealed class EmspStore : IDisposable
         _path = Path.Combine(dataDirectory, FileName);
         try
         {
+            CardDatabase.CreatePrivate(_path);
             _writer = StoreFile.Connect(_path, SqliteOpenMode.ReadWriteCreate);
             Migrate();
             _reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);

@@ -38,7 +38,8 @@ internal sealed class SessionRows(SqliteConnection connection)
             hash TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
         """;
 
-    private const string Select = "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
+    private const string Select =
+        "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
 
     public DriverSession? Find(LegId leg) =>
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
@@ -55,8 +56,8 @@ internal sealed class SessionRows(SqliteConnection connection)
                 + "ORDER BY number DESC LIMIT ?3",
             Read, driver, isStarted, limit);
 
-    public List<DriverSession> OpenOfCard(long card, Timestamp now) =>
-        connection.Select(Select + " WHERE card = ?1 AND open_until_ms > ?2", Read, card, now.UnixMs);
+    public List<DriverSession> OpenOfCard(long card, Timestamp now) => connection.Select(
+        Select + " WHERE card = ?1 AND open_until_ms > ?2", Read, card, now.UnixMs);
 
     public List<DriverSession> OpenOfDriver(string driver, Timestamp now) => connection.Select(
         Select + " WHERE driver = ?1 AND open_until_ms > ?2", Read, driver, now.UnixMs);
