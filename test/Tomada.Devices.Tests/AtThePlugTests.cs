@@ -68,6 +68,23 @@ public sealed class AtThePlugTests
         Assert.Equal(next.From, Assert.Single(given!.Legs).Window.Until);
     }
 
+    [Fact]
+    public async Task The_shell_starts_and_stops_a_session()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        CarGrammar commands = Commands(world);
+        string[] start = ["start", $"{TripWorld.Evse}"];
+        Assert.Contains("No session is running", (await commands.RunAsync(["stop"], Stop)).Why);
+
+        Assert.True((await commands.RunAsync(start, Stop)).Ok);
+        await world.CarEventAsync<CarEvent.SessionProgress>();
+        Assert.Contains("still plugged in", (await commands.RunAsync(start, Stop)).Why);
+        Assert.True((await commands.RunAsync(["stop"], Stop)).Ok);
+
+        CarResult ended = await commands.RunAsync(["watch"], Stop);
+        Assert.True(ended.Body!.Value.GetProperty("ended").GetBoolean());
+    }
+
     private static CarGrammar Commands(TripWorld world)
     {
         // With its energy named, a charge reads nothing of the car's file.

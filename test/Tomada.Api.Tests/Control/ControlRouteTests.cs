@@ -137,6 +137,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /devices/tokens", Car);
         await _node.CallAsync("GET /devices");
         await _node.CallAsync("GET /devices/authority");
+        await _node.CallAsync("GET /driver-sessions");
         await _node.CallAsync("POST /devices/erased", Car, 422);
         await _node.CallAsync("POST /devices/revoked", Car);
         await _node.CallAsync("POST /ocpp/removed", """{"charger":"a"}""");

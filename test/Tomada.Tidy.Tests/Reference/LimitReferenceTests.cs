@@ -22,6 +22,7 @@ public partial class LimitReferenceTests
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("Cards", "Node", "CardLimits"),
+        ("Sessions of your drivers", "Node", "EmspLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),

@@ -1,7 +1,7 @@
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>Limits of the sessions that a company pays for as eMSP.</summary>
-public static class EmspLimits
+internal static class EmspLimits
 {
     /// <summary>The most open vouchers of one card or driver at one CPO. A voucher is open while
     /// its session runs or may still start.</summary>
