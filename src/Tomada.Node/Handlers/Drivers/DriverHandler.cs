@@ -180,7 +180,7 @@ internal sealed class DriverHandler
 
         RemoteStart start = new(
             driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true);
-        Await(message, isPending: true, ct, async () =>
+        Await(message, isPending: true, async () =>
         {
             (OrderResult result, Digest? authorization) =
                 await _emsp.StartAsync(start, ct).ConfigureAwait(false);
@@ -240,7 +240,7 @@ internal sealed class DriverHandler
         }
         else
         {
-            Await(message, isPending: true, ct, async () =>
+            Await(message, isPending: true, async () =>
                 await _emsp.StopAsync(session, StoppedByDriver, ct).ConfigureAwait(false)
                     is { Code: not ReplyCode.Ok } failed
                     ? Rejected(id, failed)
@@ -269,7 +269,7 @@ internal sealed class DriverHandler
         }
 
         // Released clients get a single reply at their own company's stations.
-        Await(message, isPending: leg.Owner != Self, ct, async () =>
+        Await(message, isPending: leg.Owner != Self, async () =>
             await _emsp.StopAsync(leg.Owner, at, StoppedByDriver, ct).ConfigureAwait(false)
                 is { Code: not ReplyCode.Ok } failed
                 ? Rejected(id, failed)
@@ -294,8 +294,7 @@ internal sealed class DriverHandler
     }
 
     /// <summary>Waits for a CPO beside the loop, then sends the final reply.</summary>
-    private void Await(
-        Received message, bool isPending, CancellationToken ct, Func<Task<Reply>> call)
+    private void Await(Received message, bool isPending, Func<Task<Reply>> call)
     {
         (string, MessageId) key = (message.From.Id, message.Envelope.Id);
         Keep(message, null);
@@ -315,9 +314,9 @@ internal sealed class DriverHandler
                         Finish(message, reply);
                         return _open.Remove(key);
                     },
-                    ct).ConfigureAwait(false);
+                    Stop).ConfigureAwait(false);
             },
-            ct);
+            Stop);
     }
 
     private void Finish(Received message, Reply reply)
