@@ -68,7 +68,7 @@ public sealed record DeviceHandlersOptions
     /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
     internal Func<ICpoStations, CpoService>? Cpo { get; init; }
 
-    /// <summary>Keeps the signed meter values of reserved sessions.</summary>
+    /// <summary>Keeps and checks signed meter values. Default: they are ignored.</summary>
     internal SignedValueService? SignedValues { get; init; }
 
     /// <summary>The wall clock.</summary>

@@ -51,7 +51,6 @@ internal sealed class DeviceFeature(
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = Roads,
                 Cpo = CreateCpo,
-                SignedValues = signed.Service,
                 Emsp = emsp.Service,
                 SignedValues = signed.Service,
             },

@@ -145,7 +145,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
             let trip = state.Trips[booking.Leg.Trip]
             let leg = trip.Legs[booking.Leg.Number - 1]
             where trip.Home == Self && leg.GivenUpAt is null
-            where leg.State == LegState.Confirmed || (isAtEvse && leg.State == LegState.Charging)
+            where leg.State == LegState.Confirmed || (leg.State == LegState.Charging
+                && (isAtEvse || MayHaveFailed(state, new SessionId(booking.Leg, leg.Attempt))))
             let own = parts.FindLeg(booking.Leg)
             where own?.Driver == driver
             select new LegSecret(booking.Leg, evse, own.Secret)).FirstOrDefault();
@@ -184,6 +185,11 @@ internal sealed class VoucherIssuer(EmspParts parts)
     }
 
     private static AuthorizeResult Rejected(string why) => new(null, null, why);
+
+    /// <summary>The block that ends a failed attempt can come after the driver's next try.
+    /// </summary>
+    private static bool MayHaveFailed(LedgerState state, SessionId id) =>
+        state.Sessions.GetValueOrDefault(id)?.EnergyWh < LedgerLimits.FailedAttemptWh;
 
     private static bool IsRepeated(DriverSession known, AuthorizeCall call) =>
         known.HasStarted || (call.StartedAt is { } at
