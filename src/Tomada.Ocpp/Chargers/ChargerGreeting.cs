@@ -85,7 +85,10 @@ internal sealed class ChargerGreeting(
         while (true)
         {
             await setup.ContinueAsync(manager.IsIdle).ConfigureAwait(false);
-            await WaitAsync(nextBoot, pause).ConfigureAwait(false);
+
+            // The random part spreads the requests of stations that connected at the same time.
+            await WaitAsync(nextBoot, pause * (1 + Random.Shared.NextDouble()))
+                .ConfigureAwait(false);
             if (line.IsGone || nextBoot.IsCompleted)
             {
                 return;

@@ -133,6 +133,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync(
             "POST /ocpp/chargers", $$"""{"charger":"A","evses":["{{s_evse}}"]}""");
         Assert.Single((await _node.CallAsync("GET /ocpp/chargers")).EnumerateArray());
+        await ManageChargerAsync();
         await _node.CallAsync("POST /devices", Car);
         await _node.CallAsync("POST /devices/tokens", Car);
         await _node.CallAsync("GET /devices");
@@ -141,6 +142,27 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /devices/erased", Car, 422);
         await _node.CallAsync("POST /devices/revoked", Car);
         await _node.CallAsync("POST /ocpp/removed", """{"charger":"a"}""");
+    }
+
+    private async Task ManageChargerAsync()
+    {
+        string location = $"\"location\":\"{s_location}\"";
+        await _node.CallAsync("POST /ocpp/free-charging", """{"charger":"A","on":true}""");
+        await _node.CallAsync("POST /ocpp/power-limits", $"{{{location},\"limitW\":5000}}");
+        Assert.Single((await _node.CallAsync("GET /ocpp/power-limits")).EnumerateArray());
+        await _node.CallAsync("POST /ocpp/power-limits/removed", $"{{{location}}}");
+
+        // This node runs no gateway, so these requests name a station that does not exist.
+        const string Url = ",\"url\":\"https://files.example/a\"";
+        foreach ((string path, string fields) in ((string, string)[])
+            [
+                ("reset", ""), ("unlock", ""), ("stop", ""), ("start", ",\"free\":true"),
+                ("configuration/read", ""), ("configuration", ",\"key\":\"K\",\"value\":\"1\""),
+                ("availability", ",\"operative\":false"), ("firmware", Url), ("diagnostics", Url),
+            ])
+        {
+            await _node.CallAsync($"POST /ocpp/{path}", $"{{\"charger\":\"B\"{fields}}}", 409);
+        }
     }
 
     private async Task UseCardsAsync()
