@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
@@ -34,12 +35,17 @@ public class KillTests
         string config = await world.HandOverAsync();
 
         TaskCompletionSource killed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        ConcurrentBag<int> started = [];
         Task<long>[] sessions = [.. chargers.Select(
-            (each, at) => ChargeAsync(each, legs[at].Code, 1_000 + at, killed.Task))];
+            (each, at) => ChargeAsync(each, legs[at].Code, 1_000 + at, killed.Task, started))];
         Random random = new(Seed);
         for (int i = 0; i < Kills; i++)
         {
             using Process gateway = await StartAsync(config);
+
+            // However slow the machine is, the second half of the kills hits running sessions.
+            await GatewayWorld.PollAsync(() => i != Kills / 2 || started.Count == Chargers
+                || sessions.Any(each => each.IsFaulted));
             await TicksAsync(random.Next(1, 40));
             gateway.Kill();
             await gateway.WaitForExitAsync(Ct);
@@ -72,7 +78,8 @@ public class KillTests
 
     /// <summary>What flowed from before the first kill until after the last.</summary>
     private static async Task<long> ChargeAsync(
-        SimulatedCharger charger, string code, long startWh, Task killed)
+        SimulatedCharger charger, string code, long startWh, Task killed,
+        ConcurrentBag<int> running)
     {
         JsonElement started = await charger.SayAsync(
             "StartTransaction",
@@ -86,7 +93,10 @@ public class KillTests
             Ct);
         Assert.Equal("Accepted", started.Field("idTagInfo")?.Text("status"));
         int number = started.Int("transactionId")!.Value;
-        long flowedWh = 0;
+        running.Add(number);
+
+        // With almost no energy, the session would be a failed attempt and have no CDR.
+        long flowedWh = 500;
         while (!killed.IsCompleted)
         {
             flowedWh += 10;
