@@ -91,7 +91,7 @@ public class ManagementTests
         Assert.Equal(
             ("a.log", true), (listed.Diagnostics!.FileName, listed.Diagnostics.HasSucceeded));
         await Assert.ThrowsAsync<UserException>(
-            () => control.UpdateFirmwareAsync(new(Cp, "/tmp/firmware.bin"), Ct));
+            () => control.UpdateFirmwareAsync(new(Cp, "/firmware.bin"), Ct));
         await ForeignChargerTests.FitsAsync(world.Heard.All, version);
     }
 

@@ -18,7 +18,7 @@ public class PowerLimitTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(2, patience: Quick);
         string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
-        await PowerLimits.SetAsync(world.Folder, new(location, LimitW), world.Ledger.State, Ct);
+        await LocationPower.SetAsync(world.Folder, new(location, LimitW), world.Ledger.State, Ct);
 
         // The second station has never connected, so it counts at its full 60 kW.
         await using SpokenCharger first = await SpokenCharger.ConnectAsync(world, version);
@@ -45,12 +45,12 @@ public class PowerLimitTests
 
         // The second station stays offline and keeps its 30 kW.
         await world.RestartGatewayAsync();
-        await PowerLimits.SetAsync(world.Folder, new(location, 50_000), world.Ledger.State, Ct);
+        await LocationPower.SetAsync(world.Folder, new(location, 50_000), world.Ledger.State, Ct);
         await using SpokenCharger again = await SpokenCharger.ConnectAsync(world, version);
         await again.ShowAsync("Available");
         await SharesAsync(world, 20_000, 30_000);
 
-        Assert.Empty(await PowerLimits.RemoveAsync(world.Folder, location, Ct));
+        Assert.Empty(await LocationPower.RemoveAsync(world.Folder, location, Ct));
         await again.Line.CalledAsync("ClearChargingProfile");
         await UntilAsync(() => PowerState.Read(world.ChargerFolder), state => !state.HasProfile);
         await ForeignChargerTests.FitsAsync(world.Heard.All, version);
@@ -64,12 +64,12 @@ public class PowerLimitTests
         await using SpokenCharger charger =
             await SpokenCharger.ConnectAsync(world, "ocpp1.6", (_, _) => Status("NotSupported"));
         await charger.BootAsync();
-        await PowerLimits.SetAsync(world.Folder, new(location, 10_000), world.Ledger.State, Ct);
+        await LocationPower.SetAsync(world.Folder, new(location, 10_000), world.Ledger.State, Ct);
         await world.Heard.UntilAsync<ChargerEvent.Odd>(
             each => each.Why.Contains("but its limit is 10000 W", StringComparison.Ordinal));
         Assert.Equal(
             new PowerShareAnswer("CP-1", 60_000, IsLimited: false, true, "NotSupported"),
-            PowerLimits.Read(world.Folder)[0].Chargers[0]);
+            LocationPower.Read(world.Folder)[0].Chargers[0]);
     }
 
     private static async Task FreeAsync(GatewayWorld world)
@@ -79,7 +79,7 @@ public class PowerLimitTests
     }
 
     private static Task<long[]> SharesAsync(GatewayWorld world, params long[] wanted) => UntilAsync(
-        () => PowerLimits.Read(world.Folder)[0].Chargers.Select(each => each.AllowedW).ToArray(),
+        () => LocationPower.Read(world.Folder)[0].Chargers.Select(each => each.AllowedW).ToArray(),
         shares => shares.SequenceEqual(wanted) && PowerState.Read(world.ChargerFolder).IsConfirmed);
 
     private static (int Limit, string Unit) LimitOf(JsonNode request)

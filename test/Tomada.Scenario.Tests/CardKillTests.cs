@@ -23,14 +23,15 @@ public sealed class CardKillTests : IAsyncDisposable
 
     [Fact(Timeout = Waiting.TestMs)]
     public Task Card_sessions_with_every_process_killed_once_are_each_billed_once() =>
-        RunAsync(chargers: 6, rounds: 8, kills: 4);
+        RunAsync(chargers: 6, rounds: 8, kills: 4).WaitAsync(TestContext.Current.CancellationToken);
 
     [Fact(Timeout = 6 * Waiting.TestMs)]
     public Task A_thousand_card_sessions_with_random_kills_give_a_thousand_correct_CDRs()
     {
         Assert.SkipUnless(
             Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
-        return RunAsync(chargers: 20, rounds: 50, kills: 24);
+        return RunAsync(chargers: 20, rounds: 50, kills: 24)
+            .WaitAsync(TestContext.Current.CancellationToken);
     }
 
     public async ValueTask DisposeAsync()

@@ -7,8 +7,10 @@ namespace Tomada.Tidy.Tests;
 public class SharedCodeTests
 {
     [Theory]
-    // The listed files rename files that already exist: keys, databases and damaged files.
-    [InlineData("AtomicFile", @"\bFile\.(Move|Replace)\(", "NodeKeys", "Salvage", "CarMemory")]
+    // The listed files rename files that already exist: keys, databases, damaged files, requests.
+    [InlineData(
+        "AtomicFile", @"\bFile\.(Move|Replace)\(", "NodeKeys", "Salvage", "CarMemory",
+        "OperatorOrders")]
     [InlineData("Csv", @"""\\""\\""""|\},\{.*\\r\\n")]
     [InlineData("TokenBucket", @"System\.Threading\.RateLimiting")]
     public void Only_the_shared_helper_does_its_job(

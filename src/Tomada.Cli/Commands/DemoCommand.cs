@@ -46,7 +46,7 @@ internal static class DemoCommand
         Option<bool> keep = Keep();
         Option<bool> ocpp = new("--ocpp")
         {
-            Description = "Connect the second company's stations by OCPP 1.6, and use a card there.",
+            Description = "Connect the second company's stations by OCPP 1.6, and tap a card.",
         };
         Option<bool> strict = new("--strict")
         {

@@ -80,7 +80,7 @@ internal static class PowerLimitCommands
         Command command = new("power-limits", ListHelp) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            PowerLimitAnswer[] limits = PowerLimits.Read(parsed.GetRequiredValue(data).FullName);
+            PowerLimitAnswer[] limits = LocationPower.Read(parsed.GetRequiredValue(data).FullName);
             Array.ForEach(limits, Print);
             if (limits.Length == 0)
             {
@@ -101,7 +101,7 @@ internal static class PowerLimitCommands
         command.SetAction(async (parsed, stop) =>
         {
             string id = parsed.GetRequiredValue(location);
-            await PowerLimits.RemoveAsync(parsed.GetRequiredValue(data).FullName, id, stop);
+            await LocationPower.RemoveAsync(parsed.GetRequiredValue(data).FullName, id, stop);
             Console.WriteLine($"Removed the power limit of {id}.");
             return ExitCodes.Passed;
         });

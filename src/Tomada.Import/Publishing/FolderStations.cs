@@ -4,7 +4,6 @@ using Tomada.Api.Control;
 using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Import.Publishing;
 

@@ -119,6 +119,11 @@ internal static class ClearingInvariants
                     .Concat(cutOff.GetValueOrDefault(number, [])));
         }
 
+        CheckChangedAccounts(state);
+    }
+
+    private static void CheckChangedAccounts(Working state)
+    {
         RowChange<AccountId, Account>[] accounts = state.Accounts.Changes;
         if (accounts.Length > 0)
         {

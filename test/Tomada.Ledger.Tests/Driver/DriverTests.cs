@@ -83,8 +83,8 @@ public class DriverTests(ITestOutputHelper output)
 
         Shrinker shrinker = new(history, failure!, NoDispute);
 
-        // The fewest: location, tariff, EVSE, offer, trip, acceptance, broken leg and dispute.
-        Assert.InRange(shrinker.Shrink().Steps.Length, 8, 16);
+        // The fewest: location, tariff, EVSE, the report of an ad hoc session, and a dispute.
+        Assert.InRange(shrinker.Shrink().Steps.Length, 5, 16);
         string report = shrinker.Report();
         output.WriteLine(report);
         Assert.Contains("Expected that nobody disputes.", report, StringComparison.Ordinal);

@@ -34,13 +34,14 @@ internal static class StationMoves
         TariffId[] tariffs =
             [TariffOf(turn), .. turn.State.TariffHashes.Keys.Where(x => x.Company == id.Company)];
         bool hasOwnPrices = dice.OneIn(3) && Allows(turn, edition => edition.HasPlugPrices);
+        bool isFull = dice.OneIn(3) && Allows(turn, edition => edition.DescribesEvsesFully);
         ImmutableArray<Connector> connectors =
         [
             .. Enumerable.Range(1, dice.Mostly(2, 1, LedgerLimits.ConnectorsMax)).Select(
                 number => new Connector(
                     turn.Or(number, 1),
-                    dice.Any<ConnectorStandard>(),
-                    dice.Any<PowerType>(),
+                    isFull ? dice.Any<ConnectorStandard>() : (ConnectorStandard)dice.Of(1, 2, 3),
+                    isFull ? dice.Any<PowerType>() : (PowerType)dice.Of(1, 2, 3),
                     dice.Mostly(150_000, 1, LedgerLimits.PowerWMax),
                     hasOwnPrices ? dice.Of<TariffId>(tariffs) : null)),
         ];
@@ -49,7 +50,9 @@ internal static class StationMoves
             turn.State.Evses.GetValueOrDefault(id)?.Published.Location ?? LocationOf(turn),
             dice.Mostly(LedgerWorld.StationKey(id), new PublicKey(dice.Digest())),
             connectors,
-            TariffOf(turn)));
+            TariffOf(turn),
+            isFull ? dice.Of(null, "1", "Vaga 3") : null,
+            isFull ? dice.Of<Digest?>(null, dice.Digest()) : null));
     }
 
     /// <summary>Renews the offers that have run out, as the nodes of their CPOs would.</summary>

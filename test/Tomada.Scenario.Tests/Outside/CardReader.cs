@@ -4,8 +4,8 @@ using System.Text;
 namespace Tomada.Scenario.Tests.Outside;
 
 /// <summary>
-/// An OCPP 1.6 charging station with one connector and a card reader. Like real firmware, it repeats
-/// a message until it has a response, over as many connections as that takes.
+/// An OCPP 1.6 charging station with one connector and a card reader. Like real firmware, it
+/// repeats a message until it has a response, over as many connections as that takes.
 /// </summary>
 internal sealed class CardReader(string name, Uri address, string password) : IDisposable
 {
@@ -51,7 +51,8 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
         {
             await StatusAsync("Charging", stop);
             await _pause.WaitForNextTickAsync(stop);
-            await CallAsync("MeterValues", Reading(transaction, _registerWh + (energyWh / 2)), stop);
+            JsonObject halfway = Reading(transaction, _registerWh + (energyWh / 2));
+            await CallAsync("MeterValues", halfway, stop);
             await _pause.WaitForNextTickAsync(stop);
             _registerWh += energyWh;
         }

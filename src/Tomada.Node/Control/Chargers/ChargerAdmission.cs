@@ -66,14 +66,14 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
             request.MeterKwh ? WhPerKwh : request.NoMeterKwh ? null : known?.MeterUnitWh,
             request.FreeCharging ?? known?.FreeCharging);
         GatewayFile.Save(
-            dataDirectory, config, [.. others, PowerLimits.Locate(charger, ledger.State)]);
+            dataDirectory, config, [.. others, LocationPower.Locate(charger, ledger.State)]);
         return new ChargerAccessAnswer(AddressOf(config, id), id, password);
     }
 
     /// <exception cref="UserException">The request is invalid.</exception>
     public Task<PowerLimitAnswer[]> SetPowerLimitAsync(
         PowerLimitRequest request, CancellationToken stop) =>
-        PowerLimits.SetAsync(dataDirectory, request, RequireRunning().Ledger.State, stop);
+        LocationPower.SetAsync(dataDirectory, request, RequireRunning().Ledger.State, stop);
 
     /// <exception cref="UserException">No charging station has this identity.</exception>
     public async Task<RemovedChargerAnswer> RemoveAsync(string id, CancellationToken stop)

@@ -30,13 +30,13 @@ internal static class ChargerEndpoints
         routes.Get(
             new("/ocpp/power-limits", "listPowerLimits", StaffRole.Look,
                 "List the power limits of locations, with each station's share."),
-            _ => RunAsync(() => Task.FromResult(PowerLimits.Read(dataDirectory))));
+            _ => RunAsync(() => Task.FromResult(LocationPower.Read(dataDirectory))));
         Post<PowerLimitRequest, PowerLimitAnswer[]>(
             routes, "power-limits", "setPowerLimit", chargers.SetPowerLimitAsync,
             "Limit the power that a location's OCPP stations draw together.");
         Post<RemovePowerLimitRequest, PowerLimitAnswer[]>(
             routes, "power-limits/removed", "removePowerLimit",
-            (request, stop) => PowerLimits.RemoveAsync(dataDirectory, request.Location, stop),
+            (request, stop) => LocationPower.RemoveAsync(dataDirectory, request.Location, stop),
             "Remove the power limit of a location.");
     }
 

@@ -11,10 +11,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
 
-/// <summary>
-/// The home company's side of trips: makes one ProposeTrip of a car's request, waits for the
-/// ledger's word, and gives the car exactly one final reply.
-/// </summary>
+/// <summary>Turns a car's request into one ProposeTrip, and sends one final reply.</summary>
 internal sealed class TripHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
     TimeProvider wall, ReceiptHandler receipts, ReplanHandler replans, OwnTrips own,

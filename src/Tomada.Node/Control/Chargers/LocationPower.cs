@@ -11,7 +11,7 @@ namespace Tomada.Node.Control.Chargers;
 /// Reads and changes the power limits in the gateway's file. Every method throws
 /// <see cref="UserException"/> for invalid input or an invalid file.
 /// </summary>
-public static class PowerLimits
+public static class LocationPower
 {
     private const int ThreePhases = 3;
 
