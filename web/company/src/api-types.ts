@@ -384,6 +384,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/driver-sessions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the ad hoc sessions of this company's drivers at all CPOs, newest first.
+         * @description Role: `look`.
+         */
+        get: operations["listDriverSessions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/money": {
         parameters: {
             query?: never;
@@ -772,6 +792,250 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/ocpp/reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Restart an OCPP charging station.
+         * @description Role: `operate`.
+         */
+        post: operations["resetCharger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/unlock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Unlock a connector whose cable is stuck.
+         * @description Role: `operate`.
+         */
+        post: operations["unlockCharger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/configuration/read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read settings from an OCPP charging station.
+         * @description Role: `operate`.
+         */
+        post: operations["readChargerConfiguration"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/configuration": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change a setting of an OCPP charging station.
+         * @description Role: `operate`.
+         */
+        post: operations["changeChargerConfiguration"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start a session for a card, or free of charge.
+         * @description Role: `operate`.
+         */
+        post: operations["startCharger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop the session at a connector.
+         * @description Role: `operate`.
+         */
+        post: operations["stopCharger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a station or connector operative or inoperative.
+         * @description Role: `operate`.
+         */
+        post: operations["setChargerAvailability"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/firmware": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start a firmware update. The list of stations shows its progress.
+         * @description Role: `operate`.
+         */
+        post: operations["updateChargerFirmware"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/diagnostics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start a diagnostics upload. The list of stations shows its progress.
+         * @description Role: `operate`.
+         */
+        post: operations["getChargerDiagnostics"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/free-charging": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Switch free charging for unknown cards on or off.
+         * @description Role: `operate`.
+         */
+        post: operations["setFreeCharging"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/power-limits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the power limits of locations, with each station's share.
+         * @description Role: `look`.
+         */
+        get: operations["listPowerLimits"];
+        put?: never;
+        /**
+         * Limit the power that a location's OCPP stations draw together.
+         * @description Role: `operate`.
+         */
+        post: operations["setPowerLimit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/power-limits/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove the power limit of a location.
+         * @description Role: `operate`.
+         */
+        post: operations["removePowerLimit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/rules": {
         parameters: {
             query?: never;
@@ -786,6 +1050,66 @@ export interface paths {
         get: operations["getRules"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/signed-values": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the result of checking a session's signed meter values.
+         * @description Role: `look`.
+         */
+        get: operations["getSignedValues"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/signed-values/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a session's signed meter values as XML for transparency software.
+         * @description Role: `money`.
+         */
+        get: operations["exportSignedValues"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/meter-keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Store a meter's public key.
+         * @description Role: `operate`.
+         */
+        post: operations["addMeterKey"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1103,7 +1427,7 @@ export interface components {
              */
             noPassword: boolean;
             /**
-             * @description Whether its meter reports kWh but labels the values as Wh.
+             * @description Whether its meter reports kWh but labels the values as Wh. False keeps the current setting.
              * @default false
              */
             meterKwh: boolean;
@@ -1112,6 +1436,13 @@ export interface components {
              * @default false
              */
             keepPassword: boolean;
+            /**
+             * @description Whether to switch off again.
+             * @default false
+             */
+            noMeterKwh: boolean;
+            /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
+            freeCharging?: boolean;
         };
         /** @description A vote for a membership change. Set one of the two fields. */
         ApproveRequest: {
@@ -1151,20 +1482,6 @@ export interface components {
              */
             after: null | number;
         };
-        /** @description Selects cards by exactly one of its fields. */
-        CardSelection: {
-            /** @description A card's ID. */
-            id: null | string;
-            /**
-             * Format: int64
-             * @description A card's number in this node.
-             */
-            number: null | number;
-            /** @description A label. It selects every card that has it. */
-            label: null | string;
-            /** @description The ID of a car device. It selects all cards of that driver. */
-            driver: null | string;
-        };
         /** @description The exchange of card lists with the other members. */
         CardStatus: {
             /**
@@ -1178,6 +1495,20 @@ export interface components {
             sharedWith: null | string[];
             /** @description The other members. */
             members: components["schemas"]["MemberCards"][];
+        };
+        /** @description Selects cards by exactly one of its fields. */
+        CardsRequest: {
+            /** @description A card's ID. */
+            id?: string;
+            /**
+             * Format: int64
+             * @description A card's number in this node.
+             */
+            number?: number;
+            /** @description A label. It selects every card that has it. */
+            label?: string;
+            /** @description The ID of a car device. It selects all cards of that driver. */
+            driver?: string;
         };
         /** @description A page of charge detail records (CDRs), newest trip first. */
         CdrPage: {
@@ -1261,6 +1592,20 @@ export interface components {
             heardAt: null | string;
             /** @description The OCPP requests that it rejected or did not respond to. */
             cannot: string[];
+            /** @description Whether it is connected to the gateway now. */
+            isConnected: boolean;
+            /** @description Whether unknown cards charge for free. */
+            freeCharging: boolean;
+            /** @description Whether its readings are multiplied by 1,000. */
+            meterKwh: boolean;
+            /** @description Its connectors, including those that have no EVSE. */
+            connectors: components["schemas"]["ChargerConnector"][];
+            /** @description Explanations of what it cannot do and what needs attention. */
+            notes: string[];
+            /** @description The progress of its last firmware update. */
+            firmwareUpdate: null | components["schemas"]["ChargerTransfer"];
+            /** @description The progress of its last diagnostics upload. */
+            diagnostics: null | components["schemas"]["ChargerTransfer"];
         };
         /** @description The settings to enter in a charging station. */
         ChargerAccess: {
@@ -1270,6 +1615,192 @@ export interface components {
             name: string;
             /** @description The new password, which is returned only once. Null if the charging station has no password or keeps its current one. */
             password: null | string;
+        };
+        /** @description The availability of an OCPP charging station or one of its connectors. */
+        ChargerAvailabilityRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /** @description Whether cars may charge. */
+            operative: boolean;
+            /**
+             * Format: int32
+             * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1. Null selects all.
+             */
+            connector?: number;
+        };
+        /** @description Settings that were read from an OCPP charging station. */
+        ChargerConfiguration: {
+            /** @description Its identity. */
+            charger: string;
+            /** @description The settings, in the station's order. */
+            settings: components["schemas"]["ChargerSetting"][];
+        };
+        /** @description The last status of a connector of an OCPP charging station. */
+        ChargerConnector: {
+            /**
+             * Format: int32
+             * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1. 0 is the whole station.
+             */
+            connector: number;
+            /**
+             * Format: int32
+             * @description The connector within the EVSE in OCPP 2.0.1. Null in 1.6.
+             */
+            connectorId: null | number;
+            /** @description Its EVSE as COMPANY/EVSE, or null if it has none. */
+            evse: null | string;
+            /** @description Its OCPP status, or null if it has reported none. */
+            status: null | string;
+            /** @description The station's description of a fault. */
+            error: null | string;
+            /** @description Whether an operator has made it inoperative. */
+            isSwitchedOff: boolean;
+        };
+        /** @description A diagnostics upload. */
+        ChargerDiagnosticsRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /** @description The URL of the directory to which the station uploads the file. */
+            url: string;
+            /**
+             * Format: date-time
+             * @description The time of the oldest log entry to include.
+             */
+            from?: string;
+            /**
+             * Format: date-time
+             * @description The time of the newest log entry to include.
+             */
+            until?: string;
+        };
+        /** @description A firmware update. */
+        ChargerFirmwareRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /** @description The URL from which the station downloads the firmware. */
+            url: string;
+            /**
+             * Format: date-time
+             * @description When to download it. Null means now.
+             */
+            at?: string;
+            /**
+             * @description Whether to start now even if a car is charging.
+             * @default false
+             */
+            force: boolean;
+        };
+        /** @description Whether unknown cards charge for free at an OCPP charging station. */
+        ChargerFreeChargingRequest: {
+            /** @description Its identity. */
+            charger: string;
+            /** @description Whether they do. */
+            on: boolean;
+        };
+        /** @description The settings to read from an OCPP charging station. */
+        ChargerReadRequest: {
+            /** @description Its identity. */
+            charger: string;
+            /** @description Keys in OCPP 1.6, or COMPONENT.VARIABLE in 2.0.1. Null reads all. */
+            keys?: string[];
+        };
+        /** @description An OCPP charging station to restart. */
+        ChargerResetRequest: {
+            /** @description Its identity. */
+            charger: string;
+            /**
+             * @description Whether to restart it at once, even if a car is charging.
+             * @default false
+             */
+            force: boolean;
+        };
+        /** @description The result of a request to an OCPP charging station. */
+        ChargerResult: {
+            /** @description Its identity. */
+            charger: string;
+            /** @description Whether the station accepted the request. */
+            accepted: boolean;
+            /** @description Its OCPP status, such as RebootRequired, or the reason for a failure. */
+            result: string;
+        };
+        /** @description One setting of an OCPP charging station. */
+        ChargerSetting: {
+            /** @description The key in OCPP 1.6, or COMPONENT.VARIABLE in 2.0.1. */
+            key: string;
+            /** @description Null if the station did not return a value. */
+            value: null | string;
+            /** @description Null if the station did not report it. */
+            readOnly: null | boolean;
+            /** @description Why the station returned no value, such as UnknownKey. */
+            error: null | string;
+        };
+        /** @description A setting to change in an OCPP charging station. */
+        ChargerSettingRequest: {
+            /** @description Its identity. */
+            charger: string;
+            /** @description The key in OCPP 1.6, or COMPONENT.VARIABLE in 2.0.1. */
+            key: string;
+            /** @description The new value. */
+            value: string;
+        };
+        /** @description A session to start. Give either a card or . */
+        ChargerStartRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /**
+             * Format: int32
+             * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
+             * @default 1
+             */
+            connector: number;
+            /** @description The ID of the card whose holder pays. */
+            card?: string;
+            /**
+             * @description Whether the session is free of charge.
+             * @default false
+             */
+            free: boolean;
+        };
+        /** @description A session to stop. */
+        ChargerStopRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /**
+             * Format: int32
+             * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
+             * @default 1
+             */
+            connector: number;
+        };
+        /** @description The progress of a firmware update or diagnostics upload. */
+        ChargerTransfer: {
+            /** @description Requested, or the last OCPP status, such as Downloading. */
+            status: string;
+            /**
+             * Format: date-time
+             * @description When the status arrived.
+             */
+            at: string;
+            /** @description True or false once it has ended, and null until then. */
+            hasSucceeded: null | boolean;
+            /** @description The name of the diagnostics file. */
+            fileName: null | string;
+        };
+        /** @description A connector to unlock. */
+        ChargerUnlockRequest: {
+            /** @description The charging station's identity. */
+            charger: string;
+            /**
+             * Format: int32
+             * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
+             * @default 1
+             */
+            connector: number;
+            /**
+             * @description Whether to unlock it even if a car is charging.
+             * @default false
+             */
+            force: boolean;
         };
         /** @description An error, as RFC 9457 problem details. */
         ControlProblem: {
@@ -1381,6 +1912,47 @@ export interface components {
         };
         /** @description A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits. */
         Digest: string;
+        /** @description An ad hoc session of one of the company's drivers, at any CPO. */
+        DriverSession: {
+            /** @description The ID of its voucher. */
+            authorization: components["schemas"]["Digest"];
+            /** @description The EVSE. Its company is the CPO. */
+            evse: string;
+            /** @description The start, in ledger time. */
+            startedAt: components["schemas"]["Time"];
+            /** @description The end, or the time of the latest reading. */
+            at: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The delivered energy, in Wh.
+             */
+            energyWh: number;
+            /** @description The price, taxes included. After a credit, the amount that is still owed. */
+            price: components["schemas"]["Money"];
+            /** @description CHARGING; ENDED until the CDR is on the ledger; then ISSUED, ACCEPTED, DISPUTED or CREDITED. A finished session at the company's own EVSE has no CDR and is OWN. The price is final in OWN, ACCEPTED and CREDITED, unless the CPO corrects it. */
+            state: string;
+            /**
+             * Format: int64
+             * @description The card's number; absent for a remote start.
+             */
+            card?: number;
+            /** @description The ID of the driver's car; absent if the card has no holder or the driver was erased. */
+            driver?: string;
+            /** @description The ID of the CDR on the ledger. */
+            cdr?: string;
+            /** @description Why the node did not accept the CDR by itself. */
+            review?: string;
+        };
+        /** @description A page of the drivers' ad hoc sessions, newest first. */
+        DriverSessionPage: {
+            /** @description The sessions. */
+            items: components["schemas"]["DriverSession"][];
+            /**
+             * Format: int64
+             * @description The value of `before` for the next page; absent on the last page.
+             */
+            before?: number;
+        };
         /** @description An empty object. */
         EmptyRequest: Record<string, unknown>;
         /** @description A device's new credential. */
@@ -1850,6 +2422,8 @@ export interface components {
             stationSignature: string;
             /** @description A salted hash of the values that the meter signed. */
             signedData?: components["schemas"]["Digest"];
+            /** @description True if the station keeps the reservation for another attempt. It has no effect if the session is too long or delivered too much energy for that. True or false. */
+            failedAttempt?: boolean;
         };
         /** @description Two signed votes that no honest member would both sign. Anyone can verify them offline with the signer's voting key. */
         LedgerEvidence: {
@@ -2608,7 +3182,7 @@ export interface components {
         /** @description A request for a page of cards. */
         ListCardsRequest: {
             /** @description The cards to list. Omit it for all. */
-            cards?: components["schemas"]["CardSelection"];
+            cards?: components["schemas"]["CardsRequest"];
             /**
              * Format: int64
              * @description The `after` field of the previous page. Omit it for the first.
@@ -2667,6 +3241,18 @@ export interface components {
             company: string;
             /** @description Why. It is published on the ledger, and long text is truncated. */
             reason?: string;
+        };
+        /** @description A meter's public key. */
+        MeterKey: {
+            /** @description The value for the field meterKey of the EVSE. */
+            hash: components["schemas"]["Digest"];
+            /** @description The name of the key's elliptic curve. */
+            curve: string;
+        };
+        /** @description Stores a meter's public key, for a charging station that does not send it. */
+        MeterKeyRequest: {
+            /** @description An ECDSA public key as PEM, hexadecimal or Base64. */
+            key: string;
         };
         /** @description An amount in the minor units (centavos, cents) of one currency. Arithmetic fails on an overflow or on mixed currencies. In JSON: {"amount": 1234, "currency": "BRL"}. */
         Money: {
@@ -2809,6 +3395,60 @@ export interface components {
             /** @description Whether it still has open obligations. */
             open: boolean;
         };
+        /** @description The power limit of a location. */
+        PowerLimit: {
+            /** @description The location, as COMPANY/LOCATION. */
+            location: string;
+            /**
+             * Format: int32
+             * @description The limit, in W.
+             */
+            limitW: number;
+            /**
+             * Format: int32
+             * @description The grid voltage from phase to neutral, in V.
+             */
+            voltageV: number;
+            /**
+             * Format: int64
+             * @description The most that its stations can draw now, in W. It exceeds the limit until enough stations have accepted their shares.
+             */
+            allowedW: number;
+            /** @description Its OCPP charging stations. */
+            chargers: components["schemas"]["PowerShare"][];
+        };
+        /** @description The power that a location's OCPP charging stations may draw together. */
+        PowerLimitRequest: {
+            /** @description The location, as COMPANY/LOCATION. */
+            location: string;
+            /**
+             * Format: int32
+             * @description The limit, in W.
+             */
+            limitW: number;
+            /**
+             * Format: int32
+             * @description The grid voltage from phase to neutral, in V. It converts the limit for stations that need amperes.
+             * @default 230
+             */
+            voltageV: number;
+        };
+        /** @description A charging station's share of its location's power. */
+        PowerShare: {
+            /** @description Its identity. */
+            charger: string;
+            /**
+             * Format: int64
+             * @description The most that it can draw now, in W.
+             */
+            allowedW: number;
+            /** @description False if it has not accepted a limit, and counts at full power. */
+            isLimited: boolean;
+            /** @description Whether it is connected to the gateway now. */
+            isConnected: boolean;
+            /** @description Its response to the last limit, if it did not accept it. */
+            error: null | string;
+        };
         /** @description An open membership change. */
         Proposal: {
             /** @description The proposal ID. */
@@ -2884,6 +3524,11 @@ export interface components {
         RemoveChargerRequest: {
             /** @description Its identity, in upper or lower case. */
             charger: string;
+        };
+        /** @description A location whose power limit is removed. */
+        RemovePowerLimitRequest: {
+            /** @description The location, as COMPANY/LOCATION. */
+            location: string;
         };
         /** @description The OCPP charging station that was removed. */
         RemovedCharger: {
@@ -2991,6 +3636,35 @@ export interface components {
         SignInRequest: {
             /** @description The code after `#code=` in a sign-in link. */
             code: string;
+        };
+        /** @description The result of checking a session's signed meter values. */
+        SignedValues: {
+            /** @description The session's ID, which is also the ID of its CDR. */
+            session: string;
+            /** @description The company that pays for the session. */
+            emsp: string;
+            /** @description The EVSE. */
+            evse: string;
+            /** @description VERIFIED, UNVERIFIED, MISMATCH, INVALID or MISSING. */
+            status: string;
+            /** @description The reason for the status. */
+            why: string;
+            /**
+             * Format: int64
+             * @description The session's energy.
+             */
+            energyWh: number;
+            /**
+             * Format: int64
+             * @description The energy that the meter signed, if its signatures are valid.
+             */
+            signedWh: null | number;
+            /** @description The format of each signed value. */
+            formats: string[];
+            /** @description The SHA-256 hash of the key that came with the values, if any. */
+            meterKey: null | components["schemas"]["Digest"];
+            /** @description The salted hash of the values, as the CDR has it. Null if they are missing. */
+            hash: null | components["schemas"]["Digest"];
         };
         /** @description One claim. Exactly one of `cdr`, `broken` and `credit` is present. */
         StatementItem: {
@@ -3584,7 +4258,7 @@ export interface operations {
                 /** @description Only sessions in this state. */
                 state?: string;
                 /** @description If true, only sessions that need review. */
-                review?: number;
+                review?: boolean;
                 /** @description Only sessions of this eMSP. */
                 home?: string;
                 /** @description Only sessions at this EVSE, with or without its company. */
@@ -3752,6 +4426,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CpoSession"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listDriverSessions: {
+        parameters: {
+            query?: {
+                /** @description Only sessions of the car with this ID. */
+                driver?: string;
+                /** @description Only sessions of the card with this number. */
+                card?: number;
+                /** @description Only sessions that started at or after this RFC 3339 time. */
+                from?: string;
+                /** @description Only sessions that started before this RFC 3339 time. */
+                until?: string;
+                /** @description The `before` field of the previous page. Omit it for the first. */
+                before?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverSessionPage"];
                 };
             };
             "4XX": components["responses"]["Problem"];
@@ -4091,9 +4798,9 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Whether the file's values replace those of known cards. */
-                replace?: number;
+                replace?: boolean;
                 /** @description Whether unknown columns are skipped, not rejected. */
-                ignoreOtherColumns?: number;
+                ignoreOtherColumns?: boolean;
                 /** @description `dmy` or `mdy`, for dates that end with the year. */
                 dateOrder?: string;
             };
@@ -4155,7 +4862,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["CardSelection"];
+                "application/json": components["schemas"]["CardsRequest"];
             };
         };
         responses: {
@@ -4181,7 +4888,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["CardSelection"];
+                "application/json": components["schemas"]["CardsRequest"];
             };
         };
         responses: {
@@ -4207,7 +4914,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["CardSelection"];
+                "application/json": components["schemas"]["CardsRequest"];
             };
         };
         responses: {
@@ -4298,6 +5005,340 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    resetCharger: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerResetRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    unlockCharger: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerUnlockRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    readChargerConfiguration: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerReadRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerConfiguration"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    changeChargerConfiguration: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerSettingRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    startCharger: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerStartRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    stopCharger: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerStopRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setChargerAvailability: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerAvailabilityRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    updateChargerFirmware: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerFirmwareRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getChargerDiagnostics: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerDiagnosticsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setFreeCharging: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerFreeChargingRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargerResult"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listPowerLimits: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PowerLimit"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setPowerLimit: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PowerLimitRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PowerLimit"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removePowerLimit: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemovePowerLimitRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PowerLimit"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getRules: {
         parameters: {
             query?: never;
@@ -4314,6 +5355,82 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Rules"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getSignedValues: {
+        parameters: {
+            query?: {
+                /** @description The ID of the session or CDR, or at least its first 8 characters. */
+                session?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedValues"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    exportSignedValues: {
+        parameters: {
+            query?: {
+                /** @description The ID of the session or CDR, or at least its first 8 characters. */
+                session?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    addMeterKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeterKeyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MeterKey"];
                 };
             };
             "4XX": components["responses"]["Problem"];
