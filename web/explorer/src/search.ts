@@ -14,7 +14,7 @@ export interface Hit {
 export type Node = Pick<
   Api,
   'block' | 'blocks' | 'companies' | 'locations' | 'settlement' | 'transaction' | 'transactions'
-  | 'trip' | 'trips'
+  | 'trip' | 'trips' | 'cdr'
 >;
 
 /** What is not there, or what the node takes for no id, is no hit; a node that fails is told. */
@@ -66,12 +66,19 @@ async function byNumber(digits: string, node: Node): Promise<Hit[]> {
   ];
 }
 
-/** A trip has the id of the transaction that asked for it, and leads there. */
-async function byId(id: string, node: Node): Promise<Hit[]> {
-  const [trip, transaction] = await Promise.all([
-    there(node.trip(id)), there(node.transaction(id)),
+/**
+ * Finds a trip, else a transaction, else an ad hoc CDR. A trip has the id of the transaction that
+ * proposed it. An ad hoc CDR has no trip, and its attempt is 1 unless the text names another.
+ */
+async function byId(id: string, attempt: string, node: Node): Promise<Hit[]> {
+  const session = `${id}/1/${attempt}`;
+  const [trip, transaction, cdr] = await Promise.all([
+    there(node.trip(id)), there(node.transaction(id)), there(node.cdr(session)),
   ]);
-  return trip ? [tripHit(id)] : transaction ? [transactionHit(id)] : [];
+  if (trip || transaction) {
+    return [trip ? tripHit(id) : transactionHit(id)];
+  }
+  return cdr ? [{ kind: 'search.cdr', title: short(id, 12), href: link(['bills', session]) }] : [];
 }
 
 /** Ids and digests by their start: only the newest are looked through. */
@@ -124,7 +131,10 @@ export async function search(input: string, node: Node): Promise<Hit[]> {
     asked.push(byNumber(digits, node));
   }
   if (/^[0-9a-f]{64}$/.test(last)) {
-    asked.push(byId(last, node).then((hits) => (hits.length > 0 ? hits : byStart(last, node))));
+    const attempt = /\/1\/(\d)$/.exec(text)?.[1] ?? '1';
+    asked.push(
+      byId(last, attempt, node).then((hits) => (hits.length > 0 ? hits : byStart(last, node))),
+    );
   } else if (/^[0-9a-f]{6,63}$/.test(last)) {
     asked.push(byStart(last, node));
   }

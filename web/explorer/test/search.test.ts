@@ -5,6 +5,7 @@ import { search, type Node } from '../src/search';
 const trip = `407dad${'1'.repeat(58)}`;
 const other = `407dad${'2'.repeat(58)}`;
 const digest = `beef00${'3'.repeat(58)}`;
+const adHoc = '4'.repeat(64);
 
 const page = (items: object[], next: string | null = null) =>
   Promise.resolve({ items, next, treeSize: 9 });
@@ -17,6 +18,7 @@ const ledger = {
   settlement: only({ 12: { period: '12' } }),
   trip: only({ [trip]: {} }),
   transaction: only({ [trip]: {}, [other]: {} }),
+  cdr: only({ [`${trip}/1/1`]: {}, [`${adHoc}/1/1`]: {}, [`${adHoc}/1/2`]: {} }),
   trips: () => page([{ id: trip }]),
   transactions: () => page([{ id: other }, { id: trip }]),
   blocks: ({ before }: { before: string | null }) =>
@@ -53,6 +55,12 @@ test('An id leads to its trip, else to its transaction, else to the block it dig
   expect(await hrefs(`${trip}/2/1`)).toEqual([`#/trips/${trip}`]);
   expect(await hrefs(other)).toEqual([`#/transactions/${other}`]);
   expect(await hrefs(digest)).toEqual(['#/blocks/8']);
+});
+
+test('The id of an ad hoc CDR leads to that CDR, with or without its attempt', async () => {
+  expect(await hrefs(`${adHoc}/1/2`)).toEqual([`#/bills/${adHoc}%2F1%2F2`]);
+  expect(await hrefs(adHoc)).toEqual([`#/bills/${adHoc}%2F1%2F1`]);
+  expect(await hrefs(`${adHoc}/1/3`)).toEqual([]);
 });
 
 test('The start of an id, as sentences have it, is enough among the newest', async () => {

@@ -207,6 +207,7 @@ export const en = {
     'the id of a trip or transaction, or the digest of a block; of the newest, the first 6 ' +
       'digits are enough',
   'search.block': 'Block',
+  'search.cdr': 'Ad hoc CDR',
   'search.company': 'Company',
   'search.site': 'Site',
   'search.period': 'Settlement period',

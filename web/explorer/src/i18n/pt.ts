@@ -209,6 +209,7 @@ export const pt: Record<Key, string> = {
     'o id de uma viagem ou transação, ou o resumo de um bloco; dos mais novos bastam os 6 ' +
       'primeiros dígitos',
   'search.block': 'Bloco',
+  'search.cdr': 'CDR de sessão avulsa',
   'search.company': 'Empresa',
   'search.site': 'Local',
   'search.period': 'Período de liquidação',
