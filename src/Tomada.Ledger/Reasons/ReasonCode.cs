@@ -271,6 +271,8 @@ public enum ReasonCode
     NoReport = 195,
     /// <summary>A CDR is revoked once.</summary>
     RevokedBefore = 196,
+    /// <summary>A CPO pays the refund of a revoked CDR before it bills again.</summary>
+    RefundUnpaid = 197,
 
     // Clearing.
     /// <summary>The session has no CDR, or it left the ledger long ago.</summary>

@@ -70,6 +70,11 @@ internal static class VoucherReasons
             "session: foi revogada em {at}",
             "The CDR was already revoked at {at}. To bill the session, report it with the "
             + "next attempt number."),
+        new(ReasonCode.RefundUnpaid, OutcomeCode.WrongState,
+            "session: its refund in period {period} is not paid",
+            "session: o reembolso dela no período {period} não foi pago",
+            "Period {period} netted the refund of this session's revoked CDR, and your payments "
+            + "in it are not confirmed. Pay them, then bill the session again."),
     ];
 
     public static FrozenDictionary<ReasonCode, ReasonForm> Forms { get; } = s_all

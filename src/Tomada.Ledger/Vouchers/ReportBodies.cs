@@ -100,11 +100,17 @@ public sealed record ChargeRevoked(SessionId Session) : Effect
 /// <param name="KeepUntil">The last block time at which a voucher with the same id and start could
 /// be reported, whatever its cap and deadline are.</param>
 /// <param name="RevokedAt">The block time at which the CPO revoked the CDR.</param>
+/// <param name="Dispute">The eMSP's dispute that was unanswered at the revocation. It continues
+/// against the next CDR of this voucher.</param>
 public sealed record ReportedSession(
-    ReportCharge Report, Timestamp KeepUntil, Timestamp? RevokedAt = null)
+    ReportCharge Report,
+    Timestamp KeepUntil,
+    Timestamp? RevokedAt = null,
+    DisputeCdr? Dispute = null)
 {
     public static Codec<ReportedSession> Codec { get; } = RecordCodec<ReportedSession>.Versioned(1)
         .Field(1, "report", x => x.Report, ReportCharge.Codec)
         .Field(2, "keepUntil", x => x.KeepUntil, Timestamp.Codec)
-        .OptionalValue(3, "revokedAt", x => x.RevokedAt, Timestamp.Codec);
+        .OptionalValue(3, "revokedAt", x => x.RevokedAt, Timestamp.Codec)
+        .Optional(4, "dispute", x => x.Dispute, DisputeCdr.Codec);
 }

@@ -30,6 +30,7 @@ internal static class ReportRules
             body with { Content = null }, KeepUntil(state.Rules, body.Voucher.Voucher)));
         CdrRules.Issue(state, cdr, price);
         CreditRules.TellIfNear(state, Debts.IdOf(claim), cdr.Total.Amount);
+        Corrections.ContinueDispute(state, context, cdr);
         return Outcome.Applied;
     }
 
@@ -56,7 +57,11 @@ internal static class ReportRules
             return late;
         }
 
-        state.Of(Tables.Reports).Put(body.Session, reported with { RevokedAt = state.Time });
+        state.Of(Tables.Reports).Put(body.Session, reported with
+        {
+            RevokedAt = state.Time,
+            Dispute = Corrections.UnansweredDispute(state, body.Session),
+        });
         state.Emit(new ChargeRevoked(body.Session));
         Cdr cdr = CdrRules.Standing(state, state.Cdrs.Get(body.Session));
         return Books.Moves(cdr) ? DisputeRules.Revoke(state, cdr) : Outcome.Applied;
@@ -88,6 +93,7 @@ internal static class ReportRules
         }
 
         return RefuseAttempt(state, body.Session)
+            ?? Corrections.RefuseUnpaidRefund(state, body.Session)
             ?? VoucherRules.RefuseUse(state, voucher, body.Evse, body.Tariff, body.Periods[0].From)
             ?? VoucherRules.RefuseTariff(state, voucher, tariff)
             ?? RefusePeriods(body.Periods, body.End)

@@ -1,0 +1,76 @@
+using Tomada.Primitives;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// Limits what a CPO can gain by revoking a CDR and reporting its session again.
+/// </summary>
+internal static class Corrections
+{
+    /// <summary>Payments that are searched in one step of work.</summary>
+    private const int PaymentsPerStep = 16;
+
+    /// <summary>
+    /// Returns the dispute that a revocation leaves unanswered: the open one, or an earlier one if
+    /// this CDR was never disputed.
+    /// </summary>
+    public static DisputeCdr? UnansweredDispute(Working state, SessionId id)
+    {
+        if (!state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute))
+        {
+            return DisputeBefore(state, id);
+        }
+
+        return dispute.IsOpen
+            ? new DisputeCdr(id, dispute.Reason, dispute.Evidence, dispute.Admitted)
+            : null;
+    }
+
+    /// <summary>
+    /// Disputes a new CDR for the eMSP if it asks for more than an unanswered dispute admits. The
+    /// CPO could otherwise end any dispute by reporting the same session again.
+    /// </summary>
+    public static void ContinueDispute(Working state, TransactionContext context, Cdr cdr)
+    {
+        if (DisputeBefore(state, cdr.Session) is { } dispute
+            && dispute.Admitted.Currency == cdr.Total.Currency
+            && dispute.Admitted.Amount < cdr.Total.Amount)
+        {
+            Outcome outcome = DisputeRules.Apply(
+                state, context with { Sender = cdr.Home }, dispute with { Session = cdr.Session });
+            Invariant.Require(outcome.IsApplied, $"the new CDR {cdr.Session} can be disputed");
+        }
+    }
+
+    /// <summary>
+    /// Rejects a report while the CPO has not paid a period that netted the refund of an earlier
+    /// attempt. It could otherwise collect every attempt and pay none of the refunds.
+    /// </summary>
+    public static Outcome? RefuseUnpaidRefund(Working state, SessionId id)
+    {
+        for (int attempt = 1; attempt < id.Attempt; attempt++)
+        {
+            SessionId earlier = id with { Attempt = attempt };
+            if (state.Of(Tables.Disputes).TryGet(earlier, out Dispute? credit)
+                && credit.SettledIn is { } period
+                && HasUnpaid(state, credit.Creditor, period))
+            {
+                return Outcome.Refused(ReasonCode.RefundUnpaid, period);
+            }
+        }
+
+        return null;
+    }
+
+    private static bool HasUnpaid(Working state, CompanyId company, int number)
+    {
+        Period period = state.Periods.Get(number);
+        state.Work.Add(period.Payments.Length / PaymentsPerStep);
+        return period.Payments.Any(each =>
+            each.From == company && (each.IsOpen || each.State == PaymentState.WrittenOff));
+    }
+
+    private static DisputeCdr? DisputeBefore(Working state, SessionId id) => id.Attempt == 1
+        ? null
+        : state.Of(Tables.Reports).Get(id with { Attempt = id.Attempt - 1 }).Dispute;
+}
