@@ -154,6 +154,22 @@ internal sealed class LocalLedger : IDisposable
             bodies, body => Assert.Equal(Outcome.Applied, Submit(evse.Company, body).Outcome));
     }
 
+    /// <summary>Reserves an offered EVSE for half an hour, from about an hour from now.</summary>
+    public (LegId Leg, Timestamp From) Reserve(CompanyId home, EvseId evse, byte[] secret)
+    {
+        long gridMs = State.Rules.GridMs;
+        Timestamp from = new(Now().Plus(TimeSpan.FromHours(1)).UnixMs / gridMs * gridMs);
+        LegRequest request = new(
+            evse, new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30))), 5_000,
+            Vouchers.TariffOf(State, evse)!.Value, new Money(1_000, Currency.Brl),
+            LegRequest.HashSecret(secret));
+        Submission held =
+            Submit(home, new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]));
+        LegId leg = new(new TripId(held.Id.Digest), 1);
+        Assert.Equal(Outcome.Applied, Submit(evse.Company, new AnswerLeg(leg, null)).Outcome);
+        return (leg, from);
+    }
+
     public void Dispose()
     {
         _identity.Dispose();

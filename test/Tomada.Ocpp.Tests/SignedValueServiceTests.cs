@@ -165,6 +165,25 @@ public sealed class SignedValueServiceTests : IDisposable
     }
 
     [Fact]
+    public async Task Values_that_are_not_UTF8_count_as_no_response()
+    {
+        Cdr cdr = Bill(5_000, [new("OCMF", new string('~', 3 * DeviceLimits.SignedValueMax))]);
+        _link.Alter = reply => [.. reply.Select(each => each == '~' ? byte.MaxValue : each)];
+
+        Assert.True((await ReviewAsync(cdr)).IsPending);
+    }
+
+    [Fact]
+    public void An_end_below_the_start_is_kept_as_no_energy()
+    {
+        SessionId session = new(new LegId(new TripId(Digest.Of([1])), 1), 1);
+
+        _cpo.Keep(session, s_emsp, s_evse, -1, _meter.Session(5_000));
+
+        Assert.Equal(0, _cpo.Store.Find(session)!.EnergyWh);
+    }
+
+    [Fact]
     public async Task Another_member_does_not_get_the_values()
     {
         Cdr cdr = Bill(5_000, _meter.Session(5_000));
@@ -257,6 +276,8 @@ public sealed class SignedValueServiceTests : IDisposable
 
         public bool IsDown { get; set; }
 
+        public Func<byte[], byte[]> Alter { get; set; } = reply => reply;
+
         public CompanyId Caller { get; set; } = s_emsp;
 
         public void Handle<TRequest, TReply>(
@@ -272,10 +293,14 @@ public sealed class SignedValueServiceTests : IDisposable
             where TReply : class
         {
             var handler = (Func<CompanyId, TRequest, CancellationToken, Task<TReply>>)_handler!;
-            return IsDown || to != s_cpo
-                ? null
-                : call.Reply.Decode(call.Reply.Encode(
-                    await handler(Caller, call.Request.Decode(call.Request.Encode(request)), ct)));
+            if (IsDown || to != s_cpo)
+            {
+                return null;
+            }
+
+            byte[] sent = call.Reply.Encode(
+                await handler(Caller, call.Request.Decode(call.Request.Encode(request)), ct));
+            return call.Reply.TryDecode(Alter(sent), out TReply? reply, out _) ? reply : null;
         }
     }
 }

@@ -47,14 +47,18 @@ internal sealed record LegSecret(LegId Leg, EvseId Evse, byte[] Secret)
 /// <param name="Evses">The EVSEs of one location at which the session may start.</param>
 /// <param name="StartedAt">Present if the CPO has already let the card in: the time of that.
 /// </param>
+/// <param name="IsAdHoc">True if the session is already recorded as ad hoc. It then needs a
+/// voucher, even if the card's holder has a reservation.</param>
 internal sealed record AuthorizeCall(
-    Digest Authorization, string Alias, ImmutableArray<EvseId> Evses, Timestamp? StartedAt)
+    Digest Authorization, string Alias, ImmutableArray<EvseId> Evses, Timestamp? StartedAt,
+    bool? IsAdHoc = null)
 {
     public static Codec<AuthorizeCall> Codec { get; } = RecordCodec<AuthorizeCall>.Versioned(1)
         .Field(1, "authorization", x => x.Authorization, Digest.Codec)
         .Field(2, "alias", x => x.Alias, RoamingCalls.Text)
         .Field(3, "evses", x => x.Evses, Codecs.List(EvseId.Codec, 1, DeviceLimits.EvsesMax))
-        .OptionalValue(4, "startedAt", x => x.StartedAt, Timestamp.Codec);
+        .OptionalValue(4, "startedAt", x => x.StartedAt, Timestamp.Codec)
+        .OptionalValue(5, "isAdHoc", x => x.IsAdHoc, Codecs.Bool);
 }
 
 /// <summary>Has a voucher, or the card holder's reservation, or the reason for a rejection.

@@ -179,6 +179,38 @@ public sealed class AuthorizationTests : IAsyncDisposable
         Assert.Empty(_world.Commands);
     }
 
+    [Fact]
+    public async Task An_emsp_cannot_store_any_number_of_unused_vouchers()
+    {
+        for (byte id = 0; id < CpoWorld.UnusedMax; id++)
+        {
+            Assert.Equal(ReplyCode.Ok, await StartNewAsync(CpoWorld.Home, id));
+        }
+
+        await _world.RestartAsync();
+        Assert.Equal(ReplyCode.Busy, await StartNewAsync(CpoWorld.Home, 100));
+        Assert.Null(_world.Cpo.Store.FindGrant(Digest.Of([100])));
+        Assert.Equal(ReplyCode.Ok, await StartNewAsync(CpoWorld.Owner, 101));
+        await _world.FinishAsync(_world.Charge(_world.Begin(Digest.Of([0])), 1, 500));
+        Assert.Equal(ReplyCode.Ok, await StartNewAsync(CpoWorld.Home, 102));
+    }
+
+    [Fact]
+    public async Task One_evse_cannot_open_any_number_of_sessions_but_can_always_end_one()
+    {
+        ReportRequest[] running =
+            [.. Enumerable.Range(0, CpoLimits.RunningPerEvseMax).Select(_ => _world.Begin(null))];
+        Assert.All(await Task.WhenAll(running.Select(_world.SendAsync)), Assert.NotNull);
+
+        Assert.Null(await _world.SendAsync(_world.Begin(null)));
+        Assert.NotNull(await _world.SendAsync(CpoWorld.Ended(_world.Begin(null))));
+        await _world.FinishAsync(running[0]);
+        Assert.NotNull(await _world.SendAsync(_world.Begin(null)));
+    }
+
+    private Task<ReplyCode> StartNewAsync(CompanyId from, byte id) =>
+        StartAsync(from, new StartCall(CpoWorld.Evse, 1, Emsp.Issue(from, Digest.Of([id])), null));
+
     private async Task<ReplyCode> StartAsync(CompanyId from, StartCall call) =>
         (await Emsp.OrderAsync(from, RoamingCalls.Start, call)).Code;
 }

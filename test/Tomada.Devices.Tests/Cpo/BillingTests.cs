@@ -103,7 +103,8 @@ public sealed class BillingTests : IAsyncDisposable
         report = _world.Charge(report, 2, 4_000);
         await _world.SendAsync(report);
 
-        CpoSession stopped = await _world.UntilAsync(report, _ => !_world.Commands.IsEmpty);
+        CpoSession stopped =
+            await _world.UntilAsync(report, _ => !_world.Commands.IsEmpty, retriesOutage: true);
 
         Assert.Equal(
             report.Authorization, ((StopCommand)_world.Commands.Single()).Authorization);
@@ -161,7 +162,8 @@ public sealed class BillingTests : IAsyncDisposable
         Emsp.IsReachable = false;
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 30_000);
         await _world.SendAsync(report);
-        CpoSession stopped = await _world.UntilAsync(report, x => x.Stop is not null);
+        CpoSession stopped =
+            await _world.UntilAsync(report, x => x.Stop is not null, retriesOutage: true);
         Assert.Contains("offline limit", stopped.Stop);
         await _world.SendAsync(CpoWorld.Ended(report));
         await _world.UntilAsync(report, x => x.State == CpoState.Reporting);

@@ -19,6 +19,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 {
     public const string Card = "04A1B2C3D4E5F6";
     public const string OwnCard = "0499887766";
+    public const int UnusedMax = 5;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly WatchedClock _clock = new();
@@ -101,7 +102,11 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     /// <summary>Waits for a stored session. The clock moves only to end a wait for a retry.
     /// </summary>
-    public async Task<CpoSession> UntilAsync(ReportRequest report, Func<CpoSession, bool> holds)
+    /// <param name="report">A report of the session.</param>
+    /// <param name="holds">The condition.</param>
+    /// <param name="retriesOutage">Whether it also moves while the eMSP is unreachable.</param>
+    public async Task<CpoSession> UntilAsync(
+        ReportRequest report, Func<CpoSession, bool> holds, bool retriesOutage = false)
     {
         using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(2));
         while (true)
@@ -112,7 +117,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
                 return session;
             }
 
-            if (Emsp.IsReachable)
+            if (Emsp.IsReachable || retriesOutage)
             {
                 _clock.EndShortWaits();
             }
@@ -141,6 +146,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     Task<OrderResult> ICpoStations.StopAsync(StopCommand command, CancellationToken ct) =>
         Take(command);
 
+    Task<OrderResult> ICpoStations.StopLegAsync(
+        LegId leg, StopCommand command, CancellationToken ct) => Take(command);
+
     private Task<OrderResult> Take(object command)
     {
         Commands.Enqueue(command);
@@ -153,6 +161,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         {
             CheckSigned = (_, _, _) => SignedFault,
             KeepSigned = (_, _, _, _, _) => Digest.Of([7]),
+            UnusedPerEmspMax = UnusedMax,
         };
         _stop = new CancellationTokenSource();
         Cpo = new CpoService(parts, _database);

@@ -35,6 +35,12 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
 
     public int TemporaryRejections { get; set; }
 
+    /// <summary>How many of the next calls get no response.</summary>
+    public int LostCalls { get; set; }
+
+    /// <summary>The card holder's reservation, if one is due.</summary>
+    public LegSecret? DueLeg { get; set; }
+
     public string? Stops { get; set; }
 
     /// <summary>Changes each voucher before it is signed.</summary>
@@ -77,7 +83,9 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
     {
         object? reply = call.Request.Decode(call.Request.Encode(request)) switch
         {
-            _ when !IsReachable => null,
+            _ when !IsReachable || LostCalls-- > 0 => null,
+            AuthorizeCall { IsAdHoc: not true } when DueLeg is not null =>
+                new AuthorizeResult(null, DueLeg, null),
             AuthorizeCall when TemporaryRejections-- > 0 =>
                 new AuthorizeResult(null, null, "later") { IsTemporary = true },
             AuthorizeCall when Rejects is not null => new AuthorizeResult(null, null, Rejects),

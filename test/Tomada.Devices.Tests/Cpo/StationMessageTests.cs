@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using MQTTnet;
@@ -6,6 +7,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
@@ -103,6 +105,19 @@ public sealed class StationMessageTests : IAsyncLifetime
     }
 
     [Fact]
+    public void The_timeline_of_a_trip_does_not_show_a_card_in_signed_values()
+    {
+        SessionBody end = new(
+            SessionEvent.Ended, 1, new(new LegId(new TripId(Digest.Of([2])), 1), 1), CpoWorld.Evse,
+            _ledger.Now(), 400, false, new byte[64], Reason: (SessionEndReason)1,
+            SignedValues: [new("OCMF", $"OCMF|{{\"ID\":\"{CpoWorld.Card}\"}}|{{}}")]);
+        string logged = JsonSerializer.Serialize(end, SessionBody.Json);
+
+        Assert.Contains(CpoWorld.Card, logged);
+        Assert.DoesNotContain(CpoWorld.Card, TripTimeline.Without(logged)!.ToJsonString());
+    }
+
+    [Fact]
     public async Task A_station_can_name_only_its_own_evses()
     {
         Reply card = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card, s_other));
@@ -155,6 +170,35 @@ public sealed class StationMessageTests : IAsyncLifetime
         CpoSession listed = _handlers.Cpo.Store.List(new(), long.MaxValue, 9).Single().Session;
         Assert.Equal((session, 612_300), (listed.Reservation, listed.Report.Doubt!.ClaimedWh));
         Assert.Null((await _handlers.Cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
+    }
+
+    [Theory]
+    [InlineData(true, ReplyCode.Ok)]
+    [InlineData(false, ReplyCode.Conflict)]
+    public async Task A_reservation_that_has_ended_does_not_stop_the_next_driver(
+        bool isStillCharging, ReplyCode code)
+    {
+        byte[] secret = Digest.Of([8]).ToArray();
+        (LegId leg, Timestamp from) = _ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, secret);
+        _ledger.Pass(from.Since(_ledger.Now()));
+        SessionStart start = new(new SessionId(leg, 1), CpoWorld.Evse, secret, from, 0);
+        StartSession started = new(start, _key.Sign(start.SignedMessage(_ledger.State.Network)));
+        Assert.Equal(Outcome.Applied, _ledger.Submit(started).Outcome);
+        await PublishAsync(new UpTopic.State().Path, new StateBody(true, "1"));
+        await PublishAsync(new UpTopic.EvseState(CpoWorld.Evse.Name).Path, new EvseStateBody(
+            EvseStatus.Charging, TransactionPhase.Charging, from, from.Plus(TimeSpan.FromHours(1)),
+            isStillCharging ? leg : null));
+        await BootAsync(adHoc: true);
+
+        Task<OrderResult> stopped =
+            _emsp.OrderAsync(CpoWorld.Home, RoamingCalls.Stop, new(null, leg, "stop"));
+        Task<Envelope> command = NextAsync("command/stop");
+        if (await Task.WhenAny(stopped, command) == command)
+        {
+            await PublishAsync("ack/stop", Reply.Done((await command).Id));
+        }
+
+        Assert.Equal(code, (await stopped).Code);
     }
 
     private Task<OrderResult> StartAsync() => _emsp.OrderAsync(

@@ -1,6 +1,5 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
@@ -59,6 +58,23 @@ public class AuthorizeTests
 
         Assert.True(later.Start.Contains(world.Now));
         Assert.Equal(first.ReportBy, later.ReportBy);
+    }
+
+    [Fact]
+    public async Task A_repeated_late_call_also_accepts_a_tariff_that_was_published_meanwhile()
+    {
+        await using EmspWorld world = new();
+        Voucher first = (await world.AuthorizeAsync("ana", world.Now, s_id)).Voucher!.Voucher;
+        Tariff dear = new(
+            Currency.Brl, [new([new PriceComponent(TariffDimension.Energy, 9_000_000, 1)])]);
+        world.Ledger.Submit(Owner, new PutTariff(new(Owner, "day"), dear));
+
+        Voucher again = (await world.AuthorizeAsync("ana", world.Now, s_id)).Voucher!.Voucher;
+
+        Assert.Equal<Digest>(
+            [Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value, first.Tariffs[0]],
+            again.Tariffs);
+        Assert.Equal(first.ReportBy, again.ReportBy);
     }
 
     [Fact]
@@ -141,20 +157,49 @@ public class AuthorizeTests
     }
 
     [Fact]
+    public async Task A_CPO_cannot_store_any_number_of_sessions_without_a_CDR()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher last = null!;
+        for (int i = 0; i < UnbilledMax; i++)
+        {
+            last = await world.VoucherAsync();
+            await world.ProgressAsync(last, 100, isEnded: true);
+        }
+
+        await world.RestartAsync();
+        Assert.Contains("without a CDR", (await world.AuthorizeAsync()).Why);
+        world.Wall.Advance(TimeSpan.FromMinutes(1));
+        await world.Service.NoteCdrsAsync([world.Report(last, last.Voucher.IssuedAt, 100)], Stop);
+        await world.VoucherAsync();
+
+        world.Wall.Advance(TimeSpan.FromDays(31) + EmspLimits.UnbilledKept);
+
+        // Any write removes the expired sessions.
+        await world.Service.ForgetAsync("nobody", Stop);
+        await world.VoucherAsync();
+        Assert.Equal(last.Voucher.Leg, Assert.Single(world.Service.SessionsOf("ana", 99)).Leg);
+    }
+
+    [Fact]
+    public async Task A_CPO_cannot_flood_the_log_with_rejected_cards()
+    {
+        await using EmspWorld world = new();
+        for (int i = 0; i < 2 * EmspLimits.RejectionLogsMax; i++)
+        {
+            await world.AuthorizeAsync("nobody");
+        }
+
+        Assert.Equal(EmspLimits.RejectionLogsMax, world.LogLines);
+    }
+
+    [Fact]
     public async Task A_card_opens_only_its_holders_reservation_and_only_when_it_is_due()
     {
         await using EmspWorld world = new();
         world.Cards.Add("bia", "bia");
         byte[] secret = Digest.Of([8]).ToArray();
-        Timestamp from = world.Now.Plus(TimeSpan.FromHours(1));
-        LegRequest request = new(
-            EmspWorld.Evse, new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30))), 5_000,
-            Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value, Brl(1_000),
-            LegRequest.HashSecret(secret));
-        Submission held = world.Ledger.Submit(
-            new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]));
-        LegId leg = new(new TripId(held.Id.Digest), 1);
-        Assert.Equal(Outcome.Applied, world.Ledger.Submit(Owner, new AnswerLeg(leg, null)).Outcome);
+        (LegId leg, Timestamp from) = world.Ledger.Reserve(Home, EmspWorld.Evse, secret);
         world.Legs[leg] = new DriverLeg("ana", secret, false);
 
         Assert.Null((await world.AuthorizeAsync()).Leg);
@@ -163,6 +208,8 @@ public class AuthorizeTests
         Assert.Null((await world.AuthorizeAsync("bia")).Leg);
         Assert.Null((await world.AuthorizeAsync(
             startedAt: from.Plus(TimeSpan.FromMinutes(-1)))).Leg);
+        AuthorizeCall adHoc = new(s_id, "ana", [EmspWorld.Evse], from, IsAdHoc: true);
+        Assert.NotNull((await world.CallAsync(RoamingCalls.Authorize, adHoc)).Voucher);
     }
 
     [Fact]

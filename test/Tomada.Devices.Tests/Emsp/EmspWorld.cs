@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
@@ -18,9 +19,12 @@ namespace Tomada.Devices.Tests.Emsp;
 /// </summary>
 internal sealed class EmspWorld : IAsyncDisposable
 {
+    public const int UnbilledMax = 30;
+
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly SessionsConfig _config;
     private readonly Calls _calls;
+    private readonly CountingLogger _log = new();
     private CancellationTokenSource _stop = new();
     private Task _running;
     private int _ids;
@@ -60,6 +64,8 @@ internal sealed class EmspWorld : IAsyncDisposable
 
     /// <summary>The CPO's reply to a start; null if it is unreachable.</summary>
     public OrderResult? StartResult { get; set; } = new(ReplyCode.Ok, null, null, null);
+
+    public int LogLines => _log.Lines;
 
     public Timestamp Now => Ledger.Now();
 
@@ -122,7 +128,11 @@ internal sealed class EmspWorld : IAsyncDisposable
     private EmspService Open() => new(
         new EmspParts(
             Ledger.Desk, _calls, Cards, Ledger.Sign, Legs.GetValueOrDefault, _config,
-            NullLogger.Instance),
+            _log)
+        {
+            Wall = Wall,
+            UnbilledPerCpoMax = UnbilledMax,
+        },
         _folder);
 
     private async Task CloseAsync()
@@ -131,6 +141,20 @@ internal sealed class EmspWorld : IAsyncDisposable
         await _running;
         await Service.DisposeAsync();
         _stop.Dispose();
+    }
+
+    private sealed class CountingLogger : ILogger
+    {
+        public int Lines { get; private set; }
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter) => Lines++;
     }
 
     private sealed class Calls(EmspWorld world)

@@ -142,6 +142,22 @@ public class ProgressTests
     }
 
     [Fact]
+    public async Task A_CDR_that_waits_for_a_block_is_not_read_again()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher first = await world.VoucherAsync();
+        world.Wall.Advance(10 * s_minute);
+        world.Report(first, first.Voucher.IssuedAt, 5_000);
+        world.Ledger.Delay = _ => new TaskCompletionSource().Task;
+        ClearingHandler clearing = Clear(world);
+
+        // This closes the database that the handler reads.
+        await world.RestartAsync();
+
+        Assert.Null(Record.Exception(() => clearing.Work(Stop)));
+    }
+
+    [Fact]
     public async Task A_CDR_of_an_EVSE_that_was_not_authorized_is_left_for_staff()
     {
         await using EmspWorld world = new();
@@ -219,7 +235,7 @@ public class ProgressTests
     private static DriverSessionAnswer Listed(EmspWorld world) =>
         DriverSessionEndpoints.Describe(Assert.Single(world.Service.List(s_all)), Home);
 
-    private static void Clear(EmspWorld world)
+    private static ClearingHandler Clear(EmspWorld world)
     {
         ClearingHandler clearing = new(
             world.Ledger.Desk, new Submitter(world.Ledger.Desk, (_, _) => ValueTask.CompletedTask),
@@ -227,5 +243,6 @@ public class ProgressTests
         clearing.Start(world.Ledger.State);
         clearing.Work(Stop);
         clearing.Work(Stop);
+        return clearing;
     }
 }

@@ -18,6 +18,9 @@ internal sealed partial class ClearingHandler(
 {
     private readonly SortedSet<SessionId> _open = [];
 
+    /// <summary>The last submission for each open CDR, and the CDR as it was then.</summary>
+    private readonly Dictionary<SessionId, (Cdr Cdr, string Key)> _submitted = [];
+
     /// <summary>
     /// The power of each EVSE when its session started, so that the CPO cannot raise it afterwards.
     /// After a restart, the power that is published by then counts.
@@ -65,6 +68,14 @@ internal sealed partial class ClearingHandler(
             Cdr? cdr = state.Cdrs.GetValueOrDefault(session) is { } found && IsOpen(found)
                 ? found
                 : null;
+
+            // Deciding reads the disk, and this runs after every input.
+            if (_submitted.TryGetValue(session, out var last) && ReferenceEquals(last.Cdr, cdr)
+                && (submitter.IsRunning(last.Key) || submitter.Rests(last.Key)))
+            {
+                continue;
+            }
+
             SignedReview review = cdr is null ? default : signed?.Review(state, cdr) ?? default;
             if (review.IsPending)
             {
@@ -76,6 +87,7 @@ internal sealed partial class ClearingHandler(
             {
                 _open.Remove(session);
                 _powerW.Remove(session);
+                _submitted.Remove(session);
                 continue;
             }
 
@@ -88,6 +100,7 @@ internal sealed partial class ClearingHandler(
                 LogDisputed(logger, session, cdr!.Evse, cdr.EnergyWh, cdr.Period, dispute.Admitted);
             }
 
+            _submitted[session] = (cdr!, key);
             submitter.Submit(key, next, ct);
         }
     }

@@ -138,6 +138,20 @@ internal sealed class AdHocHandler : ICpoStations
     public Task<OrderResult> StopAsync(StopCommand command, CancellationToken ct) =>
         CommandAsync(command.Evse, CommandOp.Stop, command, ct);
 
+    public async Task<OrderResult> StopLegAsync(
+        LegId leg, StopCommand command, CancellationToken ct)
+    {
+        // The command stops whatever charges there, and the ledger can be behind the station.
+        bool hasEnded = await _loop.RunAsync(
+            () => _stations.ReportsAdHoc(command.Evse)
+                && _stations.Shown(command.Evse) is { Source: StatusSource.Station } shown
+                && shown.Reservation != leg,
+            ct);
+        return hasEnded
+            ? CpoParts.Rejected(ReplyCode.Conflict, "the leg's session has already ended")
+            : await StopAsync(command, ct);
+    }
+
     private static Reply Busy(MessageId id) => Reply.Refused(
         id, ReplyCode.Busy, "the node has too many sessions in progress; retry", 1_000);
 

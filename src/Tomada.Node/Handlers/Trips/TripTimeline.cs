@@ -19,7 +19,7 @@ namespace Tomada.Node.Handlers.Trips;
 /// </summary>
 internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, DeviceStore devices)
 {
-    private static readonly string[] s_secrets = ["secret", "secrets"];
+    private static readonly string[] s_secrets = ["secret", "secrets", "signedValues"];
 
     /// <summary>The newest trips of a car of this company, the newest first.</summary>
     public IReadOnlyList<TripId> TripsOf(string car) =>
@@ -188,8 +188,9 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
         return isChanged ? isOurs || wasOurs : isOurs != wasOurs;
     }
 
-    /// <summary>A body without what opens plugs.</summary>
-    private static JsonNode? Without(string json)
+    /// <summary>Removes plug secrets, and signed meter values, which can contain a card's ID.
+    /// </summary>
+    internal static JsonNode? Without(string json)
     {
         JsonNode? body = JsonNode.Parse(json);
         Remove(body);

@@ -87,11 +87,29 @@ internal sealed class CardAuthorizer(
             card.Home, RoamingCalls.Authorize, new(grant.Id, card.Alias, evses, startedAt),
             CpoLimits.CallTimeout, ct);
         LedgerState state = parts.Ledger.State();
+        string? wrong = result switch
+        {
+            { Leg: { } given } => VoucherChecks.WhyNot(state, card.Home, given, evses),
+            { Voucher: { } given } => checks.WhyNot(state, grant, given, startedAt),
+            _ => null,
+        };
+        if (wrong is not null)
+        {
+            checks.LogInvalid(card.Home, wrong);
+            if (startedAt is null)
+            {
+                return Rejected(
+                    "invalid-voucher", ReplyCode.Unauthorized,
+                    $"{card.Home} sent an invalid response: {wrong}");
+            }
+
+            // One of the nodes may be behind on the ledger, so a running session asks again.
+            result = null;
+        }
+
         if (result is { Leg: { } leg })
         {
-            return VoucherChecks.WhyNot(state, card.Home, leg, evses) is { } wrong
-                ? Invalid(card.Home, wrong)
-                : new CardVerdict("reservation", new(Evse: leg.Evse, Secret: leg.Secret));
+            return await OpenReservationAsync(leg, startedAt is null ? null : grant);
         }
 
         // After a temporary rejection, the voucher of a running session is requested again.
@@ -103,11 +121,6 @@ internal sealed class CardAuthorizer(
 
         if (result?.Voucher is { } voucher)
         {
-            if (checks.WhyNot(state, grant, voucher, startedAt) is { } wrong)
-            {
-                return Invalid(card.Home, wrong);
-            }
-
             grant = grant with { Voucher = voucher, Alias = null };
             grant = grant with { StartBy = voucher.Voucher.Start.Until };
         }
@@ -132,11 +145,20 @@ internal sealed class CardAuthorizer(
             ? null
             : $"the card's provider {card.Home} is unreachable; try again later";
 
-    private CardVerdict Invalid(CompanyId home, string why)
+    /// <summary>
+    /// Returns the secret of a reservation. A session that has already started also gets an
+    /// authorization, which pays for its energy if the station can no longer use the secret.
+    /// </summary>
+    private async Task<CardVerdict> OpenReservationAsync(LegSecret leg, Grant? fallback)
     {
-        checks.LogInvalid(home, why);
-        return Rejected(
-            "invalid-voucher", ReplyCode.Unauthorized, $"{home} sent an invalid response: {why}");
+        if (fallback is not null)
+        {
+            await store.SaveAsync(
+                fallback with { Stop = "the card has a reservation; present it again" });
+        }
+
+        return new CardVerdict(
+            "reservation", new(fallback?.Id, fallback?.StartBy, leg.Evse, leg.Secret));
     }
 
     /// <summary>Creates an authorization without a voucher, for the EVSEs of one location.

@@ -7,6 +7,14 @@ internal static class CpoLimits
     /// </summary>
     public const int OpenSessionsMax = 100_000;
 
+    /// <summary>Most sessions of one EVSE without a final report. A further one gets BUSY until
+    /// its final report.</summary>
+    public const int RunningPerEvseMax = 64;
+
+    /// <summary>Most stored authorizations of one eMSP that no session has used. Further remote
+    /// starts get BUSY.</summary>
+    public const int UnusedPerEmspMax = 500_000;
+
     /// <summary>Most authorizations and reports in progress. Further ones get BUSY.</summary>
     public const int RequestsMax = 4_096;
 
@@ -82,6 +90,10 @@ internal static class CpoLimits
 
     /// <summary>The longest delay before a failed call or submission is retried.</summary>
     public static TimeSpan RetryMax { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long failed calls to an eMSP are retried before a session is stopped at its
+    /// cap or its offline limit, in ledger time.</summary>
+    public static TimeSpan RetryBeforeStop { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>How long a session within its cap waits for an unreachable eMSP before it is
     /// reported. A session above its cap waits for half of the voucher's life.</summary>

@@ -16,6 +16,9 @@ internal interface ICpoStations
 
     /// <summary>Stops a session. The code is UNAVAILABLE if the station did not respond.</summary>
     Task<OrderResult> StopAsync(StopCommand command, CancellationToken ct);
+
+    /// <summary>Stops a reserved session, unless its station shows that it has ended.</summary>
+    Task<OrderResult> StopLegAsync(LegId leg, StopCommand command, CancellationToken ct);
 }
 
 /// <summary>What the CPO's side of ad hoc charging needs from the rest of the node.</summary>
@@ -39,6 +42,9 @@ internal sealed record CpoParts(
         get;
         init;
     } = (_, _, _, _, _) => null;
+
+    /// <inheritdoc cref="CpoLimits.UnusedPerEmspMax"/>
+    public int UnusedPerEmspMax { get; init; } = CpoLimits.UnusedPerEmspMax;
 
     public Timestamp WallNow => new(Wall.GetUtcNow().ToUnixTimeMilliseconds());
 

@@ -46,8 +46,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             WHERE is_open = 0 AND needs_review = 0;
         CREATE TABLE cpo_grants (
             id TEXT PRIMARY KEY, until_ms INTEGER NOT NULL,
-            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL, home TEXT NOT NULL) STRICT;
         CREATE INDEX cpo_grants_until ON cpo_grants (until_ms);
+        CREATE INDEX cpo_grants_home ON cpo_grants (home);
         CREATE TABLE cpo_tariffs (
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
@@ -76,8 +77,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         string id = grant.Id.ToString();
         byte[] bytes = Grant.Codec.Encode(grant);
         connection.Execute(
-            "INSERT OR IGNORE INTO cpo_grants VALUES (?1, ?2, ?3, ?4)",
-            id, grant.ReportBy.UnixMs, bytes, RowHash.Of(Grants, id, bytes));
+            "INSERT OR IGNORE INTO cpo_grants VALUES (?1, ?2, ?3, ?4, ?5)",
+            id, grant.ReportBy.UnixMs, bytes, RowHash.Of(Grants, id, bytes), $"{grant.Home}");
     });
 
     /// <summary>Queues a tariff. It is on disk with any later write.</summary>
@@ -111,6 +112,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     public long CountInReview() => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_sessions WHERE needs_review = 1", row => row.GetInt64(0))[0]);
+
+    public long CountUnusedGrants(CompanyId home) => store.Read(connection => connection.Select(
+        "SELECT count(*) FROM cpo_grants WHERE home = ?1", row => row.GetInt64(0), $"{home}")[0]);
 
     /// <summary>Reads the sessions before a sequence number, the newest first.</summary>
     public List<(long Sequence, CpoSession Session)> List(

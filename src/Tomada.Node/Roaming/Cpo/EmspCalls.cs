@@ -26,7 +26,7 @@ internal sealed class EmspCalls(
 
         AuthorizeResult? result = await CallAsync(
             grant.Home, RoamingCalls.Authorize,
-            new AuthorizeCall(grant.Id, grant.Alias!, [report.Evse], report.StartedAt), ct);
+            new(grant.Id, grant.Alias!, [report.Evse], report.StartedAt, IsAdHoc: true), ct);
         if (result is null or { IsTemporary: true })
         {
             return null;
@@ -34,7 +34,7 @@ internal sealed class EmspCalls(
 
         if (result.Voucher is not { } voucher)
         {
-            string why = result.Why ?? "it has a reservation";
+            string why = result.Why ?? "it sent no voucher";
             return await RejectAsync(session, $"{grant.Home} rejected the card: {why}");
         }
 

@@ -17,6 +17,8 @@ internal sealed class RemoteOrders(
     private readonly TokenBuckets<CompanyId> _rate =
         new(CpoLimits.OrdersPerSecond, CpoLimits.OrdersBurst, parts.Wall);
 
+    private readonly RecordQuota _unused = new(parts.UnusedPerEmspMax);
+
     public async Task<OrderResult> StartAsync(CompanyId home, StartCall call, CancellationToken ct)
     {
         if (!_rate.TryTake(home))
@@ -90,6 +92,15 @@ internal sealed class RemoteOrders(
             return CpoParts.Rejected(ReplyCode.Unauthorized, why);
         }
 
+        if (!_unused.TryTake(
+            grant.Home, parts.Ledger.Now(), () => store.CountUnusedGrants(grant.Home)))
+        {
+            return CpoParts.Rejected(
+                ReplyCode.Busy,
+                $"{grant.Home} has {parts.UnusedPerEmspMax} unused authorizations here, which is "
+                    + "the limit; use a card");
+        }
+
         // The eMSP chose the id, so it may be that of another authorization, which then stays.
         await store.SaveAsync(grant);
         if (store.FindGrant(grant.Id) is not { } stored || stored.Home != grant.Home
@@ -143,7 +154,7 @@ internal sealed class RemoteOrders(
         }
 
         return leg.State == LegState.Charging
-            ? await parts.Stations.StopAsync(new(leg.Request.Evse, why), ct)
+            ? await parts.Stations.StopLegAsync(id, new(leg.Request.Evse, why), ct)
             : CpoParts.Rejected(ReplyCode.Conflict, $"the leg is {leg.State}, not charging");
     }
 }

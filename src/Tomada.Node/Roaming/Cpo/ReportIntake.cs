@@ -48,7 +48,7 @@ internal sealed class ReportIntake(
 
     private CpoSession? Create(Digest id, ReportRequest report)
     {
-        if (book.IsFull)
+        if (!book.HasRoomFor(report))
         {
             return null;
         }

@@ -50,7 +50,7 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
             && parts.Ledger.State().Sessions.GetValueOrDefault(live.Id)?.State
                 == SessionState.Active)
         {
-            await parts.Stations.StopAsync(new(evse, why), ct);
+            await parts.Stations.StopLegAsync(live.Id.Leg, new(evse, why), ct);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Tomada.DeviceApi;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -13,6 +14,7 @@ internal sealed class SessionBook
     private readonly Dictionary<Digest, Entry> _open = [];
     private readonly Dictionary<Digest, Entry> _byGrant = [];
     private readonly Dictionary<(CompanyId, Currency), long> _unbilled = [];
+    private readonly Dictionary<EvseId, int> _running = [];
     private readonly Channel<Digest> _opened = Channel.CreateUnbounded<Digest>();
     private readonly CpoStore _store;
     private readonly ILogger _logger;
@@ -28,7 +30,16 @@ internal sealed class SessionBook
     /// <summary>Sessions that were loaded into memory. Each needs one worker.</summary>
     public ChannelReader<Digest> Opened => _opened.Reader;
 
-    public bool IsFull => _open.Count >= CpoLimits.OpenSessionsMax;
+    /// <summary>Returns whether a new session fits. One EVSE cannot take the room of all.</summary>
+    public bool HasRoomFor(ReportRequest report)
+    {
+        lock (_gate)
+        {
+            return _open.Count < CpoLimits.OpenSessionsMax
+                && (report.Reason is not null
+                    || _running.GetValueOrDefault(report.Evse) < CpoLimits.RunningPerEvseMax);
+        }
+    }
 
     /// <summary>Returns what an eMSP may come to owe for sessions that have no CDR yet.</summary>
     public Money UnbilledOf(CompanyId home, Currency currency)
@@ -126,19 +137,24 @@ internal sealed class SessionBook
             _byGrant[grant.Id] = entry;
         }
 
-        CountUnbilled(session, 1);
+        Count(session, 1);
         if (before is null)
         {
             _opened.Writer.TryWrite(session.Id);
             return;
         }
 
-        CountUnbilled(before.Session, -1);
+        Count(before.Session, -1);
         before.Changed.SetResult();
     }
 
-    private void CountUnbilled(CpoSession session, int sign)
+    private void Count(CpoSession session, int sign)
     {
+        if (session is { State: CpoState.Charging, Report: { Reason: null, Evse: var evse } })
+        {
+            _running[evse] = _running.GetValueOrDefault(evse) + sign;
+        }
+
         if (session is { State: CpoState.Charging or CpoState.Reporting, Cdr: null }
             and { Home: { } home, Cost: { } cost })
         {

@@ -16,6 +16,7 @@ internal sealed class SessionWorker(
     private readonly Backoff _submissions = new(parts.Wall);
     private ReportRequest? _tried;
     private ReportRequest? _sent;
+    private Timestamp? _failingSince;
     private bool _isStopAcknowledged;
     private int _finalRaises;
 
@@ -51,7 +52,7 @@ internal sealed class SessionWorker(
         if (session.Grant?.Alias is not null && _calls.IsDue)
         {
             CpoSession? asked = await emsp.RequestVoucherAsync(session, ct);
-            _calls.Note(asked is not null);
+            NoteCall(asked is not null);
             session = asked ?? session;
         }
 
@@ -60,7 +61,10 @@ internal sealed class SessionWorker(
             session = await SendProgressAsync(session, ct);
         }
 
-        if (session.Stop is null && WhyStop(session) is { } why)
+        // After a restart, a station's reports can arrive before the link to the eMSP is up.
+        bool isRetrying = _failingSince is { } since
+            && parts.Ledger.Now().Since(since) < CpoLimits.RetryBeforeStop;
+        if (session.Stop is null && !isRetrying && WhyStop(session) is { } why)
         {
             await book.UpdateAsync(id, now => now! with { Stop = now.Stop ?? why });
             return TimeSpan.Zero;
@@ -91,13 +95,20 @@ internal sealed class SessionWorker(
         _tried = session.Report;
         if (await emsp.SendProgressAsync(session, needed, ct) is not { } updated)
         {
-            _calls.Note(succeeded: false);
+            NoteCall(succeeded: false);
             return session;
         }
 
+        NoteCall(succeeded: true);
         _sent = session.Report;
         _calls.Reset(CpoLimits.ProgressPause);
         return session with { Grant = updated.Grant };
+    }
+
+    private void NoteCall(bool succeeded)
+    {
+        _calls.Note(succeeded);
+        _failingSince = succeeded ? null : _failingSince ?? parts.Ledger.Now();
     }
 
     private string? WhyStop(CpoSession session)

@@ -10,8 +10,12 @@ internal static class EmspLimits
     /// <summary>The same for sessions that started offline, which arrive together.</summary>
     public const int OpenLatePerCardMax = 200;
 
-    /// <summary>The most open vouchers at one CPO.</summary>
-    public const int OpenPerCpoMax = 200_000;
+    /// <summary>The most stored vouchers without a CDR at one other CPO. Further cards and remote
+    /// starts there are rejected.</summary>
+    public const int UnbilledPerCpoMax = 1_000_000;
+
+    /// <summary>Rejected cards at one CPO that are logged each minute.</summary>
+    public const int RejectionLogsMax = 60;
 
     /// <summary>The most requests that wait for the disk. Further callers wait for room.</summary>
     public const int QueueMax = 10_000;
@@ -43,6 +47,10 @@ internal static class EmspLimits
 
     /// <summary>How long a session is kept, so that the company can bill its driver.</summary>
     public static TimeSpan SessionKept { get; } = TimeSpan.FromDays(400);
+
+    /// <summary>How long a session at another CPO that got no CDR is kept after its voucher has
+    /// expired.</summary>
+    public static TimeSpan UnbilledKept { get; } = TimeSpan.FromDays(60);
 
     /// <summary>How long the node waits for a CPO's reply to a start or a stop.</summary>
     public static TimeSpan OrderTimeout { get; } = TimeSpan.FromSeconds(6);

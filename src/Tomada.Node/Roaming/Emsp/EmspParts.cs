@@ -30,6 +30,11 @@ internal sealed record EmspParts(
     SessionsConfig Config,
     ILogger Logger)
 {
+    public TimeProvider Wall { get; init; } = TimeProvider.System;
+
+    /// <inheritdoc cref="EmspLimits.UnbilledPerCpoMax"/>
+    public int UnbilledPerCpoMax { get; init; } = EmspLimits.UnbilledPerCpoMax;
+
     public SignedVoucher SignVoucher(Voucher voucher) =>
         new(voucher, Sign(voucher.SignedMessage(Ledger.State().Network)));
 

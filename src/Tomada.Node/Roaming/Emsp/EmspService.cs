@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
@@ -28,6 +29,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     private readonly EmspStore _store;
     private readonly VoucherIssuer _issuer;
     private readonly ProgressTracker _tracker;
+    private readonly TokenBuckets<CompanyId> _logs;
 
     // A block that does not fit is not lost: the session's next progress finds the card blocked.
     private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
@@ -40,6 +42,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         _store = new EmspStore(dataDirectory);
         _issuer = new VoucherIssuer(parts);
         _tracker = new ProgressTracker(parts);
+        _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, parts.Wall);
         parts.Calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
         parts.Calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
         parts.Cards.Blocked += OnBlocked;
@@ -180,7 +183,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         AuthorizeResult result = await _store.WriteAsync(
             rows => _issuer.Authorize(rows, owner, call), ct).ConfigureAwait(false);
-        if (result.Why is { } why)
+        if (result.Why is { } why && _logs.TryTake(owner))
         {
             LogRejected(_parts.Logger, call.Evses[0], why);
         }

@@ -23,11 +23,10 @@ internal sealed class SessionRows(SqliteConnection connection)
             number INTEGER PRIMARY KEY AUTOINCREMENT, leg TEXT NOT NULL UNIQUE,
             owner TEXT NOT NULL, is_ad_hoc INTEGER NOT NULL, driver TEXT, request TEXT,
             card INTEGER, started_ms INTEGER, open_until_ms INTEGER, keep_until_ms INTEGER NOT NULL,
-            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL, is_unbilled INTEGER NOT NULL) STRICT;
         CREATE INDEX sessions_driver ON sessions (driver) WHERE driver IS NOT NULL;
         CREATE INDEX sessions_card ON sessions (card) WHERE card IS NOT NULL;
-        CREATE INDEX sessions_open ON sessions (owner, open_until_ms)
-            WHERE open_until_ms IS NOT NULL;
+        CREATE INDEX sessions_unbilled ON sessions (owner) WHERE is_unbilled = 1;
         CREATE INDEX sessions_open_card ON sessions (card, open_until_ms)
             WHERE open_until_ms IS NOT NULL AND card IS NOT NULL;
         CREATE INDEX sessions_open_driver ON sessions (driver, open_until_ms)
@@ -62,9 +61,17 @@ internal sealed class SessionRows(SqliteConnection connection)
     public List<DriverSession> OpenOfDriver(string driver, Timestamp now) => connection.Select(
         Select + " WHERE driver = ?1 AND open_until_ms > ?2", Read, driver, now.UnixMs);
 
-    public long CountOpenAt(CompanyId owner, Timestamp now) => connection.Select(
-        "SELECT count(*) FROM sessions WHERE owner = ?1 AND open_until_ms > ?2",
-        row => row.GetInt64(0), owner.ToString(), now.UnixMs)[0];
+    /// <summary>Counts the open sessions at one CPO of a card, or else of a driver.</summary>
+    public long CountOpen(CompanyId owner, long? card, string? driver, Timestamp now) =>
+        connection.Select(
+            $"SELECT count(*) FROM sessions WHERE {(card is null ? "driver" : "card")} = ?1 "
+                + "AND open_until_ms > ?2 AND owner = ?3",
+            row => row.GetInt64(0), (object?)card ?? driver!, now.UnixMs, owner.ToString())[0];
+
+    /// <summary>Counts the vouchers of another company that have no CDR.</summary>
+    public long CountUnbilledAt(CompanyId owner) => connection.Select(
+        "SELECT count(*) FROM sessions WHERE owner = ?1 AND is_unbilled = 1",
+        row => row.GetInt64(0), owner.ToString())[0];
 
     /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
     public List<DriverSession> List(SessionFilter filter) => connection.Select(
@@ -81,21 +88,17 @@ internal sealed class SessionRows(SqliteConnection connection)
     {
         string leg = session.Leg.ToString();
         byte[] bytes = DriverSession.Codec.Encode(session);
-
-        // An unused voucher is needed only while its session can still be reported.
-        Timestamp keepUntil = session is { HasStarted: false, Voucher.Voucher: var unused }
-            ? unused.ReportBy.Plus(EmspLimits.SilentOpen)
-            : now.Plus(EmspLimits.SessionKept);
         connection.Execute(
             """
-            INSERT INTO sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            INSERT INTO sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)
             ON CONFLICT (leg) DO UPDATE SET driver = ?4, request = ?5, card = ?6, started_ms = ?7,
-                open_until_ms = ?8, keep_until_ms = ?9, bytes = ?10, sha256 = ?11
+                open_until_ms = ?8, keep_until_ms = ?9, bytes = ?10, sha256 = ?11, is_unbilled = ?12
             """,
             leg, session.Owner.ToString(), session.Voucher is not null, OrNull(session.Driver),
             OrNull(session.Request), OrNull(session.Card?.Number),
             OrNull(session.Describe()?.StartedAt.UnixMs), OrNull(OpenUntil(session, now)?.UnixMs),
-            keepUntil.UnixMs, bytes, RowHash.Of("sessions", leg, bytes));
+            KeepUntil(session, now).UnixMs, bytes, RowHash.Of("sessions", leg, bytes),
+            IsUnbilled(session));
     }
 
     /// <summary>Removes the driver from all sessions, and returns their number.</summary>
@@ -124,6 +127,19 @@ internal sealed class SessionRows(SqliteConnection connection)
         row => TariffContent.Codec.Decode(
             RowHash.Check("tariffs", hash.ToString(), row.Blob(0), row.Blob(1))),
         hash.ToString()).Single();
+
+    private static bool IsUnbilled(DriverSession session) =>
+        session is { Cdr: null, Voucher.Voucher: var voucher } && voucher.Home != voucher.Owner;
+
+    private static Timestamp KeepUntil(DriverSession session, Timestamp now) => session switch
+    {
+        // An unused voucher is needed only while its session can still be reported.
+        { HasStarted: false, Voucher.Voucher: var unused } =>
+            unused.ReportBy.Plus(EmspLimits.SilentOpen),
+        { Voucher.Voucher: var used } when IsUnbilled(session) =>
+            used.ReportBy.Plus(EmspLimits.UnbilledKept),
+        _ => now.Plus(EmspLimits.SessionKept),
+    };
 
     private static Timestamp? OpenUntil(DriverSession session, Timestamp now) => session switch
     {

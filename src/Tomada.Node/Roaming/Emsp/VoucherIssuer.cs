@@ -22,8 +22,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
 {
     public const string CardInvalid = "the card is blocked or has expired";
 
-    /// <summary>For each CPO, a number that is not below its open vouchers.</summary>
-    private readonly Dictionary<CompanyId, long> _openAtMost = [];
+    private readonly RecordQuota _unbilled = new(parts.UnbilledPerCpoMax);
 
     private CompanyId Self => parts.Ledger.Self;
 
@@ -43,7 +42,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
             return Rejected("the authorization id belongs to another session");
         }
 
-        if (known is { Voucher: { } signed } && IsRepeated(known, call))
+        if (known is { Voucher: { } signed } && IsRepeated(state, known, call))
         {
             return new AuthorizeResult(signed, null, null);
         }
@@ -59,7 +58,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
         }
 
         CardUse use = new(card.Number, call.Alias);
-        if (known is null && card.Driver is { } holder
+        if (known is null && call.IsAdHoc != true && card.Driver is { } holder
             && FindDueLeg(state, holder, call.Evses, call.StartedAt) is { } due)
         {
             DriverSession reserved = rows.Find(due.Leg)
@@ -77,7 +76,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
     /// <summary>Signs and stores a voucher, unless too many are open.</summary>
     /// <param name="rows">The store.</param>
     /// <param name="request">The session.</param>
-    /// <param name="unused">An earlier authorization with this id and another start window.</param>
+    /// <param name="unused">An earlier authorization with this id, which no longer fits.</param>
     public AuthorizeResult Issue(
         SessionRows rows, VoucherRequest request, DriverSession? unused = null)
     {
@@ -89,8 +88,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
         }
 
         PutEvse[] evses = [.. request.Evses.Select(each => state.Evses[each].Published)];
-        ImmutableArray<Digest> hashes = TariffsOf(state, evses);
-        TariffContent[] tariffs = [.. hashes.Select(each => TariffContent.Find(state, each)!)];
+        TariffContent[] tariffs = Accepted(state, rows, evses, unused?.Voucher!.Voucher);
+        ImmutableArray<Digest> hashes = [.. tariffs.Select(each => each.Hash())];
         int powerW = evses.Max(EnergyCheck.PowerOf);
         int factor = state.Clock.Factor;
         Timestamp start = request.StartedAt ?? now;
@@ -191,10 +190,28 @@ internal sealed class VoucherIssuer(EmspParts parts)
     private static bool MayHaveFailed(LedgerState state, SessionId id) =>
         state.Sessions.GetValueOrDefault(id)?.EnergyWh < LedgerLimits.FailedAttemptWh;
 
-    private static bool IsRepeated(DriverSession known, AuthorizeCall call) =>
-        known.HasStarted || (call.StartedAt is { } at
-            ? known.Stop is null && known.Voucher!.Voucher.Start.Contains(at)
-            : known.Stop is null);
+    private static bool IsRepeated(LedgerState state, DriverSession known, AuthorizeCall call) =>
+        known.HasStarted || (known.Stop is null && Covers(state, known.Voucher!.Voucher, call));
+
+    // This node may have been behind the ledger when it signed, so the tariffs are compared too.
+    private static bool Covers(LedgerState state, Voucher voucher, AuthorizeCall call) =>
+        call.StartedAt is not { } at || (voucher.Start.Contains(at)
+            && TariffsOf(state, [.. call.Evses.Select(each => state.Evses[each].Published)])
+                .All(voucher.Tariffs.Contains));
+
+    /// <summary>Returns the tariffs of the EVSEs, then those of an earlier voucher.</summary>
+    private static TariffContent[] Accepted(
+        LedgerState state, SessionRows rows, PutEvse[] evses, Voucher? earlier)
+    {
+        ImmutableArray<Digest> hashes = TariffsOf(state, evses);
+        TariffContent[] current = [.. hashes.Select(each => TariffContent.Find(state, each)!)];
+        return
+        [
+            .. current.Concat((earlier?.Tariffs ?? []).Except(hashes).Select(rows.ReadTariff))
+                .Where(each => each.Currency == current[0].Currency)
+                .Take(VoucherLimits.TariffsMax),
+        ];
+    }
 
     /// <summary>Returns the tariffs of all connectors that share the first one's currency.
     /// </summary>
@@ -251,22 +268,17 @@ internal sealed class VoucherIssuer(EmspParts parts)
         int most = request.StartedAt is null
             ? EmspLimits.OpenPerCardMax
             : EmspLimits.OpenLatePerCardMax;
-        List<DriverSession> open = request.Card is { } card
-            ? rows.OpenOfCard(card.Number, now)
-            : rows.OpenOfDriver(request.Driver!, now);
 
         // Each CPO counts alone, so that one cannot lock the card out of the others.
-        if (open.Count(each => each.Owner == owner) >= most)
+        if (rows.CountOpen(owner, request.Card?.Number, request.Driver, now) >= most)
         {
             return $"{most} authorizations are already open at {owner}; try again in "
                 + $"{(int)EmspLimits.StartWithin.TotalMinutes} minutes";
         }
 
-        long count = _openAtMost.GetValueOrDefault(owner, long.MaxValue);
-        count = count < EmspLimits.OpenPerCpoMax ? count : rows.CountOpenAt(owner, now);
-        _openAtMost[owner] = count + 1;
-        return count >= EmspLimits.OpenPerCpoMax
-            ? $"{Self} has {count} open authorizations at {owner}, which is the limit"
-            : null;
+        return owner == Self || _unbilled.TryTake(owner, now, () => rows.CountUnbilledAt(owner))
+            ? null
+            : $"{owner} has {parts.UnbilledPerCpoMax} vouchers of {Self} without a CDR, which is "
+                + "the limit";
     }
 }

@@ -33,9 +33,12 @@ internal sealed record SignedBundle(
 
     /// <summary>Signed data may contain line breaks, which a text field does not allow.</summary>
     private static Codec<string> Utf8(int charsMax) => Codecs.Bytes(0, charsMax * BytesPerChar)
-        .Convert(
-            bytes => Encoding.UTF8.GetString(bytes), text => Encoding.UTF8.GetBytes(text),
-            "text in UTF-8");
+        .Convert(Decode, text => Encoding.UTF8.GetBytes(text), "text in UTF-8");
+
+    // Replacement characters would make the text too long to encode again.
+    private static string Decode(byte[] bytes) => System.Text.Unicode.Utf8.IsValid(bytes)
+        ? Encoding.UTF8.GetString(bytes)
+        : throw new FormatException("is not text in UTF-8");
 }
 
 /// <summary>An eMSP asks for the signed values of one of its CDRs.</summary>

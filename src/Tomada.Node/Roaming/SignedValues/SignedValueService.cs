@@ -59,6 +59,8 @@ internal sealed partial class SignedValueService
             return null;
         }
 
+        // A station can sign an end below its start. The ledger rejects that end.
+        energyWh = Math.Max(0, energyWh);
         lock (_saving)
         {
             // The first hash may be on the ledger already, so the first values stay.
