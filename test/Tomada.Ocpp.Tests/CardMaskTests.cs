@@ -87,6 +87,21 @@ public class CardMaskTests
             Card, stored + string.Concat(world.Heard.All), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_card_in_the_text_of_a_fault_reaches_neither_the_node_nor_the_list()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
+        await charger.AuthorizeAsync(Card);
+        await charger.Line.CallAsync("StatusNotification", $$"""
+            {"connectorId":1,"errorCode":"ReaderFailure","status":"Faulted","info":"at {{Card}}"}
+            """);
+        await world.ListedAsync(_ => Seen() is [_, ..]);
+        Assert.Equal($"ReaderFailure at {CardMask.Mask}", Seen()![0].Error);
+
+        ConnectorSeen[]? Seen() => ChargerSeen.Read(world.ChargerFolder)?.Connectors;
+    }
+
     private static string Mask(CardMask mask, string message) =>
         mask.Message(Encoding.UTF8.GetBytes(message));
 }

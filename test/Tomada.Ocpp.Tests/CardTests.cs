@@ -15,7 +15,7 @@ public class CardTests
     public async Task A_card_starts_and_stops_a_session_and_leaves_no_trace(string version)
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(factor: 1);
-        await using SpokenCharger charger = await ConnectAsync(world, version);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
         await AcceptedAsync(charger, TestCards.Card);
         Told told = Told.Now(TestCards.Card, 1_000);
         Assert.Equal("Accepted", await charger.StartAsync(told));
@@ -44,7 +44,7 @@ public class CardTests
     public async Task An_unknown_card_is_rejected_and_what_it_takes_is_listed(string version)
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
-        await using SpokenCharger charger = await ConnectAsync(world, version);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
         Assert.Equal("Blocked", (await charger.AuthorizeAsync(Unknown)).Status);
         Told told = Told.Now(Unknown);
         Assert.Equal("Invalid", await charger.StartAsync(told));
@@ -61,7 +61,7 @@ public class CardTests
     public async Task Free_charging_accepts_an_unknown_card_and_records_the_session()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
-        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, "ocpp1.6");
         Assert.Equal("Accepted", (await charger.AuthorizeAsync(Unknown)).Status);
         Told told = Told.Now(Unknown);
         Assert.Equal("Accepted", await charger.StartAsync(told));
@@ -74,7 +74,7 @@ public class CardTests
     public async Task A_card_opens_its_holders_reservation_by_the_group(string version)
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
-        await using SpokenCharger charger = await ConnectAsync(world, version);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
         BookedLeg leg = await world.BookAsync(steps: 280);
         string group = (await charger.ToldToReserveAsync()).Group;
         await world.UntilAsync(leg.Window.From);
@@ -93,7 +93,7 @@ public class CardTests
     public async Task A_card_session_that_ran_offline_is_billed_with_its_own_times()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(factor: 1);
-        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, "ocpp1.6");
         Told told = new(TestCards.Card, 0, QuirkCharger.At(TimeSpan.FromMinutes(50)));
         await charger.StartAsync(told);
         await charger.StopAsync(told, 9_000, QuirkCharger.At(TimeSpan.FromMinutes(20)));
@@ -105,10 +105,10 @@ public class CardTests
     }
 
     [Fact]
-    public async Task A_start_at_a_connector_without_an_EVSE_is_rejected_and_ends_nothing()
+    public async Task A_start_at_a_connector_without_an_EVSE_is_rejected_and_listed()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
-        await using SpokenCharger charger = await ConnectAsync(world, "ocpp1.6");
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, "ocpp1.6");
         Told running = Told.Now(Unknown);
         await charger.StartAsync(running);
         JsonObject answer = await charger.Line.CallAsync("StartTransaction", $$"""
@@ -119,7 +119,12 @@ public class CardTests
         Told other = new("OTHER", 0, "") { Id = answer["transactionId"]!.ToJsonString() };
         await charger.StopAsync(other, 900);
         await charger.StopAsync(running, 200);
-        Assert.Equal(200, Assert.Single(await world.AdHocAsync(1)).Report.Readings[^1].EnergyWh);
+
+        CpoSession[] sessions = await world.AdHocAsync(2);
+        Assert.Equal(200, Assert.Single(sessions, each => each.Review is null).Last.EnergyWh);
+        CpoSession listed = Assert.Single(sessions, each => each.Review is not null);
+        Assert.Equal((0, 900), (listed.Last.EnergyWh, listed.Report.Doubt?.ClaimedWh));
+        Assert.Contains("connector 2", listed.Review, StringComparison.Ordinal);
     }
 
     private static (CpoState, long, long?) Summary(CpoSession session) =>
@@ -139,14 +144,5 @@ public class CardTests
 
             Assert.True(taps < TapsMax, "the tag was rejected");
         }
-    }
-
-    private static async Task<SpokenCharger> ConnectAsync(GatewayWorld world, string version)
-    {
-        SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        await charger.BootAsync();
-        await charger.ShowAsync("Available");
-        await world.ShownAsync(EvseStatus.Available);
-        return charger;
     }
 }

@@ -274,9 +274,11 @@ internal sealed class GatewayWorld : IAsyncDisposable
     }
 
     /// <summary>The gateway ends as by a power cut of its process, and begins anew.</summary>
-    public async Task RestartGatewayAsync()
+    /// <param name="meanwhile">Runs while the gateway is down.</param>
+    public async Task RestartGatewayAsync(Action? meanwhile = null)
     {
         await StopGatewayAsync();
+        meanwhile?.Invoke();
         await StartGatewayAsync();
     }
 

@@ -21,8 +21,12 @@ internal sealed class Heard : IProgress<ChargerEvent>
         }
     }
 
+    /// <summary>Runs in the thread that reports an event, and may throw.</summary>
+    public Action<ChargerEvent> Before { get; set; } = _ => { };
+
     public void Report(ChargerEvent value)
     {
+        Before(value);
         lock (_gate)
         {
             _all.Add(value);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
 
 namespace Tomada.Ocpp.Tests;
 
@@ -38,6 +39,16 @@ internal abstract class SpokenCharger(TestCharger line) : IAsyncDisposable
             world.AddressOf(GatewayWorld.Charger), version, answer: answer);
         Assert.Equal(version, line.Subprotocol);
         return version == "ocpp1.6" ? new OlderCharger(line) : new NewerCharger(line);
+    }
+
+    /// <summary>Connects, boots, and waits until the node shows the EVSE as available.</summary>
+    public static async Task<SpokenCharger> ReadyAsync(GatewayWorld world, string version)
+    {
+        SpokenCharger charger = await ConnectAsync(world, version);
+        await charger.BootAsync();
+        await charger.ShowAsync("Available");
+        await world.ShownAsync(EvseStatus.Available);
+        return charger;
     }
 
     public abstract Task BootAsync();

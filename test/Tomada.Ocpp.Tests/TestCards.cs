@@ -16,6 +16,7 @@ internal sealed class TestCards(LocalLedger ledger) : IPeerCalls, ICards
     public const string OtherCard = "0499887766";
 
     private readonly ConcurrentDictionary<Digest, SignedVoucher> _issued = [];
+    private Func<CompanyId, StartCall, CancellationToken, Task<OrderResult>>? _start;
 
     public event Action<long> Blocked
     {
@@ -38,6 +39,20 @@ internal sealed class TestCards(LocalLedger ledger) : IPeerCalls, ICards
         where TRequest : class
         where TReply : class
     {
+        _start = handler as Func<CompanyId, StartCall, CancellationToken, Task<OrderResult>>
+            ?? _start;
+    }
+
+    /// <summary>Requests a remote start of the first EVSE, as an eMSP does.</summary>
+    /// <param name="leg">The reservation to use. Null starts an ad hoc session.</param>
+    public Task<OrderResult> StartAsync(LegSecret? leg = null)
+    {
+        CompanyId home = ledger.Desk.Self;
+        SignedVoucher? voucher =
+            leg is null ? Issue(home, Digest.Of(Guid.NewGuid().ToByteArray()), null) : null;
+        return _start!(
+            home, new StartCall(GatewayWorld.Evse, null, voucher, leg),
+            TestContext.Current.CancellationToken);
     }
 
     public Task<TReply?> CallAsync<TRequest, TReply>(
@@ -49,7 +64,8 @@ internal sealed class TestCards(LocalLedger ledger) : IPeerCalls, ICards
         object? reply = request switch
         {
             AuthorizeCall when Reservation is { } leg => new AuthorizeResult(null, leg, null),
-            AuthorizeCall asked => new AuthorizeResult(Issue(to, asked), null, null),
+            AuthorizeCall asked => new AuthorizeResult(
+                Issue(to, asked.Authorization, asked.StartedAt), null, null),
             ProgressCall progress => new ProgressResult(
                 progress.Authorization is { } id ? _issued.GetValueOrDefault(id) : null, null),
             _ => null,
@@ -57,12 +73,12 @@ internal sealed class TestCards(LocalLedger ledger) : IPeerCalls, ICards
         return Task.FromResult((TReply?)reply);
     }
 
-    private SignedVoucher Issue(CompanyId home, AuthorizeCall asked)
+    private SignedVoucher Issue(CompanyId home, Digest id, Timestamp? startedAt)
     {
         LedgerState state = ledger.State;
-        Timestamp from = asked.StartedAt ?? ledger.Now();
+        Timestamp from = startedAt ?? ledger.Now();
         Voucher voucher = new(
-            asked.Authorization, home, state.Evses[GatewayWorld.Evse].Published.Location,
+            id, home, state.Evses[GatewayWorld.Evse].Published.Location,
             "America/Bahia", [Vouchers.TariffOf(state, GatewayWorld.Evse)!.Value],
             new TimeWindow(from, from.Plus(TimeSpan.FromDays(1))),
             new Money(1_000_000, Currency.Brl), ledger.Now(),
@@ -70,7 +86,7 @@ internal sealed class TestCards(LocalLedger ledger) : IPeerCalls, ICards
 
         // The seed of LocalLedger's first member.
         using Ed25519Key key = new(Digest.Of([1]).ToArray());
-        return _issued[asked.Authorization] =
+        return _issued[id] =
             new SignedVoucher(voucher, key.Sign(voucher.SignedMessage(state.Network)));
     }
 }

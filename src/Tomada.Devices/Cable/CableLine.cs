@@ -58,7 +58,8 @@ public enum CableKind
 /// <param name="Session">The session's id.</param>
 /// <param name="AtMs">When it happened, in Unix milliseconds of the ledger clock. It may be said
 /// late: a fast clock runs on while a process waits for its turn.</param>
-/// <param name="Why">For people.</param>
+/// <param name="Why">For people. On a gateway's Plug line, it marks a transaction that nobody
+/// pays for.</param>
 /// <param name="VoltageMv">At the plug.</param>
 /// <param name="UntilMs">When the car must have left, as atMs.</param>
 public sealed record CableLine(

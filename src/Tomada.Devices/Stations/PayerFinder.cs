@@ -39,6 +39,11 @@ internal sealed class PayerFinder(SocketParts parts, IPlug plug, CableLine line)
 
     public async Task<Payer> FindAsync(CancellationToken ct)
     {
+        if (IsGateway && line.Why is { } rejected)
+        {
+            return new Payer(Start) { Why = rejected };
+        }
+
         if (line.Secret is not null)
         {
             return Digest.TryParse(line.Secret, out Digest secret)

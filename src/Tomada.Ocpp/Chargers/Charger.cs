@@ -47,7 +47,7 @@ internal sealed class Charger
         _transactions = new TransactionHandler(
             _parts, clock, _connectors, new TransactionStore(folder));
         _reservations = new ReservationOrders(_parts);
-        _desk = new ReportHandler(_parts, _transactions, _connectors, _reservations);
+        _desk = new ReportHandler(_parts, _transactions, _connectors, _reservations, _mask);
         _reservations.Cannot = () => _parts.Profile.Cannot("reservation");
         _parts.Starts.ConnectorOf = _connectors.ConnectorOf;
         _messages = new MessageFile(folder, options.Wall, _mask);
@@ -236,11 +236,25 @@ internal sealed class Charger
                 _parts.Tell("heartbeat", version => version.Trigger("Heartbeat"));
             }
 
-            Manager.Look();
-            _transactions.Look();
-            _messages.Look();
+            Attempt(Manager.Look);
+            Attempt(_transactions.Look);
+            Attempt(_messages.Look);
         }
         while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false));
+    }
+
+    /// <summary>Runs periodic work. After a failure, such as a full disk, the next tick retries.
+    /// </summary>
+    private void Attempt(Action work)
+    {
+        try
+        {
+            work();
+        }
+        catch (Exception failed) when (!_parts.Stopping.IsCancellationRequested)
+        {
+            _parts.Warn($"a periodic check failed and will be repeated: {failed.Message}");
+        }
     }
 
     private async Task<byte[]> AnswerAsync(ChargerLine line, OcppFrame.Call call)

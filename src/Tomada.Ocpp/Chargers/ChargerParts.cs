@@ -31,6 +31,7 @@ internal sealed class ChargerParts
         Patience = options.Patience;
         Progress = progress;
         Directory.CreateDirectory(folder);
+        MakePrivate(folder);
         Profile = new ChargerProfile(this);
         Contact = new ChargerContact(Wall);
         Starts = new StartOrders(this);
@@ -120,6 +121,24 @@ internal sealed class ChargerParts
 
         Order told = order(line.Version);
         return line.Link.CallAsync(told.Action, told.Payload, patience);
+    }
+
+    /// <summary>The files of a running transaction contain its card ID or its secret.</summary>
+    private void MakePrivate(string folder)
+    {
+        try
+        {
+            if (!OperatingSystem.IsWindows())
+            {
+                File.SetUnixFileMode(
+                    folder,
+                    UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            }
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            Odd($"cannot make {folder} private: {failed.Message} Set its mode to 0700.");
+        }
     }
 
     public void Odd(string why) => Progress.Report(new ChargerEvent.Odd(Config.Id, why));

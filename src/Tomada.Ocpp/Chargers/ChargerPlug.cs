@@ -110,7 +110,8 @@ internal sealed class ChargerPlug : IPlug
         {
             _isIn = true;
             return new CableLine(
-                CableKind.Plug, Secret: _transaction.Secret, AtMs: ToLedger(_transaction.StartedAt))
+                CableKind.Plug, Secret: _transaction.Secret, AtMs: ToLedger(_transaction.StartedAt),
+                Why: _transaction.IsRefused ? "it has no authorization" : null)
             {
                 Transaction = new MessageId(_transaction.Session!.Value),
                 Card = _transaction.Secret is null ? _transaction.Card : null,

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace Tomada.Ocpp;
 
@@ -65,6 +67,12 @@ internal sealed record StopReport(
 {
     /// <summary>Whether the message shows that the cable is out.</summary>
     public bool HasLeft { get; init; }
+
+    /// <summary>Recognizes a repeat that has no usable transaction ID.</summary>
+    [JsonIgnore]
+    public string? Key => At is null
+        ? null
+        : string.Create(CultureInfo.InvariantCulture, $"{At:O} {Register?.Wh}");
 }
 
 /// <summary>Whether a tag may charge.</summary>

@@ -3,7 +3,7 @@ namespace Tomada.Ocpp;
 /// <summary>Handles a charging station's messages, whatever its version of OCPP.</summary>
 internal sealed class ReportHandler(
     ChargerParts parts, TransactionHandler transactions, ConnectorHandler connectors,
-    ReservationOrders reservations)
+    ReservationOrders reservations, CardMask mask)
 {
     private const int ActionMax = 50;
 
@@ -27,10 +27,12 @@ internal sealed class ReportHandler(
                 return OcppMessages.Result(call.Id, answer);
             }
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        catch (Exception failed) when (!parts.Stopping.IsCancellationRequested)
         {
             // The charging station repeats a transaction message after an error.
-            parts.Warn($"cannot store {call.Action}: {failed.Message}");
+            parts.Warn(failed is IOException or UnauthorizedAccessException
+                ? $"cannot store {call.Action}: {failed.Message}"
+                : $"internal error in {call.Action}: {failed}");
             return OcppMessages.Failure(call.Id, "InternalError", string.Empty);
         }
 
@@ -50,7 +52,8 @@ internal sealed class ReportHandler(
 
     public void Hear(StatusReport status)
     {
-        connectors.Hear(status);
+        // The text of a fault goes to the node, and can quote a card.
+        connectors.Hear(status with { Error = status.Error is { } text ? mask.Text(text) : null });
         transactions.StatusChanged();
     }
 

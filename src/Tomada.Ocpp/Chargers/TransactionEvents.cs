@@ -133,11 +133,11 @@ internal sealed class TransactionEvents(
                 return Start(pending, evse);
             }
 
-            parts.Odd("a transaction delivered energy but never named its EVSE. It is not billed.");
+            transactions.Unbilled.ReportWithoutEvse(pending);
         }
-        else if (pending.Events.StartedAt is null)
+        else if (pending is { Events.StartedAt: null, Stop: { } stop })
         {
-            parts.Odd("ignored the end of an unknown transaction. Its energy is not billed.");
+            transactions.Unbilled.ReportStop(stop, pending.Evse);
         }
 
         Forget(pending);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 
 namespace Tomada.Ocpp;
 
@@ -25,6 +24,7 @@ internal sealed class TransactionHandler
         _connectors = connectors;
         _store = store;
         _flow = new TransactionFlow(parts, store);
+        Unbilled = new UnbilledEnergy(parts, store, _flow);
         Tags = new TagAuthorizer(parts, store);
         _starts = new TransactionStarts(parts, clock, connectors, store, Tags);
         _watch = new TransactionWatch(parts, clock, connectors, store, _flow);
@@ -32,6 +32,8 @@ internal sealed class TransactionHandler
     }
 
     public TagAuthorizer Tags { get; }
+
+    public UnbilledEnergy Unbilled { get; }
 
     /// <summary>Handles the events of OCPP 2.0.1.</summary>
     public TransactionEvents Events { get; }
@@ -90,7 +92,7 @@ internal sealed class TransactionHandler
             _parts.Odd($"rejected a start at connector {start.Connector}, which has no EVSE. "
                 + "Assign it with 'tomada ocpp add --evse'.");
             OcppTransaction unassigned = _starts.Blank(start, _clock.When(start.At));
-            _store.Save(unassigned.Finished() with { IsRefused = true });
+            _store.Save(_flow.Energy.Start(unassigned, start).Finished() with { IsRefused = true });
             _flow.Orders.SendStop(unassigned);
             return _store[unassigned.Number];
         }
@@ -189,11 +191,11 @@ internal sealed class TransactionHandler
         lock (_flow.Gate)
         {
             OcppTransaction? transaction = _store.Find(stop.Transaction, isName: false)
-                ?? _store.All.LastOrDefault(each => KeyOf(stop) is { } key && each.End?.Key == key)
+                ?? _store.All.LastOrDefault(each => stop.Key is { } key && each.End?.Key == key)
                 ?? Find(null, null, stop.At);
             if (transaction is null)
             {
-                _parts.Odd("ignored the stop of an unknown transaction. Its energy is not billed.");
+                Unbilled.ReportStop(stop, null);
                 return null;
             }
 
@@ -211,19 +213,17 @@ internal sealed class TransactionHandler
         }
 
         DateTimeOffset at = TimeOf(stop.At);
+        OcppTransaction counted = Count(transaction, stop.Readings) with { HeardAt = Now };
+        TransactionEnd end = _flow.Energy.Finish(counted, stop, at) with { Key = stop.Key };
         if (transaction.Evse.Length == 0)
         {
-            _parts.Odd($"transaction {transaction.Number} ended at connector "
-                + $"{transaction.Connector}, which has no EVSE. Its energy is not billed.");
-            _flow.End(transaction, new TransactionEnd(at, 0, stop.IsFault));
+            Unbilled.ReportUnassigned(transaction, end);
             return;
         }
 
-        OcppTransaction counted = Count(transaction, stop.Readings) with { HeardAt = Now };
-        TransactionEnd end = _flow.Energy.Finish(counted, stop, at) with { Key = KeyOf(stop) };
         if (transaction.End is not null || transaction.IsDone)
         {
-            ReportRest(transaction, end);
+            Unbilled.ReportRest(transaction, end);
             return;
         }
 
@@ -249,10 +249,6 @@ internal sealed class TransactionHandler
             return null;
         }
     }
-
-    private static string? KeyOf(StopReport stop) => stop.At is null
-        ? null
-        : string.Create(CultureInfo.InvariantCulture, $"{stop.At:O} {stop.Register?.Wh}");
 
     private void Locked(Action action)
     {
@@ -296,37 +292,5 @@ internal sealed class TransactionHandler
         return (open.Length > 1 ? Array.FindAll(open, each => each.IsLate) : open) is [{ } only]
             ? only
             : null;
-    }
-
-    /// <summary>
-    /// Reports energy that flowed after a session was closed. It becomes a session without
-    /// authorization, which the node lists for staff.
-    /// </summary>
-    private void ReportRest(OcppTransaction closed, TransactionEnd end)
-    {
-        LateReading billed = closed.End is { } assumed
-            ? new LateReading(assumed.At, assumed.FlowedWh)
-            : closed.Latest ?? new LateReading(closed.StartedAt, 0);
-        long restWh = end.FlowedWh - billed.FlowedWh;
-        string key = $"rest of {closed.Number}";
-        if (restWh > 0 && !_store.All.Any(each => each.Key == key))
-        {
-            _parts.Odd($"transaction {closed.Number} delivered {restWh} Wh after its session was "
-                + "closed. See 'tomada session list'.");
-            OcppTransaction rest = new(
-                _store.NextNumber, string.Empty, closed.Connector, closed.Evse, string.Empty, null,
-                key, billed.At, Now)
-            {
-                Session = Guid.CreateVersion7(),
-                IsLate = true,
-            };
-            _flow.End(rest, new TransactionEnd(end.At, restWh, end.IsFault));
-        }
-
-        _store.Save(closed with
-        {
-            End = (closed.End ?? new TransactionEnd(billed.At, billed.FlowedWh, end.IsFault))
-                with { IsAssumed = false, Key = end.Key },
-        });
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using Tomada.Common;
 
@@ -23,6 +24,9 @@ internal sealed class TransactionStore
     {
         _folder = Path.Combine(folder, "transactions");
         Directory.CreateDirectory(_folder);
+
+        // An interrupted write may have left a card ID in a temporary file.
+        Array.ForEach(Directory.GetFiles(_folder, "*.new"), File.Delete);
         foreach (string path in Directory.GetFiles(_folder, "*.json"))
         {
             if (JsonFile.Read(path, ChargerJson.Default.OcppTransaction) is { } read)
@@ -90,8 +94,20 @@ internal sealed class TransactionStore
 
     private OcppTransaction Write(OcppTransaction transaction)
     {
-        AtomicFile.WriteSynced(PathOf(transaction.Number), JsonSerializer.Serialize(
-            transaction, ChargerJson.Default.OcppTransaction));
+        string path = PathOf(transaction.Number);
+        string json = JsonSerializer.Serialize(transaction, ChargerJson.Default.OcppTransaction);
+
+        // A start and a stop are sent only once, so their rename must survive a power cut too.
+        if (_all.TryGetValue(transaction.Number, out OcppTransaction? before)
+            && before.End == transaction.End)
+        {
+            AtomicFile.WriteSynced(path, json);
+        }
+        else
+        {
+            AtomicFile.Replace(path, Encoding.UTF8.GetBytes(json));
+        }
+
         return transaction;
     }
 

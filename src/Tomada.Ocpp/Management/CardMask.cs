@@ -217,6 +217,7 @@ internal sealed class MaskedEvents(CardMask mask, IProgress<ChargerEvent> next)
             noted with { Payload = mask.Message(Encoding.UTF8.GetBytes(noted.Payload)) },
         ChargerEvent.Answered answered => answered with { Answer = mask.Text(answered.Answer) },
         ChargerEvent.Odd odd => odd with { Why = mask.Text(odd.Why) },
+        ChargerEvent.Failed failed => failed with { Why = mask.Text(failed.Why) },
         _ => value,
     });
 }

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using System.Text.Unicode;
 
 namespace Tomada.Ocpp;
 
@@ -42,9 +43,20 @@ internal abstract partial record OcppFrame(string Id)
 
     private static JsonElement Parse(byte[] bytes)
     {
-        using JsonDocument document = JsonDocument.Parse(bytes);
+        using JsonDocument document = JsonDocument.Parse(WithValidText(bytes));
         return document.RootElement.Clone();
     }
+
+    /// <summary>
+    /// Replaces invalid UTF-8 and unpaired surrogates. JSON with them parses, but reading such a
+    /// name or value throws.
+    /// </summary>
+    private static byte[] WithValidText(byte[] bytes) =>
+        Utf8.IsValid(bytes) && bytes.AsSpan().IndexOf(@"\u"u8) < 0
+            ? bytes
+            : Encoding.UTF8.GetBytes(Escape().Replace(
+                Encoding.UTF8.GetString(bytes),
+                escape => escape.Groups["unpaired"].Success ? "\uFFFD" : escape.Value));
 
     private static OcppFrame? Read(JsonElement[] parts)
     {
@@ -83,4 +95,11 @@ internal abstract partial record OcppFrame(string Id)
         ^\s*\[\s*(?<type>[234])\s*,\s*"(?<id>[^"\\]{1,100})"\s*(,\s*"(?<action>[^"\\]{1,100})")?
         """)]
     private static partial Regex Beginning();
+
+    [GeneratedRegex("""
+        \\\\
+        | \\u[dD][89abAB][0-9a-fA-F]{2} \\u[dD][c-fC-F][0-9a-fA-F]{2}
+        | (?<unpaired> \\u[dD][89a-fA-F][0-9a-fA-F]{2})
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Escape();
 }

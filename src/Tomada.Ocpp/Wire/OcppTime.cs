@@ -5,6 +5,10 @@ namespace Tomada.Ocpp;
 /// <summary>Times on the wire.</summary>
 internal static class OcppTime
 {
+    /// <summary>Far enough from the limits of the calendar to add any clock correction.</summary>
+    private const int YearMax = 2999;
+    private const int YearMin = 1000;
+
     private static readonly string[] s_forms =
     [
         "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFK", "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzz",
@@ -21,5 +25,6 @@ internal static class OcppTime
     public static bool TryRead(string? text, out DateTimeOffset time) =>
         DateTimeOffset.TryParseExact(
             text?.Trim(), s_forms, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
-            out time);
+            out time)
+        && time.Year is >= YearMin and <= YearMax;
 }

@@ -111,7 +111,10 @@ internal sealed class SessionBilling(
         long energyWh = session.Last.EnergyWh;
         if (session.Grant is null or { Voucher: null, Alias: null })
         {
-            return $"nobody pays: {session.Stop ?? "it has no authorization"}";
+            string? cause = session is { Last.EnergyWh: 0, Report.Doubt: { } only }
+                ? only.Why
+                : session.Stop;
+            return $"nobody pays: {cause ?? "it has no authorization"}";
         }
 
         if (session.Report.Doubt is { } doubt)

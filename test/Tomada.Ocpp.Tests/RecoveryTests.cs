@@ -1,0 +1,139 @@
+using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
+using Tomada.Node.Roaming.Cpo;
+
+namespace Tomada.Ocpp.Tests;
+
+/// <summary>The gateway continues after a failure and after an upgrade.</summary>
+public class RecoveryTests
+{
+    private const string Older = "ocpp1.6";
+
+    [Theory]
+    [InlineData("""{"connectorId":1,"idTag":"\ud800","meterStart":0}""")]
+    [InlineData("""{"connectorId":1,"idTag":"A","meterStart":0,"\ud800\ud800":1}""")]
+    [InlineData("""{"connectorId":1,"idTag":"A","timestamp":"9999-12-31T23:59:59Z"}""")]
+    public async Task An_unreadable_start_gets_a_response(string start)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+
+        // The gateway learns that the station's clock is behind.
+        await charger.AuthorizeAsync("FIRST");
+        await charger.StartAsync(new Told("FIRST", 0, QuirkCharger.At(TimeSpan.FromHours(1))));
+        Assert.NotNull((await charger.Line.CallAsync("StartTransaction", start))["transactionId"]);
+    }
+
+    [Fact]
+    public async Task A_failure_in_one_message_does_not_silence_the_connection()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
+        _ = FailOnce(world, each => each is ChargerEvent.Noted);
+        await charger.Line.SendAsync("""[2,"x","DataTransfer",{"vendorId":"V"}]""");
+        Assert.Equal("InternalError", (string?)(await charger.Line.AnswerAsync("x"))[2]);
+        Assert.NotEmpty(await charger.Line.CallAsync("Heartbeat", "{}"));
+    }
+
+    [Fact]
+    public async Task A_failure_in_the_periodic_work_does_not_end_the_timeouts()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(
+            patience: new Patience { ReadingAsked = TimeSpan.Zero }, isFree: true);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        Task failed = FailOnce(world, each => each is ChargerEvent.Odd odd
+            && odd.Why.StartsWith("connector 2 has no EVSE", StringComparison.Ordinal));
+        await charger.Line.CallAsync(
+            "StatusNotification", """{"connectorId":2,"status":"Available"}""");
+        await failed;
+        await charger.StartAsync(Told.Now("ANYBODY"));
+        await world.Heard.UntilAsync<ChargerEvent.Answered>(each => each.Told == "reading");
+        await world.WarnedAsync("injected failure");
+    }
+
+    [Fact]
+    public async Task Files_with_a_card_are_private_and_leave_no_draft()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        await charger.StartAsync(Told.Now("ANYBODY"));
+        string draft = FileOf(world) + ".new";
+        await world.RestartGatewayAsync(() => File.Copy(FileOf(world), draft));
+        await using SpokenCharger again = await SpokenCharger.ConnectAsync(world, Older);
+        await again.BootAsync();
+        Assert.False(File.Exists(draft));
+        Assert.True(OperatingSystem.IsWindows()
+            || !File.GetUnixFileMode(world.ChargerFolder).HasFlag(UnixFileMode.OtherExecute));
+    }
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_reserved_session_in_an_older_file_continues(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        BookedLeg leg;
+        Told told;
+        await using (SpokenCharger before = await SpokenCharger.ConnectAsync(world, version))
+        {
+            leg = await world.BookAsync(steps: 280);
+            await world.UntilAsync(leg.Window.From);
+            told = Told.Now(leg.Code, 9_000);
+            await before.StartAsync(told);
+            await world.ShownAsync(EvseStatus.Charging);
+        }
+
+        await world.RestartGatewayAsync(() => Downgrade(world, told));
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
+        await charger.MeterAsync(told, 9_300);
+        await charger.StopAsync(told, 9_700);
+        Assert.Equal(700, (await world.CdrAsync(leg.Leg)).EnergyWh);
+    }
+
+    [Fact]
+    public async Task A_session_without_a_reservation_in_an_older_file_stays_free()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        Told told = new("ANYBODY", 9_000, QuirkCharger.At(TimeSpan.FromMinutes(10)));
+        await using (SpokenCharger before = await SpokenCharger.ConnectAsync(world, Older))
+        {
+            await before.StartAsync(told);
+        }
+
+        await world.RestartGatewayAsync(() => Downgrade(world, told));
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
+        await charger.StopAsync(told, 9_700);
+        CpoSession session = Assert.Single(await world.AdHocAsync(1));
+        Assert.Equal((true, 700), (session.Report.Free, session.Last.EnergyWh));
+    }
+
+    private static string FileOf(GatewayWorld world) =>
+        Path.Combine(world.ChargerFolder, "transactions", "1.json");
+
+    /// <summary>Rewrites the first transaction with only the fields of the older format.</summary>
+    private static void Downgrade(GatewayWorld world, Told told)
+    {
+        string[] kept =
+            ["number", "name", "connector", "evse", "tag", "secret", "startedAt", "heardAt"];
+        JsonObject stored = Operating.Json(File.ReadAllText(FileOf(world)));
+        JsonObject older = Operating.Json($$"""
+            {"key":"{{stored["key"]}} {{told.Tag}}","isLate":false,"isRefused":false,
+             "energy":{"flowedWh":0,"registerWh":{{told.RegisterWh}},"hasFallen":false},
+             "meterFactor":1,"readings":[],"isDone":false,"isOpen":true}
+            """);
+        Array.ForEach(kept, name => older[name] = stored[name]?.DeepClone());
+        File.WriteAllText(FileOf(world), older.ToJsonString());
+    }
+
+    private static Task FailOnce(GatewayWorld world, Func<ChargerEvent, bool> when)
+    {
+        TaskCompletionSource failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        world.Heard.Before = each =>
+        {
+            if (when(each) && failed.TrySetResult())
+            {
+                throw new InvalidOperationException("injected failure");
+            }
+        };
+        return failed.Task;
+    }
+}
