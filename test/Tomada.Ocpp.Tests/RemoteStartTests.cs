@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
@@ -49,6 +50,17 @@ public class RemoteStartTests
         Assert.Equal("Accepted", await charger.StartAsync(told));
         await charger.StopAsync(told, 700);
         Assert.Equal(700, (await world.CdrAsync(leg.Leg)).EnergyWh);
+    }
+
+    [Fact]
+    public async Task An_EVSE_with_the_name_of_its_charging_station_has_a_page()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        string path = Path.Combine(world.GatewayFolder, GatewayConfig.FileName);
+        await world.RestartGatewayAsync(() => File.WriteAllText(path, File.ReadAllText(path)
+            .Replace(GatewayWorld.Charger, GatewayWorld.Evse.Name, StringComparison.Ordinal)));
+        (_, JsonNode answer) = await world.PostAsync(new JsonObject { ["code"] = "nope" });
+        Assert.Equal("REFUSED", (string?)answer["state"]);
     }
 
     [Fact]

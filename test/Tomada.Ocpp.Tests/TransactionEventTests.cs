@@ -41,6 +41,22 @@ public class TransactionEventTests
     }
 
     [Fact]
+    public async Task Parking_begins_at_a_stop_that_has_no_reading()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await using TestCharger line = await ConnectAsync(world);
+        await SendAsync(line, new(0, "Started") { Evse = 1, Wh = 0, Token = "ANY" });
+        await SendAsync(line, new(1, "Updated") { Trigger = "StopAuthorized" });
+        Primitives.Timestamp parked = world.Ledger.Now().Plus(TimeSpan.FromMinutes(5));
+        await world.UntilAsync(parked.Plus(TimeSpan.FromMinutes(5)));
+        await SendAsync(line, new(2, "Ended") { Wh = 370, State = "Idle" });
+
+        DeviceApi.ReportRequest report = Assert.Single(await world.AdHocAsync(1)).Report;
+        Assert.Equal([370, 370], report.Readings.Select(each => each.EnergyWh));
+        Assert.True(report.Readings[0].At < parked && parked < report.Readings[1].At);
+    }
+
+    [Fact]
     public async Task Repeated_missing_and_overtaken_events_count_once()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);

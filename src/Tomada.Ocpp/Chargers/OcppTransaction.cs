@@ -72,6 +72,9 @@ internal sealed record OcppTransaction(
     /// <summary>Whether charging was stopped, but it lasts until the cable is out.</summary>
     public bool IsHalted { get; init; }
 
+    /// <summary>When charging was stopped. Null unless it is halted.</summary>
+    public DateTimeOffset? HaltedAt { get; init; }
+
     public TransactionMeter? Meter { get; init; }
 
     /// <summary>Older files have this in place of <see cref="Meter"/>.</summary>
@@ -100,6 +103,10 @@ internal sealed record OcppTransaction(
     /// <summary>Whether power may flow for it, as far as is known.</summary>
     [JsonIgnore]
     public bool IsOpen => !IsDone && End is null;
+
+    /// <summary>Whether it only reports energy for staff, and had no start of its own.</summary>
+    [JsonIgnore]
+    public bool IsUnbilledEnergy => Name is "";
 
     /// <summary>Returns true if a message with this transaction ID means this one.</summary>
     /// <param name="id">The ID in the message.</param>

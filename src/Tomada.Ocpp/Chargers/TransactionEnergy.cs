@@ -30,7 +30,10 @@ internal sealed class TransactionEnergy(ChargerParts parts)
             return (after, null);
         }
 
-        LateReading latest = new(at > last.At ? at : last.At, step.Meter.CertainWh);
+        // A halt may have no reading. The energy of the next one flowed before the halt.
+        DateTimeOffset flowedAt =
+            before.HaltedAt is { } halt && last.At < halt && halt < at ? halt : at;
+        LateReading latest = new(flowedAt > last.At ? flowedAt : last.At, step.Meter.CertainWh);
         return (after with { Latest = latest }, sample with { PowerW = step.PowerW });
     }
 

@@ -204,17 +204,19 @@ internal sealed class TransactionEvents(
                 + $"{events.SeqNo} and {next.SeqNo}");
         }
 
-        OcppTransaction after = before with
-        {
-            Events = events.With(next),
-            IsHalted = events.IsNewest(next) ? IsHalted(before, next) : before.IsHalted,
-        };
+        OcppTransaction after = before with { Events = events.With(next) };
         if (next.Stop is { } stop)
         {
-            transactions.Stop(after with { IsHalted = before.IsHalted }, stop);
+            transactions.Stop(after, stop);
         }
         else
         {
+            bool isHalted = events.IsNewest(next) ? IsHalted(before, next) : before.IsHalted;
+            after = after with
+            {
+                IsHalted = isHalted,
+                HaltedAt = isHalted ? before.HaltedAt ?? transactions.TimeOf(next.At) : null,
+            };
             transactions.Read(after, next.Readings, !next.IsOffline);
             if (after is { IsOpen: true, IsHalted: true } && !before.IsHalted
                 && next.Readings.IsEmpty)

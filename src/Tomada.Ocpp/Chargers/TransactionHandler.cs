@@ -237,6 +237,10 @@ internal sealed class TransactionHandler
         }
     }
 
+    /// <summary>Converts the timestamp of a message to the gateway's clock.</summary>
+    public DateTimeOffset TimeOf(DateTimeOffset? said) =>
+        _clock.WhenQueued(said, _parts.Contact.ConnectedAt);
+
     private static async Task<bool?> IsAcceptedAsync(ChargerPlug plug, CancellationToken ct)
     {
         try
@@ -257,9 +261,6 @@ internal sealed class TransactionHandler
             action();
         }
     }
-
-    private DateTimeOffset TimeOf(DateTimeOffset? said) =>
-        _clock.WhenQueued(said, _parts.Contact.ConnectedAt);
 
     private bool IsChargingBeside(OcppTransaction other, OcppTransaction started) =>
         other.IsOpen && other.Evse == started.Evse && other.Connector != started.Connector

@@ -77,7 +77,7 @@ internal static class GatewayServer
         HttpContext context, Gateway gateway, Refusals refusals)
     {
         string id = ChargerAddress.IdOf(context.Request.Path.Value ?? string.Empty) ?? "";
-        if (gateway.Find(id) is null)
+        if (gateway.Find(id) is null || gateway.FindEvse(context.Request.Path.Value) is not null)
         {
             await PlugPage.ServeAsync(context, gateway).ConfigureAwait(false);
             return;
