@@ -52,8 +52,8 @@ public class TransactionEventTests
         await SendAsync(line, new(2, "Ended") { Wh = 370, State = "Idle" });
 
         DeviceApi.ReportRequest report = Assert.Single(await world.AdHocAsync(1)).Report;
-        Assert.Equal([370, 370], report.Readings.Select(each => each.EnergyWh));
-        Assert.True(report.Readings[0].At < parked && parked < report.Readings[1].At);
+        Assert.Equal([370, 370], report.Readings[^2..].Select(each => each.EnergyWh));
+        Assert.True(report.Readings[^2].At < parked && parked < report.Readings[^1].At);
     }
 
     [Fact]
