@@ -72,23 +72,27 @@ public sealed class AtThePlugTests
     public async Task The_shell_starts_and_stops_a_session()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        CarGrammar commands = Commands(world);
+        RecordedOutput output = new();
+        CarGrammar commands = Commands(world, output);
         string[] start = ["start", $"{TripWorld.Evse}"];
         Assert.Contains("No session is running", (await commands.RunAsync(["stop"], Stop)).Why);
 
         Assert.True((await commands.RunAsync(start, Stop)).Ok);
         await world.CarEventAsync<CarEvent.SessionProgress>();
         Assert.Contains("still plugged in", (await commands.RunAsync(start, Stop)).Why);
+        Task<CarResult> watching = Commands(world, output).RunAsync(["watch"], Stop);
+        await output.FirstAsync(" kWh").WaitAsync(Stop);
         Assert.True((await commands.RunAsync(["stop"], Stop)).Ok);
+        await output.FirstAsync("The station is stopping the session.").WaitAsync(Stop);
 
-        CarResult ended = await commands.RunAsync(["watch"], Stop);
+        CarResult ended = await watching;
         Assert.True(ended.Body!.Value.GetProperty("ended").GetBoolean());
     }
 
-    private static CarGrammar Commands(TripWorld world)
+    private static CarGrammar Commands(TripWorld world, RecordedOutput? output = null)
     {
         // With its energy named, a charge reads nothing of the car's file.
-        CarShell shell = new(null!, world.Car, new RecordedOutput(), isScript: false);
+        CarShell shell = new(null!, world.Car, output ?? new RecordedOutput(), isScript: false);
         return new CarGrammar(() => shell, (_, _) => Task.FromResult<string?>(null));
     }
 }

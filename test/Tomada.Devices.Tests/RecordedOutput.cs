@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 using Tomada.Demo.Cars;
@@ -7,7 +8,13 @@ namespace Tomada.Devices.Tests;
 /// <summary>Keeps what is shown as text.</summary>
 internal sealed class RecordedOutput : ICarOutput
 {
+    private readonly Channel<string> _unread = Channel.CreateUnbounded<string>();
+
     public List<string> Shown { get; } = [];
+
+    /// <summary>Reads on until a text is shown that contains this part.</summary>
+    public async Task FirstAsync(string part) => await _unread.Reader.ReadAllAsync()
+        .FirstAsync(each => each.Contains(part, StringComparison.Ordinal));
 
     public void Show(IRenderable what)
     {
@@ -16,7 +23,12 @@ internal sealed class RecordedOutput : ICarOutput
             new() { Ansi = AnsiSupport.No, Out = new AnsiConsoleOutput(text) });
         console.Profile.Width = 200;
         console.Write(what);
-        Shown.Add(text.ToString().Trim());
+        lock (Shown)
+        {
+            Shown.Add(text.ToString().Trim());
+        }
+
+        _unread.Writer.TryWrite(text.ToString());
     }
 
     public Task<T> WorkingAsync<T>(string what, Func<Task<T>> work) => work();

@@ -160,9 +160,19 @@ internal static class CdrsCommand
                 string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
         }
 
-        string sums = string.Join(", ", cdrs.GroupBy(each => each.Total.Currency)
-            .Select(each => new Money(each.Sum(cdr => cdr.Total.Amount), each.Key)));
-        Console.WriteLine(Display.Count(cdrs.Count, "CDR") + (sums.Length > 0 ? $", {sums}" : ""));
+        Console.WriteLine(Summary(cdrs));
+    }
+
+    /// <summary>A credited CDR is not owed, and its correction would count a second time.
+    /// </summary>
+    internal static string Summary(IReadOnlyCollection<Cdr> cdrs)
+    {
+        int credited = cdrs.Count(each => each.State == CdrState.Credited);
+        IEnumerable<string> sums = cdrs.Where(each => each.State != CdrState.Credited)
+            .GroupBy(each => each.Total.Currency)
+            .Select(each => $"{new Money(each.Sum(cdr => cdr.Total.Amount), each.Key)}");
+        return string.Join(", ", [Display.Count(cdrs.Count, "CDR"), .. sums])
+            + (credited > 0 ? $" (the sum leaves out {credited} credited)" : "");
     }
 
     internal static async Task WriteAsync(string file, string text, CancellationToken stop)

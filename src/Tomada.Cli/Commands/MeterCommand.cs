@@ -60,14 +60,29 @@ internal static class MeterCommand
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            SignedValuesAnswer found =
-                await control.SignedValuesAsync(parsed.GetRequiredValue(session), stop);
+            string id = await CdrOfAsync(control, parsed.GetRequiredValue(session), stop);
+            SignedValuesAnswer found = await control.SignedValuesAsync(id, stop);
             Console.WriteLine(parsed.GetValue(json)
                 ? JsonSerializer.Serialize(found, ControlJson.Default.SignedValuesAnswer)
                 : Describe(found));
             return found.Status is "VERIFIED" or "UNVERIFIED" ? ExitCodes.Passed : ExitCodes.Failed;
         });
         return command;
+    }
+
+    /// <summary>The values of a billed ad hoc session are stored under its CDR's ID.</summary>
+    private static async Task<string> CdrOfAsync(
+        ControlClient control, string id, CancellationToken stop)
+    {
+        try
+        {
+            return (await control.CpoSessionAsync(id, stop)).Cdr ?? id;
+        }
+        catch (UserException)
+        {
+            // It is not the ID of an ad hoc session. The next request reports any other problem.
+            return id;
+        }
     }
 
     private static string Describe(SignedValuesAnswer found) =>
@@ -91,8 +106,8 @@ internal static class MeterCommand
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            Console.Write(
-                await control.ExportSignedValuesAsync(parsed.GetRequiredValue(session), stop));
+            string id = await CdrOfAsync(control, parsed.GetRequiredValue(session), stop);
+            Console.Write(await control.ExportSignedValuesAsync(id, stop));
             return ExitCodes.Passed;
         });
         return command;

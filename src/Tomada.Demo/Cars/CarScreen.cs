@@ -18,8 +18,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
     {
         lock (_gate)
         {
-            if (value is CarEvent.Passed or CarEvent.Charging
-                or CarEvent.SessionProgress { Session.Ended: false })
+            if (value is CarEvent.Passed or CarEvent.Charging)
             {
                 Move(value);
             }
@@ -96,7 +95,6 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
                     CultureInfo.InvariantCulture,
                     $"{CarText.Percent(each.SocPermille)}, {CarText.Energy(each.EnergyWh)} at "
                     + $"{each.PowerW / 1000m:F0} kW"),
-                CarEvent.SessionProgress each => SessionCommands.Describe(each.Session),
                 _ => "",
             }));
         }
@@ -147,7 +145,7 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
     {
         CarEvent.Priced { Price: var each } =>
             $"Billed [bold]{each.Price}[/] for {CarText.Energy(each.EnergyWh)} at {each.Evse}.",
-        CarEvent.SessionProgress { Session: { Leg: null } each } =>
+        CarEvent.SessionProgress { Session: { Leg: null, Ended: true } each } =>
             $"The session at {each.Evse} has ended: [bold]{SessionCommands.Describe(each)}[/].",
         CarEvent.Advised { Advice: var each } =>
             $"[yellow]{each.Evse} is not working right now[/] ({each.Reason}). It stays reserved. "

@@ -11,7 +11,7 @@ namespace Tomada.Demo.Cars;
 /// <summary>The car shell's commands that start, stop and follow sessions remotely.</summary>
 internal sealed class SessionCommands(Func<CarShell> shell)
 {
-    /// <summary>How often <c>watch</c> asks for the sessions, in case an event was lost.</summary>
+    /// <summary>How often <c>watch</c> asks for the sessions.</summary>
     private static readonly TimeSpan s_refresh = TimeSpan.FromSeconds(2);
 
     /// <summary>How long <c>watch</c> waits for a session to appear, in wall time.</summary>
@@ -118,6 +118,8 @@ internal sealed class SessionCommands(Func<CarShell> shell)
         Reply reply = await AskAsync(limit => Car.Sessions.StopAsync(session, limit), stop);
         if (reply.Ok)
         {
+            shell().Output.Show(new Text("The station is stopping the session.\n"));
+
             // The station has taken the power off, so a simulated car unplugs.
             await _plugged.WaitAsync(s_refresh, stop)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -130,6 +132,7 @@ internal sealed class SessionCommands(Func<CarShell> shell)
     {
         StopRequest wanted = _started ?? await RunningAsync(stop);
         DateTimeOffset giveUpAt = Car.Clock.Wall.GetUtcNow() + s_startTimeout;
+        string? shown = null;
         return await shell().Output.WorkingAsync("Charging", async () =>
         {
             while (true)
@@ -146,6 +149,12 @@ internal sealed class SessionCommands(Func<CarShell> shell)
                 {
                     _started = null;
                     return CarResult.Fail("The session did not start. Use 'start' again.");
+                }
+
+                if (session is not null && Describe(session) != shown)
+                {
+                    shown = Describe(session);
+                    shell().Output.Show(new Text($"{Display.Time(session.At)}  {shown}\n"));
                 }
 
                 await Task.Delay(s_refresh, Car.Clock.Wall, stop);

@@ -36,6 +36,15 @@ public class CdrsTests
         CdrsCommand.Csv([s_cdr]));
 
     [Fact]
+    public void The_sum_leaves_out_credited_CDRs()
+    {
+        Assert.Equal("2 CDRs, 83.60 BRL", CdrsCommand.Summary([s_cdr, s_cdr]));
+        Assert.Equal(
+            "2 CDRs, 41.80 BRL (the sum leaves out 1 credited)",
+            CdrsCommand.Summary([s_cdr, s_cdr with { State = CdrState.Credited }]));
+    }
+
+    [Fact]
     public void Each_filter_takes_what_it_says()
     {
         CdrFilter all = new(null, null, null, null, null, null);

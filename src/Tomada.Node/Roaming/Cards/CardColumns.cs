@@ -194,7 +194,7 @@ internal sealed partial class CardColumns
             "dmy" => (parts[1], parts[2]),
             "mdy" => (parts[2], parts[1]),
             _ => throw new FormatException(
-                "The expiry does not show which number is the day. Add --date-order dmy or mdy."),
+                "The expiry is not in the form 2030-12-31. Add --date-order dmy or mdy."),
         };
         return $"{parts[3]}-{month.Value.PadLeft(2, '0')}-{day.Value.PadLeft(2, '0')}{parts[4]}";
     }
