@@ -1,5 +1,4 @@
 using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
