@@ -46,6 +46,13 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
+        await _node.CallAsync("GET /cpo-sessions");
+        await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
+        foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])
+        {
+            await _node.CallAsync($"POST /cpo-sessions/0123abcd/{action}", "{}", 404);
+        }
+
         await _node.CallAsync("POST /meter-keys", """{"key":"00"}""", 400);
         JsonElement link = await _node.CallAsync("POST /links", """{"roles":["money"]}""");
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
