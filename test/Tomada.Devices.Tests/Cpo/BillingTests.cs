@@ -221,6 +221,7 @@ public sealed class BillingTests : IAsyncDisposable
 
         Assert.Equal(CpoState.Held, held.State);
         Assert.Contains(why, held.Review);
+        Assert.Equal(held.Report.SignedValues is null ? null : CpoWorld.Home, _world.SignedFor);
         Assert.Empty(_world.Reports);
         Assert.Equal(1, _world.Cpo.Store.CountInReview());
     }

@@ -56,6 +56,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// <summary>Why signed meter values fail; null if they pass.</summary>
     public string? SignedFault { get; set; }
 
+    /// <summary>The eMSP of the signed values that were stored last.</summary>
+    public CompanyId? SignedFor { get; private set; }
+
     public IReadOnlyList<ReportCharge> Reports => [.. Ledger.Applied.OfType<ReportCharge>()];
 
     public static Digest IdOf(ReportRequest report) =>
@@ -160,7 +163,11 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         CpoParts parts = new(Ledger.Desk, Emsp, Emsp, this, _clock, NullLogger.Instance)
         {
             CheckSigned = (_, _, _) => SignedFault,
-            KeepSigned = (_, _, _, _, _) => Digest.Of([7]),
+            KeepSigned = (_, home, _, _, _) =>
+            {
+                SignedFor = home;
+                return Digest.Of([7]);
+            },
             UnusedPerEmspMax = UnusedMax,
         };
         _stop = new CancellationTokenSource();

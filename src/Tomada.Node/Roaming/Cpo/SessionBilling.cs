@@ -32,7 +32,8 @@ internal sealed class SessionBilling(
         {
             // It has no CDR, so 'tomada meter show' finds the values by the session's own id.
             SessionId id = new(new LegId(new TripId(ended.Id), 1), 1);
-            parts.KeepSigned(id, parts.Ledger.Self, ended.Report.Evse, ended.Last.EnergyWh, values);
+            CompanyId home = ended.Grant?.Home ?? ended.Home ?? parts.Ledger.Self;
+            parts.KeepSigned(id, home, ended.Report.Evse, ended.Last.EnergyWh, values);
         }
 
         return ended;
