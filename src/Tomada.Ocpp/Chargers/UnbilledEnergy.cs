@@ -26,11 +26,8 @@ internal sealed class UnbilledEnergy(
                 $"transaction {closed.Number} delivered {restWh} Wh after its session was closed");
         }
 
-        store.Save(closed with
-        {
-            End = (closed.End ?? new TransactionEnd(billed.At, billed.FlowedWh, end.IsFault))
-                with { IsAssumed = false, Key = end.Key },
-        });
+        TransactionEnd known = closed.End ?? new(billed.At, billed.FlowedWh, end.IsFault);
+        store.Save(closed with { End = known with { IsAssumed = false, Key = end.Key } });
     }
 
     /// <summary>Ends a transaction at a connector that has no EVSE.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using System.Text.Unicode;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -76,10 +77,14 @@ internal sealed record CpoSession(
 {
     // Reasons quote what stations send, so any character must be storable.
     private static readonly Codec<string> s_text = Codecs.Bytes(0, 1 << 20).Convert(
-        Encoding.UTF8.GetString, Encoding.UTF8.GetBytes, "text");
+        bytes => Utf8.IsValid(bytes)
+            ? Encoding.UTF8.GetString(bytes)
+            : throw new FormatException("The text is not UTF-8."),
+        Encoding.UTF8.GetBytes,
+        "text");
 
     private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
-        json => JsonSerializer.Deserialize(json, ReportRequest.Json)!,
+        ReadReport,
         report => JsonSerializer.SerializeToUtf8Bytes(report, ReportRequest.Json),
         "a report in JSON");
 
@@ -156,5 +161,18 @@ internal sealed record CpoSession(
         }
 
         return [.. kept.Take(DeviceLimits.ReadingsMax - 1), end];
+    }
+
+    private static ReportRequest ReadReport(byte[] json)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, ReportRequest.Json)
+                ?? throw new FormatException("The report is null.");
+        }
+        catch (JsonException invalid)
+        {
+            throw new FormatException(invalid.Message, invalid);
+        }
     }
 }

@@ -36,14 +36,14 @@ internal static class TransparencyFile
     private static XElement ValueOf(SignedValue value, MeterKey? key)
     {
         OcmfRecord? record = OcmfRecord.Parse(value.Data);
-        string? context = (
-            record?.Readings.Any(each => each.IsBegin), record?.Readings.Any(each => each.IsEnd))
-            switch
-            {
-                (true, false) => "Transaction.Begin",
-                (false, true) => "Transaction.End",
-                _ => null,
-            };
+        bool? hasBegin = record?.Readings.Any(each => each.IsBegin);
+        bool? hasEnd = record?.Readings.Any(each => each.IsEnd);
+        string? context = (hasBegin, hasEnd) switch
+        {
+            (true, false) => "Transaction.Begin",
+            (false, true) => "Transaction.End",
+            _ => null,
+        };
 
         // The software pairs a start and an end by their transactionId.
         return new XElement(
