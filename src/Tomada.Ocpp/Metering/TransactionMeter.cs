@@ -9,9 +9,7 @@ namespace Tomada.Ocpp;
 /// <param name="PowerW">The present power, at most the EVSE's. Null if the reading is of another
 /// connector or is not the newest, and so shows nothing about the present.</param>
 /// <param name="Notes">Lines for the log.</param>
-/// <param name="MustSave">Whether later readings could not replace this one after a crash.</param>
-internal sealed record MeterStep(
-    TransactionMeter Meter, int? PowerW, ImmutableArray<string> Notes, bool MustSave = false);
+internal sealed record MeterStep(TransactionMeter Meter, int? PowerW, ImmutableArray<string> Notes);
 
 /// <summary>The result of a transaction.</summary>
 /// <param name="EnergyWh">The energy to bill. It is at least the meter's certain energy.</param>
@@ -110,8 +108,7 @@ internal sealed record TransactionMeter(
             step = step with { Meter = noted.Meter, Notes = step.Notes.AddRange(noted.Notes) };
         }
 
-        bool isNew = meter.Origin != Origin || !meter.SignedValues.SequenceEqual(SignedValues);
-        return step with { MustSave = step.MustSave || isNew };
+        return step;
     }
 
     /// <summary>Returns the result. Add the readings of the stop message first.</summary>
@@ -254,21 +251,15 @@ internal sealed record TransactionMeter(
         if (before.Current is not { } run
             || (with.Aside is null && with.Current!.First == run.First))
         {
-            return new MeterStep(meter, presentW, [], MustSave: before.Current is null);
+            return new MeterStep(meter, presentW, []);
         }
 
         string step = $"{RegisterTrail.Show(point.Wh)} after {RegisterTrail.Show(run.Last.Wh)}";
         return with.Aside is null
-            ? meter.Note(presentW, $"the meter changed its scale or was reset: {step}") with
-            {
-                MustSave = true,
-            }
+            ? meter.Note(presentW, $"the meter changed its scale or was reset: {step}")
             : meter.Note(
                 place == Recent.Length ? Limit(powerW) : null,
-                $"set aside a reading that cannot be true: {step}") with
-            {
-                MustSave = before.Aside is null,
-            };
+                $"set aside a reading that cannot be true: {step}");
     }
 
     private TransactionMeter WithBase(RegisterValue register)
