@@ -45,7 +45,7 @@ public sealed class CardImportTests : IAsyncDisposable
     [InlineData("CAFE01\nca:fe:01", "Line 2: The card ID is also on line 1")]
     [InlineData("Title\nid,label\nCAFE01,\"a\nb\"\n,c", "Line 5: The card ID is empty")]
     [InlineData("id,label\n\"CAFE01,a\nCAFE02,b", "Line 2: The card ID has a line break")]
-    [InlineData("id,expires\nCAFE01,01/02/2030", "Line 2: The expiry does not show which")]
+    [InlineData("id,expires\nCAFE01,01/02/2030", "Line 2: The expiry is not in the form")]
     [InlineData("id,expires\nCAFE01,2030-02-30", "Line 2: The expiry is invalid")]
     [InlineData("id,driver\nCAFE01,CAFE02", "Line 2: The driver is invalid")]
     [InlineData("id,blocked\nCAFE01,maybe", "Line 2: The value of 'blocked' is invalid")]
