@@ -113,7 +113,7 @@ public sealed class ProofPageTests(OneCompany company)
         Assert.Equal([OneCompany.Company], guilty);
 
         await browser.Page.GotoAsync($"{liar.Client.Address}#/");
-        await browser.SeesAsync("proven guilty");
+        await browser.SeesAsync("proven faulty");
         await browser.Page.GotoAsync($"{liar.Client.Address}#/companies");
         await browser.SpeakPortugueseAsync();
         await browser.Page.GetByText("culpa provada").First.ClickAsync();

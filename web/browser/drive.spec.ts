@@ -227,6 +227,6 @@ test('a car charges now, and its driver checks the bill', async ({ page, compani
   await expect(page.getByRole('heading', { name: 'This trip is over.' })).toBeVisible();
   await expect(page.getByText(/^15\.\d kWh, R\$/)).toBeVisible();
   await page.getByRole('link', { name: 'Check it yourself' }).first().click();
-  await expect(page.getByText('This browser computed it anew')).toBeVisible();
+  await expect(page.getByText('This browser recomputed it')).toBeVisible();
   await glance(page, 'a bill');
 });

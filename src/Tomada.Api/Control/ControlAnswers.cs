@@ -55,7 +55,7 @@ public sealed record StationAnswer(string Id, bool Online, StationEvseAnswer[] E
 /// <summary>The live state of an EVSE.</summary>
 /// <param name="Uid">Its ID without the company.</param>
 /// <param name="Status">Its OCPI status, such as AVAILABLE.</param>
-/// <param name="Reservation">The leg that it is reserved for now, if any.</param>
+/// <param name="Reservation">The leg that currently reserves it, if any.</param>
 /// <param name="Acknowledged">The reserved legs that its charging station has acknowledged.</param>
 public sealed record StationEvseAnswer(
     string Uid,

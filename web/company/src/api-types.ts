@@ -3719,7 +3719,7 @@ export interface components {
             uid: string;
             /** @description Its OCPI status, such as AVAILABLE. */
             status: string;
-            /** @description The leg that it is reserved for now, if any. */
+            /** @description The leg that currently reserves it, if any. */
             reservation: null | string;
             /** @description The reserved legs that its charging station has acknowledged. */
             acknowledged: string[];

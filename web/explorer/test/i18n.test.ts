@@ -52,9 +52,11 @@ describe('state', () => {
 });
 
 describe('the promise of a network', () => {
-  test('of three companies says plainly that no liar is tolerated', () => {
+  test('of three companies says plainly that no dishonest member is tolerated', () => {
     const three = { n: 3, f: 0, crashesSurvived: 1 };
-    expect(tolerance('en', three)).toBe('3 companies: survives one crash, tolerates no liar');
+    expect(tolerance('en', three)).toBe(
+      '3 companies: survives one crash, tolerates no dishonest member',
+    );
     expect(tolerance('pt-BR', three)).toBe(
       '3 empresas: sobrevive a uma queda, não tolera nenhum mentiroso',
     );
@@ -62,7 +64,7 @@ describe('the promise of a network', () => {
 
   test('of ten counts both', () => {
     expect(tolerance('en', { n: 10, f: 3, crashesSurvived: 3 })).toBe(
-      '10 companies: survives 3 crashes, tolerates 3 liars',
+      '10 companies: survives 3 crashes, tolerates 3 dishonest members',
     );
   });
 });

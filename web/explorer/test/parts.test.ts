@@ -88,7 +88,7 @@ test('A company is marked only with evidence against it, and the mark leads ther
   expect((await show('Guilty', { evidence: undefined })).trim()).toBe('');
   const mark = await show('Guilty', { evidence: readEvidence(evidence('br-abc', 2), '') });
   expect(mark).toContain('href="#/evidence/br-abc.2.10.0"');
-  expect(mark).toContain('proven guilty');
+  expect(mark).toContain('proven faulty');
 });
 
 test('Positions in two currencies are summed and drawn each by itself', async () => {

@@ -33,17 +33,17 @@ export const en = {
   'connection.offline': 'offline since {time}',
   'connection.retry': 'Try now',
   'connection.stale':
-    'The node does not answer. What you see is what it last said; the page goes on trying.',
+    'The node is not responding. This page shows its last data and keeps retrying.',
 
-  'tolerance.none': '{n} companies: survives {crashes}, tolerates no liar',
+  'tolerance.none': '{n} companies: survives {crashes}, tolerates no dishonest member',
   'tolerance.some': '{n} companies: survives {crashes}, tolerates {liars}',
   'crashes.0': 'no crash',
   'crashes.1': 'one crash',
   'crashes.n': '{n} crashes',
-  'liars.1': 'one liar',
-  'liars.n': '{n} liars',
+  'liars.1': 'one dishonest member',
+  'liars.n': '{n} dishonest members',
   'tolerance.fork':
-    'Two different blocks of one height would take {liars}, and leave signed proof of who lied.',
+    'Two different blocks at one height would take {liars}, and leave signed proof.',
 
   'overview.network': 'Network',
   'overview.members': 'members',
@@ -61,8 +61,8 @@ export const en = {
   'overview.chain': 'Transactions per block',
   'overview.chainNote': 'last {n} blocks, newest at the right; refused ones hatched',
   'overview.all': 'All blocks',
-  'overview.f': 'liars tolerated (f)',
-  'overview.liarsToFork': 'liars needed to fork',
+  'overview.f': 'dishonest members tolerated (f)',
+  'overview.liarsToFork': 'dishonest members needed to fork',
   'overview.crashes': 'crashes survived',
   'overview.genesis': 'genesis',
   'overview.protocol': 'protocol',
@@ -161,7 +161,7 @@ export const en = {
 
   'company.members': 'member',
   'company.left': 'no longer a member',
-  'company.guilty': 'proven guilty',
+  'company.guilty': 'proven faulty',
   'company.identityKey': 'Identity key',
   'company.votingKey': 'Voting key',
   'company.tlsKeyHash': 'TLS key hash',
@@ -184,7 +184,7 @@ export const en = {
   'bill.voucher': 'Ad hoc session with voucher',
   'bill.voucherCap': 'The voucher pays at most',
   'bill.prices': 'Price list agreed on',
-  'bill.same': '✓ This browser computed it anew from the price list agreed on: it is the same.',
+  'bill.same': '✓ This browser recomputed it from the agreed tariff and got the same amount.',
   'bill.sameAsShown': 'By the price list that this node shows, the amount is right.',
   'bill.issued': 'Its amount, as it was issued:',
   'bill.wrong': '✕ This bill is wrong. By the price list agreed on it is {owed}, and not {total}.',
@@ -227,7 +227,7 @@ export const en = {
   'site.until': 'This holds until {time}, unless something happens before.',
   'site.noPrices': 'Its price list is not there.',
   'fresh.STATION': 'The station shows it.',
-  'fresh.OWNER': 'Its company says it.',
+  'fresh.OWNER': 'Reported by its operator.',
   'fresh.BOOKING': 'A booked time has come or is near.',
   'fresh.SESSION': 'A car is charging.',
   'fresh.NOBODY': 'Nobody has said how it is.',
@@ -307,8 +307,8 @@ export const en = {
   'evidence.open': 'What it signed',
   'evidence.words': 'The two signed words',
   'evidence.keyNote':
-    'The file alone proves that the holder of this key is guilty. Whose key it was then, a ' +
-      'mirror of the log says:',
+    'The file alone proves that the holder of this key is faulty. To find which company ' +
+      'held the key then, check it against a mirror of the log:',
   'evidence.votersNote': 'What follows for the company is for the others to decide, by vote.',
   'evidence.emptyNote':
     'This means that no two signed words that contradict each other have been shown to the ' +
