@@ -77,6 +77,7 @@ public static class NodeHost
         .AddSingleton(_ => OpenStore(settings.DataDirectory))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
+        .AddSingleton<HealthSources>()
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
             all, settings.Config.Company))
         .AddFeature<DataDirectoryFeature>()
