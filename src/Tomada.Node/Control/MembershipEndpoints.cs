@@ -22,7 +22,7 @@ internal static class MembershipEndpoints
                 "Get the members, candidates, open proposals and edition."),
             _ => status.Network!.Snapshot());
         routes.Get(
-            new("/network/invitation", "getInvitation", StaffRole.Operate,
+            new("/network/invitation", "getInvitation", StaffRole.Govern,
                 "Get an invitation for a new member."),
             _ => new TextAnswer(status.Network!.Invite(status.RequireLedger()).ToText()));
         routes.Post(
@@ -71,27 +71,27 @@ internal static class MembershipEndpoints
     private static void MapVotes(this ControlRoutes routes, NodeStatus status)
     {
         routes.Submit(
-            new("/network/approve", "approveChange", StaffRole.Operate,
+            new("/network/approve", "approveChange", StaffRole.Govern,
                 "Vote for an open proposal, or to admit a candidate."),
             (ApproveRequest request, HttpContext _) => Approve(request, status));
         routes.Submit(
-            new("/network/suspend", "suspendMember", StaffRole.Operate,
+            new("/network/suspend", "suspendMember", StaffRole.Govern,
                 "Vote to suspend a member."),
             (MemberRequest request, HttpContext _) => new ProposeMember(
                 new MemberChange.Suspend(Company(request.Company), Reason(request.Reason))));
         routes.Submit(
-            new("/network/remove", "removeMember", StaffRole.Operate, "Vote to remove a member."),
+            new("/network/remove", "removeMember", StaffRole.Govern, "Vote to remove a member."),
             (MemberRequest request, HttpContext _) => new ProposeMember(
                 new MemberChange.Remove(Company(request.Company), Reason(request.Reason))));
         routes.Submit(
-            new("/network/replace", "replaceMember", StaffRole.Operate,
+            new("/network/replace", "replaceMember", StaffRole.Govern,
                 "Vote to replace a member with a candidate."),
             (ReplaceMemberRequest request, HttpContext _) => new ProposeMember(
                 new MemberChange.Replace(
                     Company(request.Company), Candidate(request.With, status),
                     Reason(request.Reason))));
         routes.Submit(
-            new("/network/upgrade", "upgradeEdition", StaffRole.Operate,
+            new("/network/upgrade", "upgradeEdition", StaffRole.Govern,
                 "Vote for the next edition of the ledger rules."),
             (UpgradeRequest request, HttpContext _) => Upgrade(request, status));
     }

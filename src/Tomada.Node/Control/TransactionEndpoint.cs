@@ -8,7 +8,8 @@ namespace Tomada.Node.Control;
 internal static class TransactionEndpoint
 {
     public static void MapTransactions(this ControlRoutes routes) => routes.Submit(
-        new("/transactions", "submitTransaction", StaffRole.Operate | StaffRole.Money,
+        new("/transactions", "submitTransaction",
+            StaffRole.Operate | StaffRole.Money | StaffRole.Govern,
             "Sign and submit a transaction, and wait for its result. The role depends on `kind`."),
         (Body body, HttpContext context) =>
         {

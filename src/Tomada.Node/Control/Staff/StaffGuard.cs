@@ -31,7 +31,9 @@ internal sealed partial class StaffGuard(string token, SignIns signIns, ILogger 
     /// <exception cref="ControlProblemException">The sign-in has none of the roles.</exception>
     public static void RequireRole(HttpContext context, StaffRole needed)
     {
-        if (SignInOf(context) is not { } signIn || (signIn.Roles & needed) != StaffRole.None)
+        // A link with the role operate includes voting.
+        StaffRole any = needed.HasFlag(StaffRole.Govern) ? needed | StaffRole.Operate : needed;
+        if (SignInOf(context) is not { } signIn || (signIn.Roles & any) != StaffRole.None)
         {
             return;
         }

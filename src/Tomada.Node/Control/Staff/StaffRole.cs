@@ -10,7 +10,7 @@ public enum StaffRole
     /// <summary>Reads everything that the staff app shows.</summary>
     Look = 1,
 
-    /// <summary>Changes charging stations, devices and tariffs, and votes.</summary>
+    /// <summary>Changes charging stations, devices and tariffs.</summary>
     Operate = 2,
 
     /// <summary>Handles disputes, payments and credit limits.</summary>
@@ -18,6 +18,9 @@ public enum StaffRole
 
     /// <summary>Marks what only the control token allows; no sign-in has it.</summary>
     Token = 8,
+
+    /// <summary>Votes on members, their keys and the network's rules.</summary>
+    Govern = 16,
 }
 
 /// <summary>Converts roles to and from their names.</summary>
@@ -31,6 +34,7 @@ public static class StaffRoles
         ["look"] = StaffRole.Look,
         ["operate"] = StaffRole.Operate,
         ["money"] = StaffRole.Money,
+        ["govern"] = StaffRole.Govern,
     };
 
     /// <summary>The single roles, in lower case: "look", "operate", "money".</summary>

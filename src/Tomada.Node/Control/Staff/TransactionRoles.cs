@@ -12,11 +12,17 @@ internal static class TransactionRoles
     public static StaffRole Of(Type body) =>
         s_operate.Contains(body) ? StaffRole.Operate
         : s_money.Contains(body) ? StaffRole.Money
+        : s_govern.Contains(body) ? StaffRole.Govern
         : StaffRole.Token;
+
+    private static readonly HashSet<Type> s_govern =
+    [
+        typeof(ProposeMember), typeof(VoteMember), typeof(SetRules),
+    ];
 
     private static readonly HashSet<Type> s_operate =
     [
-        typeof(ProposeMember), typeof(VoteMember), typeof(SetRules), typeof(PublishPage),
+        typeof(PublishPage),
         typeof(PutLocation), typeof(PutEvse), typeof(PutTariff), typeof(PutOcpiTariff),
         typeof(SetEvseAvailability),
         typeof(WithdrawEvse), typeof(WithdrawTariff), typeof(WithdrawLocation),
