@@ -17,12 +17,12 @@ public partial class ModuleTests
         ["Tomada.Cli"] =
         [
             "Commands", "Sessions", "Cards", "Audit", "Ocpp", "Clearing", "Publish",
-            "Import", "Help", Root,
+            "Import", "Backup", "Help", Root,
         ],
         ["Tomada.Node"] =
         [
-            "Hosting", "Handlers", "PublicApi", "Control", "Roaming", "Chain", "Peers", "Devices",
-            "Storage", "Keys", "Configuration", "Common",
+            "Hosting", "Handlers", "PublicApi", "Control", "Backup", "Roaming", "Chain", "Peers",
+            "Devices", "Storage", "Keys", "Configuration", "Common",
         ],
     };
 

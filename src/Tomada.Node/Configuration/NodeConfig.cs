@@ -37,6 +37,7 @@ namespace Tomada.Node.Configuration;
 /// if that is a single IPv4 address that other machines can reach.</param>
 /// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
 /// 500 kWh and 72 hours.</param>
+/// <param name="Backup">The settings for backups. Default: the node expects a daily backup.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -51,7 +52,8 @@ public sealed record NodeConfig(
     TimeSpan? KeepBlocksFor = null,
     ListenConfig? Ocpp = null,
     PageOrigin? Page = null,
-    SessionsConfig? Sessions = null)
+    SessionsConfig? Sessions = null,
+    BackupConfig? Backup = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -75,7 +77,8 @@ public sealed record NodeConfig(
         .OptionalValue(11, "keepBlocksFor", x => x.KeepBlocksFor, KeepTime.Codec)
         .Optional(12, "ocpp", x => x.Ocpp, ListenConfig.Codec)
         .Optional(13, "page", x => x.Page, PageOrigin.Codec)
-        .Optional(14, "sessions", x => x.Sessions, SessionsConfig.Codec);
+        .Optional(14, "sessions", x => x.Sessions, SessionsConfig.Codec)
+        .Optional(19, "backup", x => x.Backup, BackupConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using System.IO.Enumeration;
+
+namespace Tomada.Node.Backup;
+
+/// <summary>How a backup treats a file of the data directory.</summary>
+public enum BackupClass
+{
+    /// <summary>No peer can supply it, so every backup includes it.</summary>
+    Essential = 1,
+
+    /// <summary>It can be created again by hand. Every backup includes it to save that work.
+    /// </summary>
+    Replaceable = 2,
+
+    /// <summary>It derives from the blocks, so only a pruned node's backup includes it.</summary>
+    Derived = 3,
+
+    /// <summary>It belongs to one process or machine, so no backup includes it.</summary>
+    Excluded = 4,
+}
+
+/// <summary>Assigns every file of the data directory to a backup class.</summary>
+public static class BackupClasses
+{
+    /// <summary>The first matching pattern decides. <c>*</c> also matches <c>/</c>.</summary>
+    public static ImmutableArray<(string Pattern, BackupClass Class)> Table { get; } =
+    [
+        // Unfinished writes. A database's log is read through SQLite, with the database.
+        ("*.new", BackupClass.Excluded),
+        ("*.db-wal", BackupClass.Excluded),
+        ("*.db-shm", BackupClass.Excluded),
+        ("*.db-journal", BackupClass.Excluded),
+        ("node.db.*", BackupClass.Excluded),
+        ("backup.tmp/*", BackupClass.Excluded),
+        ("restore.tmp/*", BackupClass.Excluded),
+
+        // The state of a running process.
+        ("lock", BackupClass.Excluded),
+        ("backup.lock", BackupClass.Excluded),
+        ("endpoints.json", BackupClass.Excluded),
+        ("broker/mosquitto.pid", BackupClass.Excluded),
+        ("ocpp/gateway.lock", BackupClass.Excluded),
+        ("ocpp/turn", BackupClass.Excluded),
+        ("ocpp/orders/*", BackupClass.Excluded),
+        ("ocpp/chargers/*/trace", BackupClass.Excluded),
+
+        // A restored directory must not have this file: its absence makes it the newest copy.
+        ("instance.json", BackupClass.Excluded),
+        ("last-backup.json", BackupClass.Excluded),
+
+        // Kept for diagnosis only.
+        ("damaged/*", BackupClass.Excluded),
+        ("replaced/*", BackupClass.Excluded),
+        ("ocpp/chargers/*/messages/*", BackupClass.Excluded),
+
+        ("tomada.json", BackupClass.Essential),
+        ("control.token", BackupClass.Essential),
+        ("accounts.json", BackupClass.Essential),
+        ("keys/*", BackupClass.Essential),
+        ("node.db", BackupClass.Essential),
+        ("cards.db", BackupClass.Essential),
+        ("drivers.db", BackupClass.Essential),
+        ("staff.db", BackupClass.Essential),
+        ("ocpp/*", BackupClass.Essential),
+        ("broker/*", BackupClass.Essential),
+
+        ("roads.graph", BackupClass.Replaceable),
+
+        ("snapshots.db", BackupClass.Derived),
+        ("log.db", BackupClass.Derived),
+        ("history.db", BackupClass.Derived),
+        ("states/synced", BackupClass.Derived),
+        ("states/periods.*", BackupClass.Derived),
+
+        // The states of the last day expire within a day anyway.
+        ("states/*", BackupClass.Excluded),
+    ];
+
+    /// <summary>Returns a file's class, or null if Tomada does not write such a file.</summary>
+    /// <param name="path">Relative to the data directory, with <c>/</c> between folders.</param>
+    public static BackupClass? Of(string path)
+    {
+        foreach ((string pattern, BackupClass found) in Table)
+        {
+            if (FileSystemName.MatchesSimpleExpression(pattern, path, ignoreCase: false))
+            {
+                return found;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns whether a path is one of the node's SQLite databases.</summary>
+    public static bool IsDatabase(string path) =>
+        path.EndsWith(".db", StringComparison.Ordinal)
+        && Table.Any(each => each.Pattern == path);
+}
