@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Tomada.Node.Common;
 
 /// <summary>The stable codes of the health checks. Alerts and scripts depend on them.</summary>
@@ -20,4 +22,53 @@ public static class HealthCodes
     public const string ShippingBehind = "shipping-behind";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
+    public const string NodeBehind = "node-behind";
+    public const string RuleFailed = "rule-failed";
+    public const string MemberFaulty = "member-faulty";
+    public const string PeerMismatch = "peer-mismatch";
+    public const string NoPeers = "no-peers";
+    public const string CheckFailed = "check-failed";
+
+    /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
+    public static ImmutableArray<HealthCheck> All { get; } =
+    [
+        new(NoQuorum, HealthSeverity.Critical),
+        new(ChainStalled, HealthSeverity.Critical),
+        new(DiskHung, HealthSeverity.Critical),
+        new(DiskFull, HealthSeverity.Critical),
+        new(BrokerLost, HealthSeverity.Critical),
+        new(DuplicateNode, HealthSeverity.Critical),
+        new(KeyChangePending, HealthSeverity.Critical),
+        new(CheckFailed, HealthSeverity.Critical),
+        new(MemberUnreachable, HealthSeverity.Warning),
+        new(MemberNotVoting, HealthSeverity.Warning),
+        new(MemberFaulty, HealthSeverity.Warning),
+        new(NodeBehind, HealthSeverity.Warning),
+        new(ClockSkew, HealthSeverity.Warning),
+        new(DiskSlow, HealthSeverity.Warning),
+        new(DeviceLoginsRejected, HealthSeverity.Warning),
+        new(RuleFailed, HealthSeverity.Warning),
+        new(RuleParked, HealthSeverity.Warning),
+        new(PaymentOverdue, HealthSeverity.Warning),
+        new(BackupOld, HealthSeverity.Warning),
+        new(ShippingBehind, HealthSeverity.Warning),
+        new(RestoreUnconfirmed, HealthSeverity.Warning),
+        new(PeerMismatch, HealthSeverity.Warning),
+        new(NoPeers, HealthSeverity.Warning),
+    ];
+}
+
+/// <summary>One health check.</summary>
+/// <param name="Code">Its stable code.</param>
+/// <param name="Severity">How urgent a failure is.</param>
+public sealed record HealthCheck(string Code, HealthSeverity Severity);
+
+/// <summary>How urgent a failed health check is.</summary>
+public enum HealthSeverity
+{
+    /// <summary>The node serves its users, but someone must act during working hours.</summary>
+    Warning,
+
+    /// <summary>The service is down or in danger, and someone must act now.</summary>
+    Critical,
 }

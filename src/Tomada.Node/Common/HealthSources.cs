@@ -13,10 +13,32 @@ internal sealed class HealthSources
 {
     private ImmutableList<Func<IEnumerable<HealthFinding>>> _sources = [];
 
-    /// <summary>Adds a check. It must read only memory, because the disk may hang.</summary>
+    /// <summary>
+    /// Adds a check. It must read only memory, and take no lock that a writer holds, because the
+    /// disk may hang. One thread calls it every <see cref="HealthLimits.Period"/>.
+    /// </summary>
     public void Add(Func<IEnumerable<HealthFinding>> source) =>
         ImmutableInterlocked.Update(ref _sources, all => all.Add(source));
 
-    /// <summary>Runs every check.</summary>
-    public ImmutableArray<HealthFinding> Read() => [.. _sources.SelectMany(source => source())];
+    /// <summary>Runs every check. One that throws is reported, and the others still run.</summary>
+    public ImmutableArray<HealthFinding> Read() => [.. _sources.SelectMany(Run)];
+
+    private static HealthFinding[] Run(Func<IEnumerable<HealthFinding>> source)
+    {
+        try
+        {
+            return [.. source()];
+        }
+        catch (Exception failed) when (failed is not OutOfMemoryException)
+        {
+            // The exception's text is left out, because it could contain any data.
+            string where = $"{failed.TargetSite?.DeclaringType?.Name}.{failed.TargetSite?.Name}";
+            return
+            [
+                new(HealthCodes.CheckFailed, where,
+                    $"A health check failed with {failed.GetType().Name} in {where}, so a problem "
+                    + "may go unreported. Restart the node, and report this as a bug."),
+            ];
+        }
+    }
 }

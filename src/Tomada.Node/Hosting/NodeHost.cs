@@ -78,9 +78,11 @@ public static class NodeHost
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
         .AddSingleton<HealthSources>()
+        .AddSingleton<HealthMonitor>()
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
             all, settings.Config.Company))
         .AddFeature<DataDirectoryFeature>()
+        .AddFeature<HealthFeature>()
         .AddFeature<PeerFeature>()
         .AddFeature<ControlApiFeature>()
         .AddFeature<BootstrapFeature>() // waits until the network exists

@@ -34,6 +34,7 @@ public partial class LimitReferenceTests
         ("Road import", "Import", "OsmLimits"),
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node", "NodeLimits"),
+        ("Health checks", "Node", "HealthLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),
