@@ -37,6 +37,7 @@ public static class BackupClasses
 
         // The state of a running process.
         ("lock", BackupClass.Excluded),
+        ("disk-probe.tmp", BackupClass.Excluded),
         ("backup.lock", BackupClass.Excluded),
         ("endpoints.json", BackupClass.Excluded),
         ("broker/mosquitto.pid", BackupClass.Excluded),

@@ -79,9 +79,13 @@ public static class NodeHost
         .AddSingleton<NodeMetrics>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
+        .AddSingleton(all => new DiskWatch(
+            settings.DataDirectory, all.GetRequiredService<NodeStore>().Commits,
+            TimeProvider.System))
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
             all, settings.Config.Company))
         .AddFeature<DataDirectoryFeature>()
+        .AddFeature<DiskWatchFeature>()
         .AddFeature<HealthFeature>()
         .AddFeature<PeerFeature>()
         .AddFeature<ControlApiFeature>()

@@ -56,6 +56,9 @@ public sealed class NodeStore : IDisposable
     /// sound.</summary>
     public Salvaged? Salvaged => _file.Salvaged;
 
+    /// <inheritdoc cref="StoreFile.Commits"/>
+    internal SyncTimer Commits => _file.Commits;
+
     /// <summary>Takes the data directory and opens its store, creating what is missing.</summary>
     /// <param name="dataDirectory">The node's directory.</param>
     /// <param name="extensions">Tables of other parts of the node.</param>

@@ -51,6 +51,9 @@ public sealed class StoreFile : IDisposable
     /// </summary>
     public Task Failed => _failed.Task;
 
+    /// <summary>The durations of the commits, each of which waits for the disk.</summary>
+    internal SyncTimer Commits { get; } = new(TimeProvider.System);
+
     /// <summary>Opens the file, creating what is missing.</summary>
     /// <param name="dataDirectory">Held by this process.</param>
     /// <param name="extensions">Tables beside the chain's.</param>
@@ -205,13 +208,26 @@ public sealed class StoreFile : IDisposable
         try
         {
             T result = work(_writer);
-            _writer.Execute("COMMIT");
+            Commit();
             return result;
         }
         catch
         {
             UndoWrite();
             throw;
+        }
+    }
+
+    private void Commit()
+    {
+        Commits.Begin();
+        try
+        {
+            _writer.Execute("COMMIT");
+        }
+        finally
+        {
+            Commits.End();
         }
     }
 
