@@ -32,6 +32,8 @@ install_test_tools() {
   command -v mosquitto_pub > /dev/null || missing+=(mosquitto-clients)
   [ -x /usr/sbin/mosquitto ] || missing+=(mosquitto)
   command -v chromium > /dev/null || missing+=(chromium)
+  [ -x /usr/sbin/nginx ] || missing+=(nginx-light)
+  command -v caddy > /dev/null || missing+=(caddy)
   command -v curl > /dev/null || missing+=(curl)
   command -v shellcheck > /dev/null || missing+=(shellcheck)
   command -v ip > /dev/null || missing+=(iproute2)

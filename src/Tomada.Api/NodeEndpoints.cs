@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Tomada.Common;
@@ -18,13 +19,24 @@ public sealed record NodeEndpoints(string? Peer, string? Control, string? Http, 
     /// <summary>The file's name in the data directory.</summary>
     public const string FileName = "endpoints.json";
 
-    /// <summary>The file's content; null when there is none, or not a whole one.</summary>
+    /// <summary>
+    /// Reads the addresses at which this machine reaches the node. Returns null if the file is
+    /// missing or incomplete.
+    /// </summary>
     public static NodeEndpoints? TryLoad(string dataDirectory)
     {
         try
         {
             byte[] json = File.ReadAllBytes(Path.Combine(dataDirectory, FileName));
-            return JsonSerializer.Deserialize(json, NodeEndpointsJson.Default.NodeEndpoints);
+            return JsonSerializer.Deserialize(json, NodeEndpointsJson.Default.NodeEndpoints)
+                is { } all
+                ? all with
+                {
+                    Control = Local(all.Control),
+                    Http = Local(all.Http),
+                    Mqtt = Local(all.Mqtt),
+                }
+                : null;
         }
         catch (Exception missing) when (missing
             is IOException or UnauthorizedAccessException or JsonException)
@@ -39,6 +51,14 @@ public sealed record NodeEndpoints(string? Peer, string? Control, string? Http, 
 
     public static void Remove(string dataDirectory) =>
         File.Delete(Path.Combine(dataDirectory, FileName));
+
+    /// <summary>Replaces 0.0.0.0 and [::], to which no client can connect, by loopback.</summary>
+    private static string? Local(string? address) => address?.Split(':') switch
+    {
+        ["0.0.0.0", var port] => $"{IPAddress.Loopback}:{port}",
+        ["[", "", "]", var port] => $"[{IPAddress.IPv6Loopback}]:{port}",
+        _ => address,
+    };
 }
 
 [JsonSourceGenerationOptions(

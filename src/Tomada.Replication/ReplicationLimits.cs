@@ -82,7 +82,13 @@ public static class ReplicationLimits
     /// </summary>
     public const int BlocksPerAnswerMax = 128;
 
-    /// <summary>Total size of the blocks in one response, excluding the first block.</summary>
+    /// <summary>
+    /// Total size of the blocks in one response, which has at least one. Votes wait behind a
+    /// response, and this size takes 2 s at 2 Mbit/s.
+    /// </summary>
+    public const int BlockAnswerBytesMax = 512 * 1024;
+
+    /// <summary>Size at which a response with block headers is full.</summary>
     public const int AnswerBytesMax = 4 * 1024 * 1024;
 
     /// <summary>Maximum size of an encoded snapshot part. A larger one is rejected.</summary>
@@ -98,6 +104,12 @@ public static class ReplicationLimits
     /// Timeout for downloading a snapshot from one peer. The node then tries the next peer.
     /// </summary>
     public const long SnapshotPeerMs = 300_000;
+
+    /// <summary>
+    /// Additional timeout for block headers or a snapshot part: the time of the largest one at
+    /// 2 Mbit/s.
+    /// </summary>
+    public const long SnapshotTransferMs = 17_000;
 
     /// <summary>
     /// Time added to <see cref="SnapshotPeerMs"/> for each verified block header, because a long

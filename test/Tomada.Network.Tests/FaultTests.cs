@@ -141,6 +141,39 @@ public sealed class FaultTests(ThreeMachines machines)
         await Checker.CheckAsync(cluster, await load.EndAsync(), stop);
     }
 
+    [Fact(Timeout = TestMs)]
+    public async Task A_node_that_is_megabytes_behind_catches_up_at_2_Mbit_per_second()
+    {
+        const int Rounds = 30;
+        const int AtOnce = 30;
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        Cluster cluster = await UpAsync();
+        (Machine ahead, Machine behind) = (cluster.Machines[0], cluster.Machines[^1]);
+        await behind.KillAsync();
+        for (int round = 0; round < Rounds; round++)
+        {
+            Assert.All(
+                await Task.WhenAll(Enumerable.Range(0, AtOnce).Select(
+                    each => ahead.TrySubmitAsync("PutTariff", LargeTariff(round, each), stop))),
+                Assert.NotNull);
+        }
+
+        long before = cluster.Cables.Carried;
+        cluster.Cables.Throttle(behind.Address, 2_000_000);
+        try
+        {
+            behind.Start();
+            await cluster.SettledAsync(stop);
+        }
+        finally
+        {
+            cluster.Cables.Mend();
+        }
+
+        // At 1,500 bytes each, these packets are more than one response could once bring in time.
+        Assert.InRange(cluster.Cables.Carried - before, 1_500, long.MaxValue);
+    }
+
     [Fact(Timeout = 10 * TestMs)]
     public async Task Three_of_ten_that_are_killed_stop_nobody_and_lose_nothing()
     {
@@ -178,6 +211,25 @@ public sealed class FaultTests(ThreeMachines machines)
         Assert.SkipWhen(NetworkNamespace.Missing is not null, NetworkNamespace.Missing ?? "");
         return await machines.UpAsync();
     }
+
+    private static JsonObject LargeTariff(int round, int number) => new()
+    {
+        ["id"] = $"br-aaa/large-{number}",
+        ["tariff"] = new JsonObject
+        {
+            ["currency"] = "BRL",
+            ["elements"] = new JsonArray(
+            [
+                .. Enumerable.Range(0, 32).Select(element => JsonNode.Parse($$"""
+                    {"components": [
+                      {"type": "ENERGY", "priceMicros": {{2_000_000 + round}}, "stepSize": 1},
+                      {"type": "TIME", "priceMicros": {{1_000_000 + element}}, "stepSize": 60},
+                      {"type": "FLAT", "priceMicros": 1000000, "stepSize": 1},
+                      {"type": "PARKING_TIME", "priceMicros": 1000000, "stepSize": 60}]}
+                    """)),
+            ]),
+        },
+    };
 
     private static IEnumerable<Machine> Others(Cluster cluster, Machine one) =>
         cluster.Machines.Where(each => each != one);

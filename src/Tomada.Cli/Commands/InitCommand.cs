@@ -134,6 +134,16 @@ internal static class InitCommand
         CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
     };
 
+    private static readonly Option<IPNetwork[]> s_proxies = new("--trusted-proxy")
+    {
+        HelpName = "range",
+        Description = "The IP address or range of your reverse proxy, so that limits apply to each "
+            + "visitor. Repeat the option for several proxies. Default: none.",
+        CustomParser = result =>
+            [.. result.Tokens.Select(
+                each => OptionValue.Parse(result, AddressCodec.ParseRange, each.Value))],
+    };
+
     private static readonly Option<IPEndPoint?> s_control =
         Listen("--control", "the control API and the staff app", "127.0.0.1");
 
@@ -143,7 +153,7 @@ internal static class InitCommand
         {
             s_data, s_company, s_name, s_network, s_code, s_hideCode, s_founders, s_simulated,
             s_admission, s_group, s_port, s_interface, s_seeds, s_advertise, s_peer, s_mqtt, s_http,
-            s_page, s_control,
+            s_page, s_proxies, s_control,
         };
         command.SetAction(parsed => Init(
             parsed.GetRequiredValue(s_data).FullName,
@@ -178,6 +188,9 @@ internal static class InitCommand
             new ListenConfig(parsed.GetValue(s_control) ?? free.Control),
             parsed.GetValue(s_seeds) is { Length: > 0 } some ? [.. some] : null,
             advertise,
+            TrustedProxies: parsed.GetValue(s_proxies) is { Length: > 0 } proxies
+                ? [.. proxies]
+                : null,
             Page: parsed.GetValue(s_page));
     }
 

@@ -21,16 +21,23 @@ internal static class NodeCommand
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new("node", Help) { data };
-        command.SetAction((parsed, stop) => RunAsync(parsed.GetRequiredValue(data).FullName, stop));
+        Option<bool> takeOver = new("--take-over")
+        {
+            Description = "Make this directory the company's node, although a newer copy has run. "
+                + "That copy stops if it is still running. Use it once, never in a service file.",
+        };
+        Command command = new("node", Help) { data, takeOver };
+        command.SetAction((parsed, stop) =>
+            RunAsync(parsed.GetRequiredValue(data).FullName, parsed.GetValue(takeOver), stop));
         return command;
     }
 
-    private static async Task<int> RunAsync(string directory, CancellationToken stop)
+    private static async Task<int> RunAsync(
+        string directory, bool takesOver, CancellationToken stop)
     {
         try
         {
-            await NodeHost.RunAsync(directory, stop);
+            await NodeHost.RunAsync(directory, stop, takesOver);
             return ExitCodes.Passed;
         }
         catch (OperationCanceledException fault) when (!stop.IsCancellationRequested)

@@ -130,7 +130,7 @@ internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
             && ChainRows.Read(store, fromHeight + blocks.Count) is { } block)
         {
             bytes += block.Value.Length;
-            if (blocks.Count > 0 && bytes > ReplicationLimits.AnswerBytesMax)
+            if (blocks.Count > 0 && bytes > ReplicationLimits.BlockAnswerBytesMax)
             {
                 break;
             }

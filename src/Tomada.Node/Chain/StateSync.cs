@@ -31,7 +31,8 @@ internal sealed partial class StateSync(
         Ed25519.Verify,
         anchor,
         gapMin,
-        (long)NodeLimits.SyncAnswerTimeout.TotalMilliseconds);
+        (long)NodeLimits.SyncAnswerTimeout.TotalMilliseconds,
+        ReplicationLimits.SnapshotTransferMs);
 
     private SnapshotHead? _said;
     private long _saidAt;

@@ -61,6 +61,9 @@ public static class NodeLimits
     /// </summary>
     public const int ChainAnswersMax = 4;
 
+    /// <summary>Entries in the setting trustedProxies. A longer list is rejected.</summary>
+    public const int TrustedProxiesMax = 64;
+
     /// <summary>Timeout for a peer to send older blocks. The node then asks another peer.</summary>
     public static readonly TimeSpan ChainAnswerTimeout = TimeSpan.FromSeconds(5);
 

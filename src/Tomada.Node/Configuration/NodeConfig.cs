@@ -18,7 +18,7 @@ namespace Tomada.Node.Configuration;
 /// <param name="Network">The network that this node creates or joins.</param>
 /// <param name="Multicast">Discovery of other nodes on the local IPv4 subnet. Default: off, so the
 /// node finds its peers through seeds.</param>
-/// <param name="Peer">The listener for other companies' nodes (TCP with mutual TLS 1.3).</param>
+/// <param name="Peer">The listener for other companies' nodes (TCP with mutual TLS).</param>
 /// <param name="Mqtt">The MQTT broker for the company's cars and charging stations.</param>
 /// <param name="Http">The listener for the public API, the explorer and the driver app. It serves
 /// plain HTTP, so use a reverse proxy for TLS.</param>
@@ -38,6 +38,9 @@ namespace Tomada.Node.Configuration;
 /// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
 /// 500 kWh and 72 hours.</param>
 /// <param name="Backup">The settings for backups. Default: the node expects a daily backup.</param>
+/// <param name="TrustedProxies">The addresses of your reverse proxies. For requests from them, the
+/// node takes the visitor's address and scheme from X-Forwarded-For and X-Forwarded-Proto. Default:
+/// none, so these headers are ignored.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -53,6 +56,7 @@ public sealed record NodeConfig(
     ListenConfig? Ocpp = null,
     PageOrigin? Page = null,
     SessionsConfig? Sessions = null,
+    ImmutableArray<IPNetwork>? TrustedProxies = null,
     BackupConfig? Backup = null)
 {
     /// <summary>The maximum number of seeds.</summary>
@@ -78,6 +82,11 @@ public sealed record NodeConfig(
         .Optional(12, "ocpp", x => x.Ocpp, ListenConfig.Codec)
         .Optional(13, "page", x => x.Page, PageOrigin.Codec)
         .Optional(14, "sessions", x => x.Sessions, SessionsConfig.Codec)
+        .OptionalValue(
+            17,
+            "trustedProxies",
+            x => x.TrustedProxies,
+            Codecs.List(AddressCodec.Range, 1, NodeLimits.TrustedProxiesMax))
         .Optional(19, "backup", x => x.Backup, BackupConfig.Codec);
 
     /// <summary>

@@ -19,9 +19,11 @@ public static class NodeHost
     /// <summary>Runs the node of a data directory until it is stopped.</summary>
     /// <param name="dataDirectory">A directory that <c>tomada init</c> created.</param>
     /// <param name="stop">Stops the node.</param>
+    /// <param name="takesOver">Whether to replace any other copy of this node.</param>
     /// <exception cref="DataDirectoryException">The directory is invalid or in use.</exception>
     /// <exception cref="StoreFailedException">A write failed, so the node must stop.</exception>
-    public static async Task RunAsync(string dataDirectory, CancellationToken stop)
+    public static async Task RunAsync(
+        string dataDirectory, CancellationToken stop, bool takesOver = false)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
@@ -45,7 +47,7 @@ public static class NodeHost
             // The features restart after a change of the identity or TLS key, and when the node is
             // far behind. Startup loads a snapshot, so no feature has to handle skipped blocks.
             // They keep their ports, because devices know those addresses.
-            NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default);
+            NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default, takesOver);
             while (await RunFeaturesAsync(settings, logs, stop) is { } bound)
             {
                 settings = new(

@@ -7,4 +7,6 @@ namespace Tomada.Node.Hosting;
 /// <param name="DataDirectory">The node's data directory.</param>
 /// <param name="Config">Its configuration; after a restart, with the ports that were bound.</param>
 /// <param name="Look">When to ask peers for a snapshot.</param>
-internal sealed record NodeSettings(string DataDirectory, NodeConfig Config, SnapshotLook Look);
+/// <param name="TakesOver">Whether to replace any other copy of this node.</param>
+internal sealed record NodeSettings(
+    string DataDirectory, NodeConfig Config, SnapshotLook Look, bool TakesOver = false);

@@ -44,6 +44,12 @@ internal enum FrameKind : byte
 
     /// <summary>A request or reply; only between members, from edition 3.</summary>
     Call = 5,
+
+    /// <summary>
+    /// The sender's newest claim, or the claim of a stale copy of the receiver. It is sent only to
+    /// a peer whose Hello had a claim.
+    /// </summary>
+    Instance = 6,
 }
 
 /// <summary>The network this node belongs to and its newest state.</summary>

@@ -200,6 +200,14 @@ public static class PeerLimits
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(3);
 
     /// <summary>
+    /// Interval at which a connected node proves that it is the newest copy of its data directory.
+    /// </summary>
+    public static readonly TimeSpan InstancePeriod = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long a stale copy is reported after it last tried to connect.</summary>
+    public static readonly TimeSpan DuplicateReportedFor = TimeSpan.FromMinutes(10);
+
+    /// <summary>
     /// Time after a start until a member that has not been found is reported as not responding.
     /// </summary>
     public static readonly TimeSpan FindWithin = TimeSpan.FromSeconds(8);

@@ -8,6 +8,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Transport;
 using Tomada.Node.Storage;
@@ -43,14 +44,16 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private WebApplication? _server;
 
     private PeerNetwork(
-        NodeConfig config, NodeKeys keys, NodeStore store,
+        NodeConfig config, NodeKeys keys, NodeStore store, bool takesOver,
         TimeProvider wall, ILogger<PeerNetwork> log)
     {
         Self = keys.SignedMember(config.Company, config.Name);
         Invitation invitation = new(config.Network);
         _refusals = new RejectionLog(log, wall);
-        _multicast = config.Multicast is null ? null : new MulticastSocket(config.Multicast);
         _links = new PeerLinks(config.Company, _incoming, wall);
+        Fence = new Fence(
+            store.DataDirectory, takesOver, config.Company, keys, invitation.Tag, _links, wall);
+        _multicast = config.Multicast is null ? null : new MulticastSocket(config.Multicast);
         _watch = new PeerWatch(config, _links, wall, log);
         _discovery = new PeerDiscovery(
             config.Advertise, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
@@ -59,8 +62,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         Calls = calls;
         _runner = new LinkRunner(
             _links,
-            new HandshakeExchange(Self, keys, invitation, _links, _refusals),
-            _discovery, _incoming, _founding.Writer, calls, wall, log, _stopping.Token);
+            new HandshakeExchange(Self, keys, invitation, _links, _refusals, Fence),
+            _discovery, _incoming, _founding.Writer, calls, Fence, wall, log, _stopping.Token);
         _connector = new PeerConnector(
             config.Company, keys, _links, _runner.RunAsync, wall, log, _stopping.Token);
         _discovery.Found = peer => Run(_connector.KeepConnectedAsync(peer));
@@ -91,6 +94,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// <summary>This company's signed record.</summary>
     public SignedMember Self { get; }
 
+    /// <summary>Keeps stale copies of this node and of its peers off the network.</summary>
+    internal Fence Fence { get; }
+
     /// <summary>Requests and replies between members, outside the ledger.</summary>
     internal IPeerCalls Calls { get; }
 
@@ -112,9 +118,10 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         NodeStore store,
         TimeProvider wall,
         ILogger<PeerNetwork> log,
-        CancellationToken stop)
+        CancellationToken stop,
+        bool takesOver = false)
     {
-        PeerNetwork network = new(config, keys, store, wall, log);
+        PeerNetwork network = new(config, keys, store, takesOver, wall, log);
         try
         {
             await network.ListenAsync(PeerAddress.Of(config, log), keys, wall, stop)
@@ -212,6 +219,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     {
         _discovery.RecallEndPoints();
         Run(_discovery.AnnounceAsync());
+        Run(Fence.RunAsync(_stopping.Token));
         Run(_watch.RunAsync(_stopping.Token));
         if (_multicast is not null)
         {

@@ -57,6 +57,7 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// none.</param>
     /// <param name="isDeciding">Whether transactions wait for their block; null when readers
     /// need not give way.</param>
+    /// <param name="proxies">The trusted reverse proxies; null for none.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<PublicApiHost> StartAsync(
         IPEndPoint listen,
@@ -71,12 +72,14 @@ public sealed class PublicApiHost : IAsyncDisposable
         DriverSide? drivers = null,
         Func<CompanyId, HeardProgram?>? heardOf = null,
         Func<bool>? isDeciding = null,
+        TrustedProxies? proxies = null,
         CancellationToken stop = default)
     {
-        WebApplication application = Build(listen, metrics);
+        WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics);
         ApiGuard guard =
             new(metrics, rate ?? AddressRate.Default, wall, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
+        application.Use(ReaderPlace.TakeForVisitorAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         application.Use((context, next) =>
@@ -131,7 +134,8 @@ public sealed class PublicApiHost : IAsyncDisposable
         return next(context);
     }
 
-    private static WebApplication Build(IPEndPoint listen, NodeMetrics metrics)
+    private static WebApplication Build(
+        IPEndPoint listen, TrustedProxies proxies, NodeMetrics metrics)
     {
         AddressShares connections = new(
             PublicApiLimits.ConnectionsMax, PublicApiLimits.ConnectionsPerAddressMax);
@@ -139,6 +143,13 @@ public sealed class PublicApiHost : IAsyncDisposable
             next => async connection =>
             {
                 IPAddress? address = (connection.RemoteEndPoint as IPEndPoint)?.Address;
+                if (proxies.Contains(address))
+                {
+                    connection.Features.Set(connections);
+                    await next(connection);
+                    return;
+                }
+
                 using IDisposable? place = connections.TryTake(address);
                 if (place is null)
                 {
@@ -160,6 +171,8 @@ public sealed class PublicApiHost : IAsyncDisposable
             kestrel.Limits.MaxConcurrentConnections = PublicApiLimits.ConnectionsMax;
             kestrel.Limits.MaxConcurrentUpgradedConnections = BrokerLimits.SessionsMax;
         });
-        return builder.Build();
+        WebApplication application = builder.Build();
+        proxies.ApplyTo(application);
+        return application;
     }
 }

@@ -20,6 +20,7 @@ public sealed class NodeStore : IDisposable
 
     private NodeStore(string dataDirectory, DataLock directory, StoreFile file)
     {
+        DataDirectory = dataDirectory;
         _lock = directory;
         _file = file;
         Chain = new ChainStore(file);
@@ -29,6 +30,9 @@ public sealed class NodeStore : IDisposable
         History = HistoryIndex.Open(dataDirectory);
         History.KeepIfOf(Chain);
     }
+
+    /// <summary>The directory whose lock this store holds.</summary>
+    public string DataDirectory { get; }
 
     /// <summary>The decided blocks.</summary>
     public ChainStore Chain { get; }

@@ -27,13 +27,15 @@ public sealed record RefusedSnapshot(CompanyId Peer, long Height, string Why);
 /// <param name="anchor">The block that a person named, if one did.</param>
 /// <param name="gapMin">Blocks that a snapshot must be ahead; 1 or more.</param>
 /// <param name="patienceMs">How long an answer may take.</param>
+/// <param name="transferMs">Additional time for headers and parts, which are large.</param>
 public sealed class SnapshotFetch(
     LedgerState state,
     LeaderTerm term,
     VerifySignature verify,
     TrustAnchor? anchor,
     long gapMin,
-    long patienceMs)
+    long patienceMs,
+    long transferMs = 0)
 {
     private readonly SortedSet<CompanyId> _tried = [];
     private readonly List<RefusedSnapshot> _refused = [];
@@ -66,7 +68,7 @@ public sealed class SnapshotFetch(
     /// <summary>When <see cref="Tick"/> is wanted; monotonic.</summary>
     public long WakeAtMs => IsOver || _peer is null
         ? long.MaxValue
-        : Math.Min(_askedAtMs + patienceMs, _untilMs);
+        : Math.Min(_askedAtMs + patienceMs + (Head is null ? 0 : transferMs), _untilMs);
 
     /// <summary>Snapshots that were begun and not used, since the last call.</summary>
     public IReadOnlyList<RefusedSnapshot> TakeRefused()

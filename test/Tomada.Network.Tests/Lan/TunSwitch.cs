@@ -14,12 +14,17 @@ internal sealed class TunSwitch : IDisposable
     private const int LookMs = 50;
     private const int IpHeaderBytes = 20;
 
+    /// <summary>What a slow link queues before it drops packets, as a router would.</summary>
+    private const double QueueSeconds = 0.2;
+
     private readonly Lock _gate = new();
     private readonly Random _chance;
     private readonly List<Port> _ports = [];
     private readonly HashSet<(IPAddress From, IPAddress To)> _cuts = [];
     private readonly PriorityQueue<(Port To, byte[] Packet), (long At, long Order)> _later = new();
     private readonly Thread _carrier;
+    private (IPAddress To, int BitsPerSecond)? _slow;
+    private long _slowFreeAt;
     private TimeSpan _delay;
     private int _lossPercent;
     private long _order;
@@ -69,6 +74,7 @@ internal sealed class TunSwitch : IDisposable
         lock (_gate)
         {
             _cuts.Clear();
+            _slow = null;
             _delay = TimeSpan.Zero;
             _lossPercent = 0;
         }
@@ -83,6 +89,15 @@ internal sealed class TunSwitch : IDisposable
         {
             _delay = delay;
             _lossPercent = lossPercent;
+        }
+    }
+
+    /// <summary>Limits the rate of all packets to one address.</summary>
+    public void Throttle(IPAddress to, int bitsPerSecond)
+    {
+        lock (_gate)
+        {
+            _slow = (to, bitsPerSecond);
         }
     }
 
@@ -164,6 +179,16 @@ internal sealed class TunSwitch : IDisposable
             else if (_lossPercent > 0 && _chance.Next(100) < _lossPercent)
             {
                 Lost++;
+            }
+            else if (_slow is { } slow && slow.To.Equals(to.Address))
+            {
+                long start = Math.Max(Now(), _slowFreeAt);
+                if (start - Now() < QueueSeconds * Stopwatch.Frequency)
+                {
+                    _slowFreeAt =
+                        start + (8L * packet.Length * Stopwatch.Frequency / slow.BitsPerSecond);
+                    _later.Enqueue((to, packet), (_slowFreeAt, _order++));
+                }
             }
             else
             {

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Builder;
 using Tomada.Node.Keys;
@@ -65,6 +67,39 @@ public sealed class WireTests
             },
             Stop, dialerCan);
         Assert.Equal(dialerCan && listenerCan, isBare);
+    }
+
+    [Theory]
+    [InlineData(SslProtocols.Tls12, SslProtocols.Tls12)]
+    [InlineData(PeerServer.TlsVersions, SslProtocols.Tls13)]
+    public async Task A_node_connects_to_a_server_without_tls_13_and_otherwise_uses_it(
+        SslProtocols offered, SslProtocols expected)
+    {
+        using TempDirectory folder = new();
+        using NodeKeys keys = KeysIn(folder, "br-aaa");
+        using TcpListener listener = new(IPAddress.Loopback, 0);
+        listener.Start();
+        TaskCompletionSource accepted = new();
+        Task dialing = PeerDialer.DialAsync(
+            (IPEndPoint)listener.LocalEndpoint, keys, (_, _) => accepted.Task, Stop);
+        await using SslStream server =
+            new(new NetworkStream(await listener.AcceptSocketAsync(Stop), ownsSocket: true));
+        await server.AuthenticateAsServerAsync(
+            new SslServerAuthenticationOptions
+            {
+                EnabledSslProtocols = offered,
+                ServerCertificate = keys.TlsCertificate,
+                ApplicationProtocols = [BareFrames.Protocol],
+                ClientCertificateRequired = true,
+                RemoteCertificateValidationCallback = (_, shown, _, _) => shown is not null,
+            },
+            Stop);
+        accepted.SetResult();
+        await dialing;
+
+        Assert.Equal(expected, server.SslProtocol);
+        Assert.True(server.IsMutuallyAuthenticated);
+        Assert.Contains("GCM", $"{server.NegotiatedCipherSuite}", StringComparison.Ordinal);
     }
 
     [Fact]

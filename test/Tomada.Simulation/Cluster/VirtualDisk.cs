@@ -232,7 +232,7 @@ internal sealed class VirtualDisk
             height++)
         {
             bytes += block.Value.Length;
-            if (blocks.Count > 0 && bytes > ReplicationLimits.AnswerBytesMax)
+            if (blocks.Count > 0 && bytes > ReplicationLimits.BlockAnswerBytesMax)
             {
                 break;
             }

@@ -29,7 +29,10 @@ internal sealed class BootstrapFeature(
         FoundingService founding =
             Own(FoundingService.Start(plan, peers.Network, keys, store, clock, logger));
         status.Network?.Opens(founding);
-        Genesis = await founding.Founded.WaitAsync(cancellationToken);
+        // A stale copy has no peers, so it would wait forever.
+        await await Task.WhenAny(founding.Founded, peers.Network.Fence.Stale)
+            .WaitAsync(cancellationToken);
+        Genesis = await founding.Founded;
         tasks.Watch(founding.Completion);
     }
 }

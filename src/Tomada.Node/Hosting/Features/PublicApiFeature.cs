@@ -36,6 +36,7 @@ internal sealed partial class PublicApiFeature(
                 devices.Roads, routes => (handlers.Broker as EmbeddedBroker)?.ServeOn(routes)),
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
+            proxies: new TrustedProxies(config.TrustedProxies ?? []),
             stop: cancellationToken));
         status.DevicesRun(new CompanyDevices(
             handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
@@ -13,14 +14,15 @@ namespace Tomada.Node.Peers.Authentication;
 /// <param name="invitation">The network's invitation secret.</param>
 /// <param name="links">How the ledger knows the others.</param>
 /// <param name="refusals">Counts and logs each rejection.</param>
+/// <param name="fence">Rejects stale copies.</param>
 internal sealed class HandshakeExchange(
-    SignedMember self, NodeKeys keys, Invitation invitation, PeerLinks links, RejectionLog refusals)
+    SignedMember self,
+    NodeKeys keys,
+    Invitation invitation,
+    PeerLinks links,
+    RejectionLog refusals,
+    Fence fence)
 {
-    /// <summary>Bytes of each nonce that identify this instance. The rest is fresh.</summary>
-    private const int InstanceBytes = 8;
-
-    private readonly byte[] _instance = RandomNumberGenerator.GetBytes(InstanceBytes);
-
     /// <summary>Returns the peer, or null if either side rejected the handshake.</summary>
     public async Task<SignedMember?> RunAsync(PeerStream stream, CancellationToken ended)
     {
@@ -34,7 +36,7 @@ internal sealed class HandshakeExchange(
             self,
             NewNonce());
         Handshake handshake = new(mine, stream.IsDialer, invitation, links.KnownAs);
-        await stream.WriteAsync(mine, inTime.Token).ConfigureAwait(false);
+        await stream.WriteAsync(mine, fence.OwnClaim, inTime.Token).ConfigureAwait(false);
         if (await ExpectAsync<Hello>(stream, "?", inTime.Token).ConfigureAwait(false)
             is not { } theirs)
         {
@@ -47,15 +49,23 @@ internal sealed class HandshakeExchange(
         {
             // A shared seed list includes this node, so dialing itself is normal. A second node
             // with a copy of the keys has other nonces, and is reported.
-            if (refusal != PeerRefusal.Self || !IsOwn(theirs.Nonce))
+            bool isSelf = refusal == PeerRefusal.Self;
+            if (isSelf && stream.Run == Fence.RunOf(fence.Instance))
             {
-                await RefuseAsync(stream, who, refusal, inTime.Token).ConfigureAwait(false);
+                return null;
             }
 
+            if (isSelf && theirs.Member.Member.IdentityKey == self.Member.IdentityKey)
+            {
+                fence.MeetCopy(stream);
+            }
+
+            await RefuseAsync(stream, who, refusal, inTime.Token).ConfigureAwait(false);
             return null;
         }
 
-        await stream.WriteAsync(handshake.Prove(theirs, keys.SignIdentity), inTime.Token)
+        Proof own = handshake.Prove(theirs, keys.SignIdentity);
+        await stream.WriteAsync(own, fence.NewestClaimOf(theirs.Member.Member), inTime.Token)
             .ConfigureAwait(false);
         if (await ExpectAsync<Proof>(stream, who, inTime.Token).ConfigureAwait(false)
             is not { } proof)
@@ -69,7 +79,7 @@ internal sealed class HandshakeExchange(
             return null;
         }
 
-        return theirs.Member;
+        return fence.Admits(theirs.Member.Member, stream) ? theirs.Member : null;
     }
 
     /// <summary>Sends the peer the reason for closing the stream.</summary>
@@ -80,10 +90,10 @@ internal sealed class HandshakeExchange(
         await stream.WriteAsync(new Refused(reason), stop).ConfigureAwait(false);
     }
 
-    private Digest NewNonce() =>
-        new([.. _instance, .. RandomNumberGenerator.GetBytes(Digest.Size - InstanceBytes)]);
-
-    private bool IsOwn(Digest nonce) => nonce.ToArray().AsSpan().StartsWith(_instance);
+    private Digest NewNonce() => new(
+    [
+        .. fence.Instance, .. RandomNumberGenerator.GetBytes(Digest.Size - fence.Instance.Length),
+    ]);
 
     private async Task<T?> ExpectAsync<T>(PeerStream stream, string who, CancellationToken stop)
         where T : HandshakeMessage

@@ -6,6 +6,7 @@ using Tomada.Consensus;
 using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -19,6 +20,7 @@ namespace Tomada.Node.Peers.Links;
 /// <param name="incoming">Takes frames for the node's loop.</param>
 /// <param name="founding">Takes founding messages.</param>
 /// <param name="calls">Takes requests and replies.</param>
+/// <param name="fence">Takes instance claims.</param>
 /// <param name="wall">The wall clock.</param>
 /// <param name="log">Receives connects and disconnects.</param>
 /// <param name="stopping">Signals that the node is stopping.</param>
@@ -29,6 +31,7 @@ internal sealed partial class LinkRunner(
     IncomingQueues incoming,
     ChannelWriter<FoundingFrame> founding,
     PeerCalls calls,
+    Fence fence,
     TimeProvider wall,
     ILogger log,
     CancellationToken stopping)
@@ -126,6 +129,9 @@ internal sealed partial class LinkRunner(
                 // The peer entered the network just before this node did. It will resend.
                 PeerMetrics.FrameRefused("not-a-member");
                 return true;
+            case FrameKind.Instance:
+                // Each claim costs a signature check, so it shares the announcements' rate.
+                return !link.AnnouncementRate.TryTake() || fence.Hear(link, frame[1..]);
             case FrameKind.Call:
                 calls.Receive(link, frame);
                 return true;

@@ -18,6 +18,12 @@ internal sealed class PeerLink(
     /// <summary>What its program says that it can do.</summary>
     public NodeProgram Program => stream.Program;
 
+    /// <summary>Whether its version takes part in fencing.</summary>
+    public bool Fences => !stream.Claim.IsEmpty;
+
+    /// <summary>The number of the other side's process.</summary>
+    public long Run => stream.Run;
+
     /// <summary>Since when it is connected, in wall time.</summary>
     public DateTimeOffset Since { get; } = wall.GetUtcNow();
 
@@ -142,10 +148,18 @@ internal sealed class PeerLink(
     {
         using PeriodicTimer timer = new(PeerLimits.AlivePeriod, wall);
         int silent = 0;
+        long progress = 0;
         while (silent < 2)
         {
             await timer.WaitForNextTickAsync(ending.Token).ConfigureAwait(false);
             Queue.Enqueue(Pulse.Beat());
+            if (stream.Progress != progress)
+            {
+                // On a slow link, one frame can take longer than the limit on silence.
+                progress = stream.Progress;
+                Volatile.Write(ref _heardAt, wall.GetTimestamp());
+            }
+
             bool isSilent = Volatile.Read(ref _isListening)
                 && wall.GetElapsedTime(Volatile.Read(ref _heardAt)) > PeerLimits.SilenceMax;
             silent = isSilent ? silent + 1 : 0;

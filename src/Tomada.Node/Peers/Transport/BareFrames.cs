@@ -19,11 +19,15 @@ internal sealed class BareFrames(Stream secured)
 
     private readonly byte[] _prefix = new byte[sizeof(uint)];
     private long _read;
+    private long _progress;
 
     /// <summary>The ALPN protocol name. Peers that do not know it choose HTTP/2.</summary>
     public static SslApplicationProtocol Protocol { get; } = new("tomada-peers/1");
 
     public Frame Current { get; private set; } = new();
+
+    /// <summary>The bytes of messages that have arrived, including an incomplete one.</summary>
+    public long Progress => Volatile.Read(ref _progress);
 
     public WriteOptions? WriteOptions { get; set; }
 
@@ -39,7 +43,15 @@ internal sealed class BareFrames(Stream secured)
 
         int length = AllowedLength();
         byte[] bytes = ArrayPool<byte>.Shared.Rent(length);
-        await secured.ReadExactlyAsync(bytes, 0, length, cancellationToken).ConfigureAwait(false);
+        for (int at = 0; at < length;)
+        {
+            int count = await secured
+                .ReadAtLeastAsync(bytes.AsMemory(at, length - at), 1, true, cancellationToken)
+                .ConfigureAwait(false);
+            at += count;
+            Volatile.Write(ref _progress, _progress + count);
+        }
+
         Current = Frame.Parser.ParseFrom(bytes.AsSpan(0, length));
         ArrayPool<byte>.Shared.Return(bytes);
         return true;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -53,7 +52,7 @@ internal static class PeerDialer
 
     private static SslClientAuthenticationOptions OptionsOf(NodeKeys keys, bool offersBare) => new()
     {
-        EnabledSslProtocols = SslProtocols.Tls13,
+        EnabledSslProtocols = PeerServer.TlsVersions,
         TargetHost = "tomada",
         ApplicationProtocols = offersBare
             ? [BareFrames.Protocol, SslApplicationProtocol.Http2]

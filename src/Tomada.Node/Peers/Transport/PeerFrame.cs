@@ -1,4 +1,5 @@
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Peers.Links;
 
 namespace Tomada.Node.Peers.Transport;
@@ -28,6 +29,7 @@ internal static class PeerFrame
         FrameKind.Founding => PeerLimits.FoundingBytesMax,
         FrameKind.Announcement => PeerLimits.DatagramBytesMax + 1,
         FrameKind.Alive => Pulse.Size,
+        FrameKind.Instance => InstanceClaim.BytesMax,
         FrameKind.Call => CallFrame.HeaderBytes + CallLimits.CallBytesMax,
         _ => PeerLimits.FrameBytesMax,
     };

@@ -15,11 +15,19 @@ using Tomada.Node.Peers.Wire;
 namespace Tomada.Node.Peers.Transport;
 
 /// <summary>
-/// The peer endpoint: mutual TLS 1.3, and in it <see cref="BareFrames"/>, or gRPC for who does not
+/// The peer endpoint: mutual TLS, and in it <see cref="BareFrames"/>, or gRPC for who does not
 /// know them.
 /// </summary>
 internal static class PeerServer
 {
+    /// <summary>
+    /// Nodes use TLS 1.3 where both can. .NET has no TLS 1.3 server on macOS or older Windows. With
+    /// the nodes' P-256 keys, every TLS 1.2 cipher suite has forward secrecy too.
+    /// </summary>
+#pragma warning disable CA5398 // The system's default may still allow TLS 1.0.
+    public const SslProtocols TlsVersions = SslProtocols.Tls12 | SslProtocols.Tls13;
+#pragma warning restore CA5398
+
     /// <summary>Listens; the answer tells the port that was bound.</summary>
     /// <param name="listen">Where.</param>
     /// <param name="keys">Whose certificate is shown.</param>
@@ -86,7 +94,7 @@ internal static class PeerServer
     private static HttpsConnectionAdapterOptions OptionsOf(NodeKeys keys, bool offersBare) => new()
     {
         ServerCertificate = keys.TlsCertificate,
-        SslProtocols = SslProtocols.Tls13,
+        SslProtocols = TlsVersions,
         ClientCertificateMode = ClientCertificateMode.RequireCertificate,
         // TLS proves that the peer holds the key; the handshake that follows says whose it is.
         ClientCertificateValidation = (_, _, _) => true,

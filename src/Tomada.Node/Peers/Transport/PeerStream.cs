@@ -2,6 +2,7 @@ using System.Net;
 using Google.Protobuf;
 using Grpc.Core;
 using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Wire;
 using Tomada.Primitives;
@@ -38,6 +39,18 @@ internal sealed class PeerStream(
 
     /// <summary>What the other side says of its program, with its hello.</summary>
     public NodeProgram Program { get; private set; } = NodeProgram.First;
+
+    /// <summary>The number of the other side's process, from its Hello.</summary>
+    public long Run { get; private set; }
+
+    /// <summary>The other side's instance claim; empty if its version has none.</summary>
+    public ReadOnlyMemory<byte> Claim { get; private set; }
+
+    /// <summary>The newest claim of this company that the other side has; may be empty.</summary>
+    public ReadOnlyMemory<byte> OwnClaim { get; private set; }
+
+    /// <summary>Increases when a part of a large frame arrives.</summary>
+    public long Progress => (reader as BareFrames)?.Progress ?? 0;
 
     /// <summary>The other side has shown who it is: what strangers may not is over.</summary>
     public void Proven() => admission?.Prove();
@@ -87,11 +100,17 @@ internal sealed class PeerStream(
     }
 
     /// <summary>Writes a message of the handshake; a hello says what program this is.</summary>
-    public Task WriteAsync(HandshakeMessage message, CancellationToken stop) => writer.WriteAsync(
+    public Task WriteAsync(HandshakeMessage message, CancellationToken stop) =>
+        WriteAsync(message, [], stop);
+
+    /// <summary>Writes a message of the handshake with an instance claim.</summary>
+    public Task WriteAsync(
+        HandshakeMessage message, byte[] claim, CancellationToken stop) => writer.WriteAsync(
         new Frame
         {
             Content = UnsafeByteOperations.UnsafeWrap(HandshakeMessage.Codec.Encode(message)),
             Program = message is Hello ? NodeProgram.Own.ToWire() : null,
+            Claim = UnsafeByteOperations.UnsafeWrap(claim),
         },
         stop);
 
@@ -105,9 +124,15 @@ internal sealed class PeerStream(
             return null;
         }
 
-        if (message is Hello)
+        ReadOnlyMemory<byte> claim = reader.Current.Claim.Memory;
+        if (message is Hello hello)
         {
             Program = NodeProgram.Of(reader.Current);
+            (Run, Claim) = (Fence.RunOf(hello.Nonce.ToArray()), claim);
+        }
+        else
+        {
+            OwnClaim = claim;
         }
 
         return message;

@@ -1,0 +1,94 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Tomada.Common;
+using Tomada.Node.Common;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Peers.Fencing;
+
+/// <summary>The content of <c>instance.json</c>, which a backup never contains.</summary>
+/// <param name="Own">This directory's mark.</param>
+/// <param name="Peers">The newest claim of each other company.</param>
+/// <param name="Newer">The mark of a newer copy of this directory, once one is proven.</param>
+public sealed record InstanceFile(
+    InstanceMark Own, ImmutableArray<InstanceClaim> Peers, InstanceMark? Newer = null)
+{
+    /// <summary>The file's name in the data directory.</summary>
+    public const string FileName = "instance.json";
+
+    public static Codec<InstanceFile> Codec { get; } = RecordCodec<InstanceFile>.Versioned(1)
+        .Field(1, "own", x => x.Own, InstanceMark.Codec)
+        .Field(
+            2, "peers", x => x.Peers, Codecs.List(InstanceClaim.Codec, 0, PeerLimits.KnownPeersMax))
+        .Optional(3, "newer", x => x.Newer, InstanceMark.Codec);
+
+    /// <summary>Reads the file. A directory without one begins a new generation.</summary>
+    /// <param name="dataDirectory">A directory whose lock this process holds.</param>
+    /// <param name="takesOver">Whether to begin a generation above every known one.</param>
+    /// <param name="wall">The wall clock.</param>
+    /// <exception cref="DataDirectoryException">The file is unreadable, or the directory is a
+    /// stale copy.</exception>
+    public static InstanceFile Open(string dataDirectory, bool takesOver, TimeProvider wall)
+    {
+        string path = Path.Combine(dataDirectory, FileName);
+        InstanceFile? stored = Read(path, out string? why);
+        if (why is not null && !takesOver)
+        {
+            throw new DataDirectoryException(
+                $"{path} cannot be read: {why} If no other copy of this node is in use, start it "
+                + "once with --take-over.");
+        }
+
+        if (stored is not null && !takesOver)
+        {
+            return stored.Newer is null ? stored : throw Stale(dataDirectory, "an earlier start");
+        }
+
+        long above = (stored?.Newer ?? stored?.Own)?.Generation + 1 ?? 0;
+        long generation = Math.Max(above, wall.GetUtcNow().ToUnixTimeMilliseconds());
+        return new InstanceFile(
+            new InstanceMark(Math.Min(generation, InstanceMark.NumberMax), 0, 0),
+            stored?.Peers ?? []);
+    }
+
+    /// <summary>The error that stops a stale copy.</summary>
+    /// <param name="dataDirectory">The stale directory.</param>
+    /// <param name="source">Where the proof came from.</param>
+    public static DataDirectoryException Stale(string dataDirectory, string source) => new(
+        $"{HealthCodes.DuplicateNode}: {dataDirectory} is a stale copy. Another node has used this "
+        + $"company's keys more recently (proof from {source}). Disable this node. If the other "
+        + "copy is gone for good, start this one once with --take-over; changes that exist only "
+        + "in the other copy, such as revoked devices, are then lost.");
+
+    /// <summary>Writes the file. Returns false if the disk is full or failing.</summary>
+    public bool TrySave(string dataDirectory)
+    {
+        try
+        {
+            AtomicFile.Replace(Path.Combine(dataDirectory, FileName), Codec.EncodeJson(this));
+            return true;
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            // The disk's own health checks report this.
+            return false;
+        }
+    }
+
+    private static InstanceFile? Read(string path, out string? why)
+    {
+        why = null;
+        try
+        {
+            return File.Exists(path)
+                && SavedJson.TryRead(File.ReadAllBytes(path), Codec, out InstanceFile? file, out why)
+                ? file
+                : null;
+        }
+        catch (Exception failure) when (failure is JsonException || Files.IsFailure(failure))
+        {
+            why = failure.Message;
+            return null;
+        }
+    }
+}

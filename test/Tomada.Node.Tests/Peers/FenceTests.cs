@@ -1,0 +1,118 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Node.Common;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Fencing;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Tests.Peers;
+
+/// <summary>Copies of one data directory, and peers that lie about them.</summary>
+public sealed class FenceTests
+{
+    private const int TestMs = 120_000;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact(Timeout = TestMs)]
+    public async Task A_copy_of_a_running_node_stops_and_the_original_keeps_its_link()
+    {
+        Room room = Room.Random(founders: 2).Silent;
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
+        await using TestPeer b =
+            await TestPeer.StartAsync(room, "br-bbb", Stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
+        string file = Path.Combine(b.Store.DataDirectory, InstanceFile.FileName);
+        await UntilAsync(() => File.Exists(file));
+        using TempDirectory folder = new();
+        File.Copy(file, Path.Combine(folder.Path, InstanceFile.FileName));
+        using NodeStore store = NodeStore.Open(folder.Path);
+
+        await using PeerNetwork copy = await PeerNetwork.StartAsync(
+            b.Config, b.Keys, store, TimeProvider.System,
+            NullLogger<PeerNetwork>.Instance, Stop);
+
+        await Assert.ThrowsAsync<DataDirectoryException>(() => copy.Fence.Stale.WaitAsync(Stop));
+        await UntilAsync(() => b.Network.Fence.Findings().Any());
+        Assert.Equal(HealthCodes.DuplicateNode, b.Network.Fence.Findings().Single().Code);
+        Assert.False(b.Network.Fence.Stale.IsCompleted);
+        await b.UntilReachableAsync(1, Stop);
+    }
+
+    [Fact(Timeout = TestMs)]
+    public async Task A_restart_is_never_taken_for_a_copy()
+    {
+        Room room = Room.Random(founders: 2).Silent;
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
+        await using TestPeer b =
+            await TestPeer.StartAsync(room, "br-bbb", Stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
+        await UntilAsync(() => a.Network.Fence.NewestClaimOf(b.Network.Self.Member).Length > 0
+            && File.Exists(Path.Combine(b.Store.DataDirectory, InstanceFile.FileName)));
+
+        await b.StopAsync();
+        await b.StartAsync(Stop);
+        await b.EnterAsync(Stop);
+        await b.UntilReachableAsync(1, Stop);
+
+        Assert.False(b.Network.Fence.Stale.IsCompleted);
+        Assert.Empty(a.Network.Fence.Findings());
+    }
+
+    [Fact]
+    public void Only_the_companys_own_signature_in_this_network_proves_a_newer_copy()
+    {
+        using TempDirectory one = new();
+        using TempDirectory other = new();
+        using NodeKeys own =
+            NodeKeys.Create(one.Path, CompanyId.Parse("br-aaa"), TimeProvider.System);
+        using NodeKeys liar =
+            NodeKeys.Create(other.Path, CompanyId.Parse("br-bbb"), TimeProvider.System);
+        Digest tag = new Invitation(Room.Random(2).Network).Tag;
+        InstanceMark mark = new(InstanceMark.NumberMax, InstanceMark.NumberMax, 1);
+
+        Assert.Equal(mark, Read(own.IdentityKey, own, tag)?.Mark);
+        Assert.Null(Read(own.IdentityKey, liar, tag));
+        Assert.Null(Read(liar.IdentityKey, liar, tag));
+        Assert.Null(Read(own.IdentityKey, own, Digest.Of([1])));
+
+        InstanceClaim? Read(PublicKey key, NodeKeys signer, Digest network)
+        {
+            byte[] bytes = InstanceClaim.Codec.Encode(
+                new(key, mark, signer.SignIdentity(InstanceClaim.SignedMessage(network, mark))));
+            Assert.InRange(bytes.Length, 1, InstanceClaim.BytesMax - 1);
+            return InstanceClaim.Read(bytes, own.IdentityKey, tag);
+        }
+    }
+
+    [Fact]
+    public void A_takeover_passes_a_generation_from_the_future_and_replaces_a_damaged_file()
+    {
+        using TempDirectory folder = new();
+        InstanceMark future = new(InstanceMark.NumberMax - 9, 4, 1);
+        Assert.True(new InstanceFile(new(1, 1, 1), [], future).TrySave(folder.Path));
+        Assert.Throws<DataDirectoryException>(() => Open(takesOver: false));
+        Assert.True(future.IsOlderThan(Open(takesOver: true).Own));
+
+        File.WriteAllText(Path.Combine(folder.Path, InstanceFile.FileName), "{");
+        Assert.Contains(
+            "--take-over",
+            Assert.Throws<DataDirectoryException>(() => Open(takesOver: false)).Message,
+            StringComparison.Ordinal);
+        Assert.Null(Open(takesOver: true).Newer);
+
+        InstanceFile Open(bool takesOver) =>
+            InstanceFile.Open(folder.Path, takesOver, TimeProvider.System);
+    }
+
+    private static async Task UntilAsync(Func<bool> isSo)
+    {
+        using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(20));
+        while (!isSo())
+        {
+            await timer.WaitForNextTickAsync(Stop);
+        }
+    }
+}
