@@ -31,6 +31,25 @@ public static class AtomicFile
         SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
+    /// <summary>Streams a private file that is on disk when this returns.</summary>
+    /// <exception cref="IOException">The disk is full or failing.</exception>
+    public static void Replace(string path, Action<FileStream> write)
+    {
+        using Draft draft = new(path, isPrivate: true);
+        write(draft.Stream);
+        draft.Publish(sync: true);
+        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
+    }
+
+    /// <summary>Renames a file or directory, and syncs both folders.</summary>
+    /// <exception cref="IOException">The new name exists, or the disk is failing.</exception>
+    public static void Move(string from, string to)
+    {
+        Directory.Move(from, to);
+        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(to))!);
+        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(from))!);
+    }
+
     /// <summary>
     /// Writes UTF-8 text and syncs it before the rename, so that a power cut leaves the old text
     /// or the new. Use it for a device's state.
@@ -72,7 +91,7 @@ public static class AtomicFile
     /// Syncs a folder's list of files. Without it, a power cut can lose the name of a synced file,
     /// such as a new key that the ledger already expects.
     /// </summary>
-    private static void SyncFolder(string folder)
+    public static void SyncFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
         {

@@ -27,6 +27,8 @@ internal static class CommandTree
         NetworkCommand.Create(),
         KeysCommand.Create(),
         DoctorCommand.Create(),
+        Backup.BackupCommand.Create(),
+        Backup.RestoreCommand.Create(),
         CompanyCommand.Create(),
         DeviceCommand.Create(),
         CardCommand.Create(),

@@ -17,6 +17,7 @@ internal static class CommandGroups
         [
             ("Try Tomada", "demo play"),
             ("Operate a node", "init node network keys doctor rebuild broker completion"),
+            ("Back up a node", "backup restore"),
             ("Run a charging business", "company ocpp device card meter session import price"),
             ("Drive and simulate", "car cars plan station fleet"),
             ("Inspect the ledger", "trip audit"),

@@ -34,6 +34,7 @@ public static class BackupClasses
         ("node.db.*", BackupClass.Excluded),
         ("backup.tmp/*", BackupClass.Excluded),
         ("restore.tmp/*", BackupClass.Excluded),
+        ("shipping.tmp*", BackupClass.Excluded),
 
         // The state of a running process.
         ("lock", BackupClass.Excluded),
@@ -53,6 +54,7 @@ public static class BackupClasses
         // Kept for diagnosis only.
         ("damaged/*", BackupClass.Excluded),
         ("replaced/*", BackupClass.Excluded),
+        ("lost+found/*", BackupClass.Excluded),
         ("ocpp/chargers/*/messages/*", BackupClass.Excluded),
 
         ("tomada.json", BackupClass.Essential),

@@ -100,6 +100,7 @@ public static class NodeHost
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()
         .AddFeature<EvidenceFeature>()
+        .AddFeature<BackupAgeFeature>()
         .AddFeature<PruningFeature>();
 
     private static IServiceCollection AddFeature<T>(this IServiceCollection services)

@@ -18,7 +18,7 @@ public sealed class ChainStore
     public const int BlocksPerReadMax = 16;
 
     private const string GovernanceTable = "governance";
-    private const string KeptKey = "kept-from";
+    internal const string KeptKey = "kept-from";
 
     private readonly StoreFile _file;
     private readonly ConcurrentQueue<long> _suspects = [];

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
@@ -20,7 +21,7 @@ public sealed class DataLock : IDisposable
         string path = Path.Combine(dataDirectory, FileName);
         try
         {
-            Directory.CreateDirectory(dataDirectory);
+            PrivateFiles.CreateDirectory(dataDirectory);
             return new DataLock(
                 new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
         }

@@ -35,6 +35,7 @@ public partial class LimitReferenceTests
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node", "NodeLimits"),
         ("Health checks", "Node", "HealthLimits"),
+        ("Backup and restore", "Node", "BackupLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),

@@ -1,0 +1,124 @@
+using System.CommandLine;
+using System.Text;
+using Tomada.Common;
+using Tomada.Node.Backup;
+
+namespace Tomada.Cli.Backup;
+
+/// <summary><c>tomada backup</c>: writes a backup, or verifies one.</summary>
+internal static class BackupCommand
+{
+    private const string Help =
+        """
+        Back up a running or stopped node to one file.
+
+        The file holds everything that the other members cannot supply: keys, settings, device
+        credentials, reservation codes, cards, sessions and the charging stations' journals. It also
+        holds the blocks. Anyone who can read it can act as your company, so encrypt it with
+        --passphrase-file and store it on another machine.
+
+        Example: tomada backup --data aratu --out aratu.backup --passphrase-file passphrase.txt
+        """;
+
+    private const string VerifyHelp =
+        """
+        Check that a backup is complete and unmodified.
+
+        Reads the whole file and prints what it holds. It needs no node and writes nothing.
+
+        Exit codes: 0 intact, 1 truncated, modified, not a backup or wrong passphrase, 3 unreadable.
+
+        Example: tomada backup verify aratu.backup --passphrase-file passphrase.txt
+        """;
+
+    public static Command Create()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Option<FileInfo> output = new("--out")
+        {
+            HelpName = "file",
+            Description = "The backup file. An existing one is replaced once the new one is whole.",
+            Required = true,
+        };
+        Option<FileInfo?> passphrase = BackupConsole.Passphrase();
+        Option<DirectoryInfo?> temp = new("--temp-dir")
+        {
+            HelpName = "folder",
+            Description = "A folder with room for an unencrypted, temporary copy of the databases. "
+                + "Default: the data directory.",
+        };
+        Command command = new("backup", Help) { data, output, passphrase, temp, Verify() };
+        command.SetAction((parsed, stop) => Task.Run(
+            () => Run(
+                new BackupMaker(
+                    parsed.GetRequiredValue(data).FullName,
+                    BackupConsole.Progress(stop),
+                    TimeProvider.System)
+                {
+                    TempDirectory = parsed.GetValue(temp)?.FullName,
+                },
+                parsed.GetRequiredValue(output),
+                BackupConsole.ReadPassphrase(parsed.GetValue(passphrase))),
+            stop));
+        return command;
+    }
+
+    private static Command Verify()
+    {
+        Argument<FileInfo> file = BackupConsole.File();
+        Option<FileInfo?> passphrase = BackupConsole.Passphrase();
+        Option<bool> json = new("--json") { Description = "Print the backup's manifest as JSON." };
+        Command command = new("verify", VerifyHelp) { file, passphrase, json };
+        command.SetAction((parsed, stop) => Task.Run(
+            () => Verify(
+                parsed.GetRequiredValue(file),
+                BackupConsole.ReadPassphrase(parsed.GetValue(passphrase)),
+                parsed.GetValue(json),
+                stop),
+            stop));
+        return command;
+    }
+
+    private static int Run(BackupMaker maker, FileInfo output, byte[]? passphrase)
+    {
+        BackupConsole.Describe(maker.Run(output.FullName, passphrase));
+        Console.WriteLine($"Wrote the {(passphrase is null ? "" : "encrypted ")}backup {output}.");
+        if (passphrase is null)
+        {
+            maker.Warnings.Add(
+                "The backup holds your private keys unencrypted. Use --passphrase-file.");
+        }
+
+        maker.Warnings.ForEach(warning => Console.Error.WriteLine($"Warning: {warning}"));
+        return ExitCodes.Passed;
+    }
+
+    private static int Verify(FileInfo file, byte[]? passphrase, bool json, CancellationToken stop)
+    {
+        BackupManifest manifest;
+        try
+        {
+            using ArchiveReader reader =
+                new(file.FullName, passphrase, BackupConsole.Progress(stop));
+            manifest = reader.Manifest;
+        }
+        catch (InvalidDataException rejected)
+        {
+            throw UserException.Failed($"{file} {rejected.Message}");
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration($"{file} cannot be read: {failure.Message}");
+        }
+
+        if (json)
+        {
+            Console.WriteLine(Encoding.UTF8.GetString(BackupManifest.Codec.EncodeJson(manifest)));
+            return ExitCodes.Passed;
+        }
+
+        BackupConsole.Describe(manifest);
+        Console.WriteLine($"The backup {file} is complete and unmodified.");
+        return ExitCodes.Passed;
+    }
+}

@@ -1,0 +1,87 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Globalization;
+using Tomada.Common;
+using Tomada.Node.Backup;
+
+namespace Tomada.Cli.Backup;
+
+/// <summary>The options and output that the backup and restore commands share.</summary>
+internal static class BackupConsole
+{
+    private static readonly TimeSpan s_progressPeriod = TimeSpan.FromSeconds(1);
+
+    public static Argument<FileInfo> File() => new("file") { Description = "The backup file." };
+
+    public static Option<FileInfo?> Passphrase() => new("--passphrase-file")
+    {
+        HelpName = "file",
+        Description = "A file that holds the backup's passphrase, on one line. Default: the backup "
+            + "is not encrypted.",
+    };
+
+    /// <summary>Reads a passphrase without its line ending; null if there is no file.</summary>
+    public static byte[]? ReadPassphrase(FileInfo? file)
+    {
+        if (file is null)
+        {
+            return null;
+        }
+
+        // The file may be a pipe, whose length is unknown.
+        byte[] text = new byte[BackupLimits.PassphraseBytesMax + 1];
+        int length;
+        try
+        {
+            using FileStream input = file.OpenRead();
+            length = input.ReadAtLeast(text, text.Length, throwOnEndOfStream: false);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration(
+                $"Cannot read the passphrase: {failure.Message} Check --passphrase-file.");
+        }
+
+        ReadOnlySpan<byte> passphrase = text.AsSpan(0, length).TrimEnd("\r\n"u8);
+        return passphrase.IsEmpty || length == text.Length
+            ? throw UserException.Configuration(
+                $"{file} must hold a passphrase of 1 to {BackupLimits.PassphraseBytesMax} bytes. "
+                + "Create one with 'openssl rand -base64 24'.")
+            : passphrase.ToArray();
+    }
+
+    /// <summary>Prints the end of each step, and its progress once a second.</summary>
+    public static BackupProgress Progress(CancellationToken stop)
+    {
+        Stopwatch silent = Stopwatch.StartNew();
+        string finished = "";
+        return (step, done, total) =>
+        {
+            stop.ThrowIfCancellationRequested();
+            if (step == finished || (done < total && silent.Elapsed < s_progressPeriod))
+            {
+                return;
+            }
+
+            finished = done < total ? "" : step;
+            silent.Restart();
+            Console.Error.WriteLine(total > 1
+                ? $"{step}: {100 * done / total}% of {Size(total)}"
+                : $"{step}…");
+        };
+    }
+
+    public static void Describe(BackupManifest backup)
+    {
+        Console.WriteLine($"Company:  {backup.Company}");
+        Console.WriteLine(backup.NetworkId is { } id
+            ? $"Network:  {backup.Network} ({id.ToShortString()}), up to block {backup.Height}"
+            : $"Network:  {backup.Network} (not created or joined yet)");
+        Console.WriteLine(
+            $"Created:  {Display.Second(backup.CreatedAt)} by Tomada {backup.Program}");
+        Console.WriteLine($"Contents: {Display.Count(backup.Files, "file")}, {Size(backup.Bytes)}");
+    }
+
+    private static string Size(long bytes) =>
+        string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0.1, bytes / 1e6):N1} MB");
+}

@@ -1,0 +1,70 @@
+namespace Tomada.Common;
+
+/// <summary>Creates files (0600) and directories (0700) that only their owner can use.</summary>
+public static class PrivateFiles
+{
+    private const UnixFileMode OwnerOnlyDirectory = AtomicFile.OwnerOnly | UnixFileMode.UserExecute;
+
+    /// <summary>Creates a file that must not exist yet.</summary>
+    public static FileStream Create(string path)
+    {
+        FileStreamOptions options = new() { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = AtomicFile.OwnerOnly;
+        }
+
+        return new FileStream(path, options);
+    }
+
+    /// <summary>Creates a directory and its missing parents. Existing ones keep their mode.
+    /// </summary>
+    public static void CreateDirectory(string path)
+    {
+        if (OperatingSystem.IsWindows() || Directory.Exists(path))
+        {
+            Directory.CreateDirectory(path);
+            return;
+        }
+
+        // The mode applies only to the last directory of a path.
+        string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        CreateDirectory(Path.GetDirectoryName(full)!);
+        Directory.CreateDirectory(full, OwnerOnlyDirectory);
+    }
+
+    /// <summary>Removes the permissions of other users from a file or directory, if it exists.
+    /// </summary>
+    /// <returns>False if this user does not own it, so that its mode cannot be changed.</returns>
+    public static bool Restrict(string path)
+    {
+        if (OperatingSystem.IsWindows() || !Path.Exists(path))
+        {
+            return true;
+        }
+
+        try
+        {
+            UnixFileMode mode = File.GetUnixFileMode(path);
+            if ((mode & ~OwnerOnlyDirectory) != 0)
+            {
+                File.SetUnixFileMode(path, mode & OwnerOnlyDirectory);
+            }
+
+            return true;
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Deletes a directory with its contents, if it exists.</summary>
+    public static void DeleteDirectory(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            Directory.Delete(path, recursive: true);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+namespace Tomada.Node.Backup;
+
+/// <summary>Limits of <c>tomada backup</c> and <c>tomada restore</c>.</summary>
+public static class BackupLimits
+{
+    /// <summary>
+    /// Free space that a backup leaves on each disk that it writes to. The backup fails rather than
+    /// fill a disk that the node may need.
+    /// </summary>
+    public const long FreeBytesMin = 64L * 1_024 * 1_024;
+
+    /// <summary>
+    /// The size of a file in the data directory that Tomada did not write. A backup skips a larger
+    /// one with a warning.
+    /// </summary>
+    public const long OtherFileBytesMax = 16L * 1_024 * 1_024;
+
+    /// <summary>The depth of folders in the data directory. Deeper ones are skipped with a
+    /// warning.</summary>
+    public const int FolderDepthMax = 12;
+
+    /// <summary>
+    /// Attempts to open all databases between two of the node's writes. After that, the backup
+    /// fails.
+    /// </summary>
+    public const int SnapshotAttemptsMax = 10_000;
+
+    /// <summary>Attempts to copy a folder while none of its files changes. The last copy is kept.
+    /// </summary>
+    public const int FolderAttemptsMax = 20;
+
+    /// <summary>
+    /// Bytes that a backup writes between two syncs, so that the node's own syncs never wait long.
+    /// </summary>
+    public const int SyncBytes = 8 * 1_024 * 1_024;
+
+    /// <summary>The size of a passphrase file. A larger one is rejected.</summary>
+    public const int PassphraseBytesMax = 4_096;
+
+    /// <summary>The size of a backup's manifest. A larger one is rejected.</summary>
+    public const int ManifestBytesMax = 4_096;
+
+    /// <summary>The scrypt work factor of a new backup, as a power of two. It needs 256 MiB of
+    /// memory.</summary>
+    public const int WorkFactor = 18;
+
+    /// <summary>The highest scrypt work factor that is read. It needs 1 GiB of memory.</summary>
+    public const int WorkFactorMax = 20;
+
+    /// <summary>The default of <c>backup.maxAge</c>: one day, and two hours for delays.</summary>
+    public static readonly TimeSpan UsualMaxAge = TimeSpan.FromHours(26);
+
+    /// <summary>How often the node reads the time of the newest backup.</summary>
+    public static readonly TimeSpan AgeCheckPeriod = TimeSpan.FromSeconds(2);
+}

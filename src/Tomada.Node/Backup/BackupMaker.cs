@@ -1,0 +1,207 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Backup;
+
+/// <summary>Backs up a data directory, whether its node is running or not.</summary>
+/// <param name="dataDirectory">The node's directory, as a full path.</param>
+/// <param name="progress">Receives the progress.</param>
+/// <param name="wall">Dates the backup.</param>
+public sealed class BackupMaker(string dataDirectory, BackupProgress progress, TimeProvider wall)
+{
+    /// <summary>Locked while a backup runs.</summary>
+    internal const string LockName = "backup.lock";
+
+    private const string KeysFolder = "keys";
+
+    /// <summary>The folder for the temporary copy; null for the data directory.</summary>
+    public string? TempDirectory { get; init; }
+
+    /// <summary>Problems of the last run that did not prevent the backup.</summary>
+    public List<string> Warnings { get; } = [];
+
+    internal int WorkFactor { get; init; } = BackupLimits.WorkFactor;
+
+    /// <summary>Writes a backup. An existing file is replaced only by a complete one.</summary>
+    /// <param name="path">The backup file, as a full path.</param>
+    /// <param name="passphrase">Encrypts the file; null leaves it unencrypted.</param>
+    /// <exception cref="UserException">The backup failed.</exception>
+    public BackupManifest Run(string path, byte[]? passphrase)
+    {
+        if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
+        {
+            throw UserException.Configuration(why);
+        }
+
+        RequireOutput(path);
+        using FileStream locked = Lock();
+        string scratch = TempDirectory is null
+            ? Path.Combine(dataDirectory, "backup.tmp")
+            : Path.Combine(TempDirectory, $"tomada-backup-{Guid.NewGuid():N}");
+        try
+        {
+            // A backup that was killed leaves its copy behind.
+            PrivateFiles.DeleteDirectory(scratch);
+            PrivateFiles.CreateDirectory(scratch);
+            Timestamp time = CopyTo(scratch, config);
+            BackupManifest manifest = Describe(scratch, config, time);
+            AtomicFile.Replace(path, file => Write(file, scratch, manifest, passphrase));
+            Record(manifest);
+            return manifest;
+        }
+        catch (Exception failure) when (failure is SqliteException or StoreCorruptException)
+        {
+            throw DatabaseSnapshot.Unreadable(
+                Path.Combine(dataDirectory, StoreFile.Name), failure.Message);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw new UserException(
+                failure is IOException ? ExitCodes.Disk : ExitCodes.Configuration,
+                $"The backup failed: {failure.Message} Check that the folders of --out and "
+                + "--temp-dir are writable and have free space.");
+        }
+        finally
+        {
+            PrivateFiles.DeleteDirectory(scratch);
+        }
+    }
+
+    private static void RequireSpace(string folder)
+    {
+        if (new DriveInfo(folder).AvailableFreeSpace < BackupLimits.FreeBytesMin)
+        {
+            throw new IOException(
+                $"The disk of {folder} has less than {BackupLimits.FreeBytesMin / 1_024 / 1_024} "
+                + "MiB free.");
+        }
+    }
+
+    private void RequireOutput(string path)
+    {
+        string? folder = Path.GetDirectoryName(path);
+        if (!Directory.Exists(folder) || Directory.Exists(path) || folder == "/dev")
+        {
+            throw UserException.Configuration(
+                $"Cannot write the backup to {path}. Name a regular file in an existing folder.");
+        }
+
+        foreach (string? each in (string?[])[folder, TempDirectory])
+        {
+            string relative = Path.GetRelativePath(dataDirectory, each ?? "..");
+            if (each is not null && relative.Split(Path.DirectorySeparatorChar)[0] != ".."
+                && !Path.IsPathRooted(relative))
+            {
+                throw new UserException(
+                    ExitCodes.Usage,
+                    $"{each} is in the data directory, so the backup would contain itself. "
+                    + "Choose a folder outside it.");
+            }
+        }
+    }
+
+    private FileStream Lock()
+    {
+        try
+        {
+            return new FileStream(
+                Path.Combine(dataDirectory, LockName), FileMode.OpenOrCreate, FileAccess.ReadWrite,
+                FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration(
+                $"Cannot lock {dataDirectory} for a backup: {failure.Message} Wait until the other "
+                + "backup has finished, and run the command as the node's user.");
+        }
+    }
+
+    /// <summary>Copies the directory. Returns the time that the databases show.</summary>
+    private Timestamp CopyTo(string scratch, NodeConfig config)
+    {
+        bool isPruned = config.KeepBlocksFor is not null
+            || DatabaseSnapshot.ReadMeta(dataDirectory, ChainStore.KeptKey) is not null;
+        FileSnapshot files = new(dataDirectory, scratch, isPruned, () => Report("Copying", 0, 1));
+        ILookup<bool, string> names = files.Names.ToLookup(BackupClasses.IsDatabase);
+
+        // A charging station's journal must not be newer than node.db. The station deletes a
+        // session that the node has stored, but sending one again does no harm.
+        foreach (string name in names[false].Where(name => name != KeysFolder))
+        {
+            files.Copy(name);
+        }
+
+        Timestamp time = new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+        using DatabaseSnapshot databases = new(dataDirectory, names[true].Where(files.Includes));
+
+        // The keys must not be older than node.db, because its ledger may name a new key.
+        files.Copy(KeysFolder);
+        databases.CopyTo(scratch, Report);
+        Warnings.AddRange(files.Warnings);
+        return time;
+
+        void Report(string step, long done, long total)
+        {
+            RequireSpace(scratch);
+            progress(step, done, total);
+        }
+    }
+
+    private BackupManifest Describe(string scratch, NodeConfig config, Timestamp time)
+    {
+        PublicKey identity;
+        try
+        {
+            using NodeKeys keys = NodeKeys.Load(scratch);
+            identity = keys.IdentityKey;
+        }
+        catch (DataDirectoryException invalid)
+        {
+            throw UserException.Configuration(
+                invalid.Message.Replace(scratch, dataDirectory, StringComparison.Ordinal));
+        }
+
+        (Digest? network, long height) = DatabaseSnapshot.ReadChain(scratch);
+        FileInfo[] files = ArchiveWriter.FilesOf(scratch);
+        return new BackupManifest(
+            config.Company, config.Network.Name, network, height, time, identity,
+            NodeProgram.Own.Version, files.Length, files.Sum(each => each.Length));
+    }
+
+    private void Write(FileStream file, string scratch, BackupManifest manifest, byte[]? passphrase)
+    {
+        string folder = Path.GetDirectoryName(file.Name)!;
+        long synced = 0;
+        using CallbackStream output = new(write: bytes =>
+        {
+            file.Write(bytes);
+            if (file.Position - synced >= BackupLimits.SyncBytes)
+            {
+                RequireSpace(folder);
+                file.Flush(flushToDisk: true);
+                synced = file.Position;
+            }
+
+            progress("Writing", Math.Min(file.Position, manifest.Bytes), manifest.Bytes);
+        });
+        ArchiveWriter.Write(output, scratch, manifest, passphrase, WorkFactor);
+    }
+
+    private void Record(BackupManifest manifest)
+    {
+        try
+        {
+            LastBackup.Save(dataDirectory, manifest);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            Warnings.Add($"The node will not know of this backup: {failure.Message}");
+        }
+    }
+}

@@ -1,0 +1,212 @@
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Backup;
+
+/// <summary>
+/// Reads all databases of a running node as they were at one instant. That is the state that a
+/// crash leaves, from which the node recovers without losing a session or billing it twice. The
+/// node never waits for the readers; its write-ahead logs only grow until they are done.
+/// </summary>
+internal sealed class DatabaseSnapshot : IDisposable
+{
+    private const int PagesPerStep = 1_024;
+
+    private readonly List<(string Name, SqliteConnection Reader)> _databases = [];
+
+    /// <param name="dataDirectory">The node's directory.</param>
+    /// <param name="names">The databases in it.</param>
+    /// <exception cref="UserException">A database cannot be read.</exception>
+    public DatabaseSnapshot(string dataDirectory, IEnumerable<string> names)
+    {
+        List<SqliteConnection> watchers = [];
+        string name = "";
+        try
+        {
+            foreach (string each in names)
+            {
+                name = Path.Combine(dataDirectory, each);
+                _databases.Add((each, Open(name)));
+                watchers.Add(Open(name));
+                SizeOf(watchers[^1]);
+            }
+
+            name = dataDirectory;
+            BeginTogether(watchers);
+        }
+        catch (Exception failure)
+        {
+            Dispose();
+            if (failure is SqliteException)
+            {
+                throw Unreadable(name, failure.Message);
+            }
+
+            throw;
+        }
+        finally
+        {
+            watchers.ForEach(each => each.Dispose());
+        }
+    }
+
+    /// <summary>Reads the network's ID and the newest block's height from a node.db.</summary>
+    /// <exception cref="SqliteException">The database cannot be read.</exception>
+    public static (Digest? NetworkId, long Height) ReadChain(string dataDirectory)
+    {
+        if (ReadMeta(dataDirectory, MetaRecord.GenesisKey) is not { } genesis)
+        {
+            return (null, 0);
+        }
+
+        using SqliteConnection store = Open(Path.Combine(dataDirectory, StoreFile.Name));
+        return (
+            Genesis.Codec.Decode(genesis).NetworkId,
+            Number(store, "SELECT coalesce(max(height), 0) FROM blocks"));
+    }
+
+    /// <summary>Reads a value from a node.db; null if the value or the file is missing.</summary>
+    /// <exception cref="SqliteException">The database cannot be read.</exception>
+    public static byte[]? ReadMeta(string dataDirectory, string key)
+    {
+        string path = Path.Combine(dataDirectory, StoreFile.Name);
+        if (!File.Exists(path))
+        {
+            return null;
+        }
+
+        using SqliteConnection store = Open(path);
+        return Number(store, "SELECT count(*) FROM sqlite_schema WHERE name = 'meta'") == 0
+            ? null
+            : store.Select(
+                "SELECT bytes, sha256 FROM meta WHERE key = ?1",
+                row => RowHash.Check("meta", key, row.Blob(0), row.Blob(1)),
+                key).SingleOrDefault();
+    }
+
+    /// <summary>Builds the error for a database that cannot be backed up.</summary>
+    public static UserException Unreadable(string path, string why) => UserException.Configuration(
+        $"Cannot back up {path}: {why.TrimEnd('.')}. Run the command as the node's user. If the "
+        + "database is malformed, keep your earlier backups and see docs/how-to/recover.md.");
+
+    /// <summary>Copies every database into a folder, and checks each copy.</summary>
+    public void CopyTo(string folder, BackupProgress progress)
+    {
+        long total = _databases.Sum(each => SizeOf(each.Reader));
+        long done = 0;
+        // Small databases go first, so that their logs are released early.
+        foreach ((string name, SqliteConnection reader) in
+            _databases.OrderBy(each => SizeOf(each.Reader)).ToList())
+        {
+            long size = SizeOf(reader);
+            Copy(
+                reader,
+                Path.Combine(folder, name),
+                share => progress("Copying", done + (long)(share * size), total));
+            reader.Execute("ROLLBACK");
+            done += size;
+        }
+
+        done = 0;
+        foreach ((string name, SqliteConnection reader) in _databases)
+        {
+            progress("Checking", done, total);
+            Check(Path.Combine(folder, name), reader.DataSource);
+            done += new FileInfo(Path.Combine(folder, name)).Length;
+        }
+
+        progress("Checking", total, total);
+    }
+
+    public void Dispose() => _databases.ForEach(each => each.Reader.Dispose());
+
+    /// <summary>
+    /// The last connection that may write removes the log when it closes. The log's presence tells
+    /// the node that it crashed, so this leaves it as it was.
+    /// </summary>
+    private static SqliteConnection Open(string path) => StoreFile.Connect(
+        path, File.Exists(path + "-wal") ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWrite);
+
+    private static long Number(SqliteConnection connection, string sql) =>
+        connection.Select(sql, row => row.GetInt64(0))[0];
+
+    private static long SizeOf(SqliteConnection database) =>
+        Number(database, "PRAGMA page_count") * Number(database, "PRAGMA page_size");
+
+    /// <summary>Inside a read transaction, SQLite's backup never restarts after a write.</summary>
+    private static void Copy(SqliteConnection source, string path, Action<double> progress)
+    {
+        PrivateFiles.Create(path).Dispose();
+        using SqliteConnection copy = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+        StoreSchema.Run(copy, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;");
+        using sqlite3_backup backup =
+            raw.sqlite3_backup_init(copy.Handle, "main", source.Handle, "main");
+        Invariant.Require(!backup.IsInvalid, "a new database accepts a backup");
+        int result;
+        while ((result = raw.sqlite3_backup_step(backup, PagesPerStep)) == raw.SQLITE_OK)
+        {
+            progress(1 - ((double)raw.sqlite3_backup_remaining(backup)
+                / raw.sqlite3_backup_pagecount(backup)));
+        }
+
+        if (result != raw.SQLITE_DONE)
+        {
+            string why = raw.sqlite3_errstr(result).utf8_to_string();
+            throw result == raw.SQLITE_FULL
+                ? new IOException($"{why}: {path}.")
+                : Unreadable(source.DataSource, why);
+        }
+
+        progress(1);
+    }
+
+    private static void Check(string path, string original)
+    {
+        try
+        {
+            using SqliteConnection copy = Open(path);
+            if (Salvage.WhyMalformed(copy, path, isUnclean: true) is { } why)
+            {
+                throw Unreadable(original, $"the database is malformed ({why})");
+            }
+        }
+        catch (SqliteException failure)
+        {
+            throw Unreadable(original, failure.Message);
+        }
+    }
+
+    /// <summary>
+    /// Starts a read transaction on each database. If no database was written meanwhile, they all
+    /// show the same instant.
+    /// </summary>
+    private void BeginTogether(List<SqliteConnection> watchers)
+    {
+        for (int attempt = 0; attempt < BackupLimits.SnapshotAttemptsMax; attempt++)
+        {
+            long[] before = Versions();
+            foreach ((_, SqliteConnection reader) in _databases)
+            {
+                reader.Execute("BEGIN");
+                Number(reader, "PRAGMA schema_version");
+            }
+
+            if (Versions().AsSpan().SequenceEqual(before))
+            {
+                return;
+            }
+
+            _databases.ForEach(each => each.Reader.Execute("ROLLBACK"));
+        }
+
+        throw UserException.Failed(
+            $"The databases changed during each of {BackupLimits.SnapshotAttemptsMax} attempts to "
+            + "read them together. Run the backup again.");
+
+        long[] Versions() => [.. watchers.Select(each => Number(each, "PRAGMA data_version"))];
+    }
+}

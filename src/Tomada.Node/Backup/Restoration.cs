@@ -1,0 +1,268 @@
+using System.Globalization;
+using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Backup;
+
+/// <summary>
+/// Restores a backup in two steps: <see cref="Stage"/> unpacks it, and <see cref="Commit"/> moves
+/// it into place. Disposing it between the two leaves the data directory as it was.
+/// </summary>
+public sealed class Restoration : IDisposable
+{
+    private const string StagingName = "restore.tmp";
+    private const string ReplacedName = "replaced";
+    private const string LockName = "lock";
+
+    private static readonly string[] s_ignored =
+        [LockName, StagingName, ReplacedName, "lost+found"];
+
+    private readonly string _directory;
+    private readonly bool _hadDirectory;
+    private readonly bool _hadLock;
+    private readonly DataLock _lock;
+    private bool _isCommitted;
+
+    private Restoration(string directory, BackupManifest manifest)
+    {
+        (_directory, Manifest) = (directory, manifest);
+        _hadDirectory = Directory.Exists(directory);
+        _hadLock = File.Exists(Path.Combine(directory, LockName));
+        _lock = DataLock.Take(directory);
+    }
+
+    public BackupManifest Manifest { get; }
+
+    /// <summary>
+    /// The unpacked data directory. It is inside the target, which may be a mount point.
+    /// </summary>
+    public string Staging => Path.Combine(_directory, StagingName);
+
+    /// <summary>Where <see cref="Commit"/> moved the earlier files; null if there were none.
+    /// </summary>
+    public string? Replaced { get; private set; }
+
+    /// <summary>The value with which <see cref="Commit"/> marks node.db as restored.</summary>
+    public byte[] Mark { get; set; } = [.. "backup"u8];
+
+    /// <summary>Verifies a backup and unpacks it into <see cref="Staging"/>.</summary>
+    /// <param name="archive">The backup file.</param>
+    /// <param name="passphrase">Null for a file that is not encrypted.</param>
+    /// <param name="dataDirectory">The target. It is created if it is missing.</param>
+    /// <param name="replace">Whether the target may hold a stopped node of the same company.
+    /// </param>
+    /// <param name="progress">Receives the progress.</param>
+    /// <exception cref="UserException">The backup or the target is rejected.</exception>
+    public static Restoration Stage(
+        string archive, byte[]? passphrase, string dataDirectory, bool replace,
+        BackupProgress progress)
+    {
+        Restoration? restoration = null;
+        try
+        {
+            RequireUnused(dataDirectory);
+            using ArchiveReader reader = Open(archive, passphrase, progress);
+            RequireReplaceable(dataDirectory, reader.Manifest, replace);
+            restoration = new Restoration(dataDirectory, reader.Manifest);
+            restoration.Unpack(reader, progress);
+            return restoration;
+        }
+        catch (Exception failure)
+        {
+            restoration?.Dispose();
+            if (failure is InvalidDataException)
+            {
+                throw UserException.Configuration(
+                    $"{archive} {failure.Message} Nothing was changed.");
+            }
+
+            if (Files.IsFailure(failure))
+            {
+                throw CannotWrite(dataDirectory, failure, "Nothing was changed.");
+            }
+
+            throw;
+        }
+    }
+
+    /// <summary>Moves the earlier files aside, and the unpacked ones into place.</summary>
+    /// <exception cref="UserException">A file cannot be moved.</exception>
+    public void Commit()
+    {
+        try
+        {
+            WriteMark();
+            foreach (string folder in
+                Directory.GetDirectories(Staging, "*", SearchOption.AllDirectories))
+            {
+                AtomicFile.SyncFolder(folder);
+            }
+
+            // The configuration leaves first and arrives last. No node starts without it, so an
+            // interrupted restore never runs with a mix of old and new files.
+            if (Contents(_directory) is { Length: > 0 } earlier)
+            {
+                Replaced = Path.Combine(
+                    _directory,
+                    ReplacedName,
+                    TimeProvider.System.GetUtcNow().ToString(
+                        "yyyyMMdd'T'HHmmss.fff'Z'", CultureInfo.InvariantCulture));
+                PrivateFiles.CreateDirectory(Replaced);
+                Move(earlier.OrderBy(name => name != NodeConfig.FileName), _directory, Replaced);
+            }
+
+            PrivateFiles.Restrict(_directory);
+            Move(
+                Contents(Staging).OrderBy(name => name == NodeConfig.FileName),
+                Staging,
+                _directory);
+            _isCommitted = true;
+        }
+        catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)
+        {
+            throw CannotWrite(_directory, failure, "Then restore again with --replace.");
+        }
+    }
+
+    public void Dispose()
+    {
+        PrivateFiles.DeleteDirectory(Staging);
+        _lock.Dispose();
+        if (_isCommitted || _hadLock)
+        {
+            return;
+        }
+
+        File.Delete(Path.Combine(_directory, LockName));
+        if (!_hadDirectory && Directory.GetFileSystemEntries(_directory) is [])
+        {
+            Directory.Delete(_directory);
+        }
+    }
+
+    private static ArchiveReader Open(string archive, byte[]? passphrase, BackupProgress progress)
+    {
+        try
+        {
+            return new ArchiveReader(archive, passphrase, progress);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw new InvalidDataException($"cannot be read: {failure.Message}");
+        }
+    }
+
+    private static UserException CannotWrite(string directory, Exception failure, string next) =>
+        new(
+            failure is UnauthorizedAccessException ? ExitCodes.Configuration : ExitCodes.Disk,
+            $"Cannot restore into {directory}: {failure.Message} Check that it is writable and "
+            + $"has free space. {next}");
+
+    private static string[] Contents(string directory) => Directory.Exists(directory)
+        ? [.. Directory.GetFileSystemEntries(directory).Select(NameOf).Except(s_ignored)]
+        : [];
+
+    private static string NameOf(string path) => Path.GetFileName(path);
+
+    private static void Move(IEnumerable<string> names, string from, string to)
+    {
+        foreach (string name in names)
+        {
+            AtomicFile.Move(Path.Combine(from, name), Path.Combine(to, name));
+        }
+    }
+
+    /// <summary>Rejects a directory that a node, a gateway or a backup is using.</summary>
+    private static void RequireUnused(string directory)
+    {
+        if (File.Exists(directory))
+        {
+            throw UserException.Configuration($"{directory} is a file. Choose another --data.");
+        }
+
+        foreach (string path in ((string[])[LockName, BackupMaker.LockName, "ocpp/gateway.lock"])
+            .Select(name => Path.Combine(directory, name))
+            .Where(File.Exists))
+        {
+            try
+            {
+                File.Open(path, FileMode.Open, FileAccess.Read, FileShare.None).Dispose();
+            }
+            catch (IOException)
+            {
+                throw UserException.Configuration(
+                    $"{directory} is in use: another process has locked {path}. Stop that process, "
+                    + "or choose another --data. Nothing was changed.");
+            }
+        }
+    }
+
+    private static void RequireReplaceable(string directory, BackupManifest backup, bool replace)
+    {
+        if (Contents(directory) is [])
+        {
+            return;
+        }
+
+        if (NodeConfig.TryLoad(directory, out NodeConfig? config, out _)
+            && (config.Company != backup.Company || config.Network.Name != backup.Network))
+        {
+            throw Foreign($"{config.Company} in the network '{config.Network.Name}'");
+        }
+
+        if (!replace)
+        {
+            throw UserException.Configuration(
+                $"{directory} is not empty. Choose a new directory, or add --replace to move its "
+                + "files aside. Nothing was changed.");
+        }
+
+        if (backup.NetworkId is { } expected && TryReadNetwork(directory) is { } found
+            && found != expected)
+        {
+            throw Foreign($"another network of that name, with the ID {found.ToShortString()}");
+        }
+
+        UserException Foreign(string owner) => UserException.Configuration(
+            $"The backup belongs to {backup.Company} in the network '{backup.Network}', but "
+            + $"{directory} belongs to {owner}. Choose another backup or another --data. Nothing "
+            + "was changed.");
+    }
+
+    private static Digest? TryReadNetwork(string directory)
+    {
+        try
+        {
+            return DatabaseSnapshot.ReadChain(directory).NetworkId;
+        }
+        catch (Exception damaged) when (damaged is SqliteException or StoreCorruptException)
+        {
+            // A damaged database is a usual reason for a restore.
+            return null;
+        }
+    }
+
+    private void Unpack(ArchiveReader reader, BackupProgress progress)
+    {
+        PrivateFiles.DeleteDirectory(Staging);
+        PrivateFiles.CreateDirectory(Staging);
+        reader.Extract(Staging, progress);
+    }
+
+    /// <summary>Tells the node that its database may lack blocks that it has voted for.</summary>
+    private void WriteMark()
+    {
+        if (DatabaseSnapshot.ReadMeta(Staging, MetaRecord.GenesisKey) is null)
+        {
+            return;
+        }
+
+        using SqliteConnection store =
+            StoreFile.Connect(Path.Combine(Staging, StoreFile.Name), SqliteOpenMode.ReadWrite);
+        StoreSchema.Run(store, "PRAGMA synchronous = FULL;");
+        MetaRows.Write(store, new MetaRecord("restored", Mark));
+    }
+}
