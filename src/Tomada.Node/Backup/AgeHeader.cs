@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using NSec.Cryptography;
+using Tomada.Common;
 
 namespace Tomada.Node.Backup;
 
@@ -86,11 +88,16 @@ internal static partial class AgeHeader
 
     private static Key WrapKey(byte[] passphrase, byte[] salt, int workFactor)
     {
-        ScryptParameters cost =
-            new() { Cost = 1L << workFactor, BlockSize = 8, Parallelization = 1 };
+        // NSec starts libsodium here. Its own scrypt accepts only salts of 32 bytes.
+        byte[] key = new byte[Cipher.KeySize];
         byte[] labeled = [.. "age-encryption.org/v1/scrypt"u8, .. salt];
-        return PasswordBasedKeyDerivationAlgorithm.Scrypt(cost)
-            .DeriveKey(passphrase.AsSpan(), labeled, Cipher);
+        return Scrypt(
+            passphrase, (nuint)passphrase.Length, labeled, (nuint)labeled.Length,
+            cost: 1UL << workFactor, blockSize: 8, lanes: 1, key, (nuint)key.Length) == 0
+            ? Key.Import(Cipher, key, KeyBlobFormat.RawSymmetricKey)
+            : throw UserException.Failed(
+                $"The passphrase needs {1 << (workFactor - 10)} MiB of memory to become a key. "
+                + "Allow the command more memory.");
     }
 
     private static Key PayloadKey(byte[] fileKey, byte[] nonce) =>
@@ -100,6 +107,12 @@ internal static partial class AgeHeader
         HKDF.DeriveKey(HashAlgorithmName.SHA256, fileKey, KeyBytes, salt, info.ToArray());
 
     private static string Base64(byte[] bytes) => Convert.ToBase64String(bytes).TrimEnd('=');
+
+    [DllImport("libsodium", EntryPoint = "crypto_pwhash_scryptsalsa208sha256_ll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Scrypt(
+        byte[] password, nuint passwordBytes, byte[] salt, nuint saltBytes, ulong cost,
+        uint blockSize, uint lanes, [Out] byte[] key, nuint keyBytes);
 
     [GeneratedRegex(
         @"^age-encryption\.org/v1\n-> scrypt (?<salt>[A-Za-z0-9+/]{22}) (?<factor>[1-9][0-9])\n"
