@@ -144,10 +144,14 @@ public sealed class FaultTests(ThreeMachines machines)
     [Fact(Timeout = TestMs)]
     public async Task A_node_that_is_megabytes_behind_catches_up_at_2_Mbit_per_second()
     {
-        const int Rounds = 30;
+        const int Rounds = 75;
         const int AtOnce = 30;
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1",
+            "a slow link is for a long check: ./check --long");
+        Assert.SkipWhen(NetworkNamespace.Missing is not null, NetworkNamespace.Missing ?? "");
         CancellationToken stop = TestContext.Current.CancellationToken;
-        Cluster cluster = await UpAsync();
+        await using Cluster cluster = await Cluster.StartAsync(3, seed: 2, stop);
         (Machine ahead, Machine behind) = (cluster.Machines[0], cluster.Machines[^1]);
         await behind.KillAsync();
         for (int round = 0; round < Rounds; round++)
@@ -160,18 +164,11 @@ public sealed class FaultTests(ThreeMachines machines)
 
         long before = cluster.Cables.Carried;
         cluster.Cables.Throttle(behind.Address, 2_000_000);
-        try
-        {
-            behind.Start();
-            await cluster.SettledAsync(stop);
-        }
-        finally
-        {
-            cluster.Cables.Mend();
-        }
+        behind.Start();
+        await cluster.SettledAsync(stop);
 
-        // At 1,500 bytes each, these packets are more than one response could once bring in time.
-        Assert.InRange(cluster.Cables.Carried - before, 1_500, long.MaxValue);
+        // The blocks did pass the slow link: more than 3 MB, in packets of 1,500 bytes.
+        Assert.InRange(cluster.Cables.Carried - before, 2_000, long.MaxValue);
     }
 
     [Fact(Timeout = 10 * TestMs)]
@@ -224,8 +221,7 @@ public sealed class FaultTests(ThreeMachines machines)
                     {"components": [
                       {"type": "ENERGY", "priceMicros": {{2_000_000 + round}}, "stepSize": 1},
                       {"type": "TIME", "priceMicros": {{1_000_000 + element}}, "stepSize": 60},
-                      {"type": "FLAT", "priceMicros": 1000000, "stepSize": 1},
-                      {"type": "PARKING_TIME", "priceMicros": 1000000, "stepSize": 60}]}
+                      {"type": "FLAT", "priceMicros": 1000000, "stepSize": 1}]}
                     """)),
             ]),
         },

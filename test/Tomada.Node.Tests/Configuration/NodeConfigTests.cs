@@ -34,6 +34,41 @@ public sealed class NodeConfigTests
         Assert.Equal(text, read.ToString());
     }
 
+    [Theory]
+    [InlineData("127.0.0.1", true)]
+    [InlineData("10.0.0.0/24", true)]
+    [InlineData("::1", true)]
+    [InlineData("2001:db8::/64", true)]
+    [InlineData("0.0.0.0/0", false)]
+    [InlineData("::/0", false)]
+    [InlineData("10.0.0.7/24", false)]
+    [InlineData("127.1", false)]
+    [InlineData("proxy.example", false)]
+    public void A_trusted_proxy_is_an_address_or_range_but_not_everyone(string text, bool isValid)
+    {
+        if (!isValid)
+        {
+            Assert.Throws<FormatException>(() => AddressCodec.ParseRange(text));
+            return;
+        }
+
+        byte[] json = AddressCodec.Range.EncodeJson(AddressCodec.ParseRange(text));
+        Assert.Equal($"\"{text}\"", Encoding.UTF8.GetString(json));
+    }
+
+    [Theory]
+    [InlineData("0.0.0.0:8085", "127.0.0.1:8085")]
+    [InlineData("[::]:8085", "[::1]:8085")]
+    [InlineData("192.0.2.7:8085", "192.0.2.7:8085")]
+    public void Commands_reach_a_node_that_listens_on_every_address(string bound, string dialed)
+    {
+        using TempDirectory folder = new();
+        new Api.NodeEndpoints(bound, bound, bound, bound).Save(folder.Path);
+        Assert.Equal(
+            new Api.NodeEndpoints(bound, dialed, dialed, dialed),
+            Api.NodeEndpoints.TryLoad(folder.Path));
+    }
+
     [Fact]
     public void A_node_without_multicast_has_seeds_and_is_saved_with_them()
     {
