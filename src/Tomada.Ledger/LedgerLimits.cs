@@ -236,6 +236,12 @@ public static class LedgerLimits
     /// <summary>Maximum number of members that the format supports.</summary>
     public const int MembersMax = 100;
 
+    /// <summary>
+    /// How long after a recovery block no deadline decides about money, in real time. Earlier
+    /// deadlines are postponed.
+    /// </summary>
+    public const long RecoveryGraceMs = 24L * 60 * 60 * 1_000;
+
     /// <summary>How long a membership proposal and its votes stay open, in real time.</summary>
     public const long ProposalLastsMs = 7L * 24 * 60 * 60 * 1_000;
 

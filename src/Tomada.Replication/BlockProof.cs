@@ -16,22 +16,40 @@ public sealed record BlockProof(Certificate Certificate, Justification? Justific
 
     /// <summary>
     /// Whether a quorum of these members decided the block at this height, and above ballot 0 was
-    /// allowed to.
+    /// allowed to. A quorum's identity keys can certify it instead, in a recovery.
     /// </summary>
     /// <param name="block">Digest of the block.</param>
     /// <param name="height">From 1.</param>
     /// <param name="members">The members of that height, never today's.</param>
     /// <param name="verifier">Network and algorithm.</param>
-    public bool Proves(Digest block, long height, MemberSet members, VoteVerifier verifier) =>
-        Certificate.Height == height
-        && Certificate.Digest == block
-        && Certificate.IsValid(members, verifier, VoteType.Accept)
-        && (Certificate.Ballot == 0
-            || (Justification is { } promises
-                && promises.Height == height
-                && promises.Ballot == Certificate.Ballot
-                && promises.Allows(block)
-                && promises.IsValid(members, verifier)));
+    /// <param name="acceptedBreaks">The digests of the breaks that a person has accepted. No other
+    /// block is proven by a break's certificate.</param>
+    public bool Proves(
+        Digest block,
+        long height,
+        MemberSet members,
+        VoteVerifier verifier,
+        IReadOnlyCollection<Digest>? acceptedBreaks = null)
+    {
+        if (Certificate.Height != height || Certificate.Digest != block)
+        {
+            return false;
+        }
+
+        if (Certificate.Recovery is { } kind)
+        {
+            return (kind == RecoveryKind.Resume || acceptedBreaks?.Contains(block) == true)
+                && Justification is null && Certificate.IsValidRecovery(members, verifier);
+        }
+
+        return Certificate.IsValid(members, verifier, VoteType.Accept)
+            && (Certificate.Ballot == 0
+                || (Justification is { } promises
+                    && promises.Height == height
+                    && promises.Ballot == Certificate.Ballot
+                    && promises.Allows(block)
+                    && promises.IsValid(members, verifier)));
+    }
 
     public static BlockProof Of(ConsensusMessage.Decided decided) =>
         new(decided.Certificate, decided.Justification);

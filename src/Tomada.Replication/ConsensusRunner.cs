@@ -88,6 +88,15 @@ internal sealed class ConsensusRunner
         Math.Min(Started.WakeAtMs, _awakening.WakeAtMs),
         Math.Min(_clock.DeadlineWakeAtMs(State), _early.WakeAtMs));
 
+    /// <summary>The height at which this node has signed a recovery, and casts no vote.</summary>
+    public long? SignedHeight { get; set; }
+
+    /// <summary>Whether consensus has started the next height, and has loaded its lock.</summary>
+    public bool HasBegun => Started.Height == State.Height + 1;
+
+    /// <summary>This node's lock at the next height; null if it has none.</summary>
+    public Consensus.Lock? Lock => HasBegun ? Started.Lock : null;
+
     private LedgerState State => Tip.State;
 
     private Replica Started
@@ -99,13 +108,14 @@ internal sealed class ConsensusRunner
         }
     }
 
-    private bool MayVote => _votingKeys.IsHeld && _awakening.MayVote(State);
+    private bool MayVote => _votingKeys.IsHeld && _awakening.MayVote(State)
+        && SignedHeight != State.Height + 1;
 
     /// <inheritdoc cref="Replicator.Restore"/>
     public AppliedBlock? Restore(ConsensusMessage.Decided proof, bool isProven)
     {
         Invariant.Require(_replica is null, "blocks are restored before the start");
-        ValueCheck check = _values.Check(proof.Value, State.Time, fresh: false);
+        ValueCheck check = _values.CheckCertified(proof);
         if (check is not LedgerValue value)
         {
             if (isProven || _values.Thrown is not null)
@@ -224,7 +234,43 @@ internal sealed class ConsensusRunner
             return false;
         }
 
-        Drive(new Input.Received(from, message), output);
+        // After signing a recovery, consensus must not decide that height on its own.
+        if (message.Height != SignedHeight || message is ConsensusMessage.Tip)
+        {
+            Drive(new Input.Received(from, message), output);
+        }
+
+        return true;
+    }
+
+    /// <summary>Casts no further vote at a height for which a recovery is signed.</summary>
+    public void StopVoting(long height, OutputBuilder output)
+    {
+        SignedHeight = height;
+        Drive(new Input.VotingStopped(), output);
+    }
+
+    /// <summary>Returns the digest of an ordinary block that is valid on the tip.</summary>
+    public Digest? DigestIfValid(byte[] value) =>
+        (_values.Check(value, State.Time, fresh: false) as LedgerValue)?.Digest;
+
+    /// <summary>Appends a block whose certificate was checked outside consensus.</summary>
+    public bool TryAppend(ConsensusMessage.Decided proof, OutputBuilder output)
+    {
+        ValueCheck check = _values.CheckCertified(proof);
+        if (check is not LedgerValue value)
+        {
+            Stop(((ValueCheck.Refused)check).Reason);
+            return false;
+        }
+
+        bool hasBegun = HasBegun;
+        Drive(new Input.VotingStopped(), output);
+        if (Append(value, proof, output) && hasBegun)
+        {
+            Drive(NextHeight(), output);
+        }
+
         return true;
     }
 
@@ -277,35 +323,40 @@ internal sealed class ConsensusRunner
                 Stop(why);
             }
 
-            if (output.Decided is not { } decision)
+            if (output.Decided is not { } decision
+                || !Append((LedgerValue)decision.Value, decision.Proof, effects))
             {
                 return;
             }
 
-            LedgerValue value = (LedgerValue)decision.Value;
-            StandAt(Tip.After(value.Applied, decision.Proof), Tip.Members);
-            effects.Append.Add(new AppendedBlock(value.Applied, decision.Proof));
-            _intake.Forget(value.Applied, effects);
-            _early.OnBlock();
-            _faults.OnBlock();
-            if (StandsStill)
-            {
-                // What waits stays on the disk for a program that knows the rules.
-                return;
-            }
-
-            Timestamp nextBlock = _clock.NextBlock(State);
-            _intake.Prune(State, nextBlock, effects);
-            _quarantine.OnBlock(State);
-            _complaints.OnBlock(value.Applied, _pending, State, nextBlock, _clock.NowMs);
-
-            // Before the height starts: a lone member would otherwise begin one for nothing.
-            Collect(
-                Started.Step(new Input.Tick(_clock.NowMs, _clock.LedgerNow(State))), effects);
-            _saidWork = HasWork();
-            Collect(Started.Step(new Input.WorkWaiting(_saidWork.Value)), effects);
             output = Started.Step(NextHeight());
         }
+    }
+
+    /// <summary>Moves the tip to a block, and returns whether the next height can start.</summary>
+    private bool Append(LedgerValue value, ConsensusMessage.Decided proof, OutputBuilder effects)
+    {
+        StandAt(Tip.After(value.Applied, proof), Tip.Members);
+        effects.Append.Add(new AppendedBlock(value.Applied, proof));
+        _intake.Forget(value.Applied, effects);
+        _early.OnBlock();
+        _faults.OnBlock();
+        if (StandsStill)
+        {
+            // What waits stays on the disk for a program that knows the rules.
+            return false;
+        }
+
+        Timestamp nextBlock = _clock.NextBlock(State);
+        _intake.Prune(State, nextBlock, effects);
+        _quarantine.OnBlock(State);
+        _complaints.OnBlock(value.Applied, _pending, State, nextBlock, _clock.NowMs);
+
+        // Before the height starts: a lone member would otherwise begin one for nothing.
+        Collect(Started.Step(new Input.Tick(_clock.NowMs, _clock.LedgerNow(State))), effects);
+        _saidWork = HasWork();
+        Collect(Started.Step(new Input.WorkWaiting(_saidWork.Value)), effects);
+        return true;
     }
 
     /// <summary>Enters the standstill: the next block is decided, and is not valid here.</summary>

@@ -80,6 +80,11 @@ internal sealed class LedgerValues(
             return new ValueCheck.Refused("block.malformed");
         }
 
+        if (seal.Certificate is null && RecoveryBlocks.PlanOf(block) is not null)
+        {
+            return new ValueCheck.Refused("block.recovery");
+        }
+
         // The clock before the work: a leader may send any number of blocks of wrong times, and
         // what was executed is remembered until the height is decided.
         if (fresh && IsTooFar(seal.Time, ledgerNow))
@@ -113,6 +118,30 @@ internal sealed class LedgerValues(
         }
 
         return executed;
+    }
+
+    /// <summary>
+    /// Executes a block whose certificate has been checked. Unlike a value of consensus, it can be
+    /// a recovery block.
+    /// </summary>
+    public ValueCheck CheckCertified(ConsensusMessage.Decided decided)
+    {
+        if (decided.Certificate.Recovery is null
+            || !TryRead(decided.Value, out Block? block, out Seal? seal)
+            || RecoveryBlocks.PlanOf(block) is not { } plan)
+        {
+            return Check(decided.Value, Tip.Time, fresh: false);
+        }
+
+        Thrown = null;
+        if (!RecoveryProof.Fits(decided.Certificate, plan))
+        {
+            return new ValueCheck.Refused("block.recovery");
+        }
+
+        return Execute(block, seal, fresh: false, out AppliedBlock? applied) is { } why
+            ? new ValueCheck.Refused($"block.execution: {why}")
+            : new LedgerValue(applied!, decided.Value);
     }
 
     /// <inheritdoc/>
@@ -288,8 +317,19 @@ internal sealed class LedgerValues(
         return seal.Certificate is { } bytes
             && Certificate.Codec.TryDecode(bytes, out Certificate? certificate, out _)
             && certificate.Height == Tip.Height && certificate.Digest == Tip.Tip
-            && certificate.IsValid(_parentMembers!, _votes!, VoteType.Accept);
+            && (certificate.Recovery is null
+                ? certificate.IsValid(_parentMembers!, _votes!, VoteType.Accept)
+                : FitsTip(certificate) && certificate.IsValidRecovery(_parentMembers!, _votes!));
     }
+
+    /// <summary>
+    /// Returns whether a recovery certificate suits the tip. This must not depend on what an
+    /// operator has accepted, so a break's certificate counts only for its recovery block.
+    /// </summary>
+    private bool FitsTip(Certificate certificate) =>
+        Tip.MemberHistory.GetValueOrDefault(Tip.Height)?.Change is MemberChange.Recover recover
+            ? RecoveryProof.Fits(certificate, recover.Plan)
+            : certificate.Recovery == RecoveryKind.Resume;
 
     /// <summary>
     /// A fresh time is near the own clock; where the clock is behind the parent only parent + 1 ms

@@ -41,6 +41,8 @@ internal sealed class OutputBuilder
 
     public LostVote? Lost { get; set; }
 
+    public RecoveryRecord? Recovery { get; set; }
+
     public SnapshotHead? FarAhead { get; set; }
 
     /// <summary>Takes up what consensus wants written, sent and counted.</summary>
@@ -86,6 +88,7 @@ internal sealed class OutputBuilder
         Recall = [.. Recall],
         Faults = [.. Faults],
         Lost = Lost,
+        Recovery = Recovery,
         FarAhead = FarAhead,
     };
 }

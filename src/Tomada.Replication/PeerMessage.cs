@@ -27,13 +27,21 @@ public abstract record PeerMessage
         .Case(40, Cosigned.Codec)
         .Case(41, HeadsAsked.Codec)
         .Case(50, OutlookSaid.Codec)
-        .Case(51, OutlookAsked.Codec);
+        .Case(51, OutlookAsked.Codec)
+        .Case(60, Recovering.Codec);
 
     /// <summary>A message of consensus.</summary>
     public sealed record Voting(ConsensusMessage Message) : PeerMessage
     {
         public static new Codec<Voting> Codec { get; } = RecordCodec<Voting>.Versioned(1)
             .Field(1, "message", each => each.Message, ConsensusMessage.Codec);
+    }
+
+    /// <summary>A message of a recovery without a quorum.</summary>
+    public sealed record Recovering(RecoveryMessage Message) : PeerMessage
+    {
+        public static new Codec<Recovering> Codec { get; } = RecordCodec<Recovering>.Versioned(1)
+            .Field(1, "message", each => each.Message, RecoveryMessage.Codec);
     }
 
     /// <summary>A message of who is far behind, or to it.</summary>

@@ -212,6 +212,30 @@ public static class ReplicationLimits
     /// </summary>
     public const long AwakeningAskMs = 500;
 
+    /// <summary>Interval at which a node repeats its offer or signature in a recovery.</summary>
+    public const long RecoveryResendMs = 1_000;
+
+    /// <summary>
+    /// How long a recovery waits for a reachable member that does not report its height, or does
+    /// not deliver the blocks that it reports. After that, the plan can be signed without it.
+    /// </summary>
+    public const long RecoveryCatchUpMs = 30_000;
+
+    /// <summary>
+    /// Maximum age of a recovery block's time when a node signs it, in real time. An older plan is
+    /// rejected, because it would leave too little time for postponed deadlines.
+    /// </summary>
+    public const long RecoveryPlanAgeMsMax = 12L * 60 * 60 * 1_000;
+
+    /// <summary>
+    /// How many attempts a recovery plan may be ahead of a node's own count. The node does not sign
+    /// a plan that is further ahead.
+    /// </summary>
+    public const int RecoveryRoundsAheadMax = 16;
+
+    /// <summary>Accepted breaks that a node remembers. A further one replaces the oldest.</summary>
+    public const int AcceptedBreaksMax = 256;
+
     /// <summary>
     /// How long a starting node waits for responses from a quorum. It then follows the ledger
     /// without voting until they arrive.

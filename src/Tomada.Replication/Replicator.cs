@@ -21,6 +21,8 @@ public sealed class Replicator
     private readonly CatchUp _catchUp = new();
     private readonly SnapshotSearch _snapshots;
     private readonly ConsensusRunner _consensus;
+    private readonly RecoveryFollower _follower;
+    private readonly RecoveryRunner _recovery;
     private OutputBuilder _output = new();
     private long _regossipAtMs;
 
@@ -42,7 +44,15 @@ public sealed class Replicator
         _consensus = new ConsensusRunner(
             options, genesis, _clock, signatures, budget, _pending, _intake, _catchUp, _faults,
             _quarantine);
+        _follower = new RecoveryFollower(options, _consensus, _catchUp, _clock);
+        _recovery = new RecoveryRunner(options, _consensus, _follower, _catchUp, _clock);
     }
+
+    /// <summary>The progress of a recovery without a quorum. For any thread.</summary>
+    public RecoveryStatus Recovery => _recovery.Status;
+
+    /// <summary>The digests of the breaks that this node follows. For any thread.</summary>
+    public ImmutableArray<Digest> AcceptedBreaks => _follower.Record.Accepted;
 
     /// <summary>The newest state; immutable.</summary>
     public LedgerState State => _consensus.Tip.State;
@@ -91,6 +101,7 @@ public sealed class Replicator
             }
 
             long wake = Math.Min(_consensus.WakeAtMs, _catchUp.WakeAtMs(State.Height));
+            wake = Math.Min(wake, _recovery.WakeAtMs);
             if (_intake.HasOwn)
             {
                 wake = Math.Min(wake, _regossipAtMs);
@@ -176,7 +187,21 @@ public sealed class Replicator
             case ReplicatorInput.PeersReachable reachable:
                 _catchUp.Reach(reachable.Peers);
                 _consensus.Reach(reachable.Peers, _output);
+                _follower.Reach(reachable.Peers, _output);
+                _recovery.Reach(reachable.Peers);
                 _regossipAtMs = _clock.NowMs;
+                break;
+            case ReplicatorInput.Recover request:
+                _recovery.Request(request, _output);
+                break;
+            case ReplicatorInput.SignRecovery sign:
+                _recovery.Sign(sign.Digest, _output);
+                break;
+            case ReplicatorInput.CancelRecovery:
+                _recovery.Cancel();
+                break;
+            case ReplicatorInput.AcceptBlock accept:
+                _follower.Accept(accept.Digest, _output);
                 break;
             default:
                 throw new UnreachableException(input.ToString());
@@ -188,6 +213,7 @@ public sealed class Replicator
 
     private ReplicatorOutput TakeOutput()
     {
+        _recovery.Settle(_output);
         _quarantine.MoveTo(_output, State.Height);
         _faults.MoveTo(_output);
         return OutputBuilder.Take(ref _output);
@@ -202,6 +228,7 @@ public sealed class Replicator
 
         _faults.OnTick();
         _consensus.OnTick(_output);
+        _recovery.OnTick(_output);
         if (_clock.NowMs >= _regossipAtMs)
         {
             _regossipAtMs = _clock.NowMs + ReplicationLimits.RegossipMs;
@@ -228,6 +255,13 @@ public sealed class Replicator
 
         switch (message)
         {
+            case PeerMessage.Voting { Message: ConsensusMessage.Decided block }
+                when _follower.Handles(block):
+                _follower.Take(from, block, _output);
+                break;
+            case PeerMessage.Recovering recovering:
+                _recovery.Hear(from, recovering.Message, _output);
+                break;
             case PeerMessage.Voting or PeerMessage.HeldVotes or PeerMessage.GuiltFound
                 or PeerMessage.NewestVoteAsked or PeerMessage.NewestVote:
                 _consensus.Hear(from, message, _output);
@@ -241,16 +275,8 @@ public sealed class Replicator
             case PeerMessage.OutlookSaid or PeerMessage.OutlookAsked:
                 _output.Outlooks.Add(new OutlookInput(from, message));
                 break;
-            case PeerMessage.Gossip
-                when NetworkHeight - State.Height > ReplicationLimits.FarBehindMin:
-                break;
             case PeerMessage.Gossip gossip:
-                foreach (byte[] bytes in gossip.Transactions)
-                {
-                    _intake.Hear(
-                        from, bytes, State, _clock.NextBlock(State), _consensus.Leads, _output);
-                }
-
+                OnGossip(from, gossip);
                 break;
             case PeerMessage.Failing failing:
                 _quarantine.Hear(from, failing, State);
@@ -270,6 +296,31 @@ public sealed class Replicator
         }
     }
 
+    private void OnGossip(CompanyId from, PeerMessage.Gossip gossip)
+    {
+        if (NetworkHeight - State.Height > ReplicationLimits.FarBehindMin)
+        {
+            return;
+        }
+
+        foreach (byte[] bytes in gossip.Transactions)
+        {
+            _intake.Hear(from, bytes, State, _clock.NextBlock(State), _consensus.Leads, _output);
+        }
+    }
+
+    /// <summary>Passes on the next block; false if it belongs to another chain.</summary>
+    private bool TryTake(CompanyId from, ConsensusMessage.Decided block)
+    {
+        if (StandsStill || !_follower.Handles(block))
+        {
+            return _consensus.TryTake(from, block, _output);
+        }
+
+        _follower.Take(from, block, _output);
+        return true;
+    }
+
     private void OnBlocks(CompanyId from, PeerMessage.BlockAnswer answer)
     {
         long before = State.Height;
@@ -287,7 +338,7 @@ public sealed class Replicator
 
         foreach (ConsensusMessage.Decided block in answer.Blocks)
         {
-            if (block.Height == State.Height + 1 && _consensus.TryTake(from, block, _output)
+            if (block.Height == State.Height + 1 && TryTake(from, block)
                 && State.Height < block.Height)
             {
                 // It was none; what follows it cannot be better, and each costs checks.

@@ -49,6 +49,33 @@ public abstract record ReplicatorInput
         }
     }
 
+    /// <summary>
+    /// The operator wants to continue the ledger with these members. This binds the node to nothing
+    /// and is not stored. <see cref="Replicator.Recovery"/> shows the progress.
+    /// </summary>
+    /// <param name="Participants">The members that must all sign, including this one.</param>
+    /// <param name="Key">A new voting key that is on disk and has never signed a vote.</param>
+    /// <param name="IsBreak">True to make it a break even with a quorum, because decided blocks are
+    /// known to be lost, or to start over after signing.</param>
+    public sealed record Recover(
+        ImmutableSortedSet<CompanyId> Participants, KeyChange.VotingKey Key, bool IsBreak = false)
+        : ReplicatorInput;
+
+    /// <summary>
+    /// The operator confirms the draft with this digest. The node signs it and casts no further
+    /// vote at its height. Any other digest is ignored.
+    /// </summary>
+    public sealed record SignRecovery(Digest Digest) : ReplicatorInput;
+
+    /// <summary>The operator withdraws a request that the node has not signed yet.</summary>
+    public sealed record CancelRecovery : ReplicatorInput;
+
+    /// <summary>
+    /// The operator accepts a break that this node has not signed, or chooses between the block
+    /// that it has signed and a rival.
+    /// </summary>
+    public sealed record AcceptBlock(Digest Digest) : ReplicatorInput;
+
     /// <summary>The peers with a live channel.</summary>
     public sealed record PeersReachable(ImmutableSortedSet<CompanyId> Peers) : ReplicatorInput;
 }

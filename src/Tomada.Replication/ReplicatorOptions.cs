@@ -36,6 +36,15 @@ public sealed record ReplicatorOptions(
     /// <summary>When it may do so for the first time; monotonic milliseconds, default 0.</summary>
     public long SnapshotFromMs { get; init; }
 
+    /// <summary>
+    /// Returns the signer for one of the company's identity keys; null for one that is not held.
+    /// Without it, the node follows recoveries but cannot sign one.
+    /// </summary>
+    public Func<PublicKey, SignMessage?>? IdentitySignerOf { get; init; }
+
+    /// <summary>The newest stored <see cref="ReplicatorOutput.Recovery"/>.</summary>
+    public RecoveryRecord Recovery { get; init; } = RecoveryRecord.Empty;
+
     /// <summary>The block that the chain must pass through; absent for founders.</summary>
     public TrustAnchor? Anchor { get; init; }
 }

@@ -6,13 +6,17 @@ using Tomada.Primitives;
 namespace Tomada.Replication;
 
 /// <summary>
-/// What must be done, in this order: write Votes, Append and the pending rows in one synced
-/// transaction; then send; then serve; then tell who waits. A failed sync ends the process.
+/// What must be done, in this order: write Votes, Recovery, Append and the pending rows in one
+/// synced transaction; then send; then serve; then tell who waits. A failed sync ends the process.
 /// </summary>
 public sealed record ReplicatorOutput
 {
     /// <summary>Rows that keep this replica from ever contradicting itself.</summary>
     public required ImmutableArray<DurableRecord> Votes { get; init; }
+
+    /// <summary>The new record of recoveries, to replace the stored one. Null nearly always.
+    /// </summary>
+    public RecoveryRecord? Recovery { get; init; }
 
     /// <summary>Decided and executed blocks, ascending.</summary>
     public required ImmutableArray<AppendedBlock> Append { get; init; }

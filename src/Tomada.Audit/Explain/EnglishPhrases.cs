@@ -271,6 +271,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         MemberChange.Remove each => $"remove {each.Company}",
         MemberChange.Replace each =>
             $"replace {each.Company} with {each.Successor.Member.Company}",
+        MemberChange.Recover each => $"recover with {string.Join(", ", each.Plan.Companies())}",
         MemberChange.Depart each => $"let {each.Company} leave",
         MemberChange.Rotate each => $"give {each.Company} a new {KeyOf(each.Key)}",
         _ => change.Kind,

@@ -283,6 +283,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         MemberChange.Remove each => $"excluir {each.Company}",
         MemberChange.Replace each =>
             $"substituir {each.Company} por {each.Successor.Member.Company}",
+        MemberChange.Recover each =>
+            $"recuperar a rede com {string.Join(", ", each.Plan.Companies())}",
         MemberChange.Depart each => $"deixar {each.Company} sair",
         MemberChange.Rotate each => $"dar a {each.Company} uma nova {KeyOf(each.Key)}",
         _ => change.Kind,

@@ -25,10 +25,10 @@ public static class MessageVotes
             _ => throw new System.Diagnostics.UnreachableException(message.ToString()),
         };
 
-    /// <summary>The votes of a certificate.</summary>
+    /// <summary>The votes of a certificate; a recovery certificate has none.</summary>
     public static IEnumerable<SignedVote> Of(Certificate? certificate)
     {
-        if (certificate is null)
+        if (certificate is not { Recovery: null })
         {
             yield break;
         }

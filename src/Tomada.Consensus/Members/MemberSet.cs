@@ -4,7 +4,11 @@ using Tomada.Primitives;
 namespace Tomada.Consensus;
 
 /// <summary>A company that votes, and the key that its votes are checked with.</summary>
-public sealed record Member(CompanyId Company, PublicKey VotingKey);
+public sealed record Member(CompanyId Company, PublicKey VotingKey)
+{
+    /// <summary>The key that signs recovery certificates; without it, none is valid.</summary>
+    public PublicKey? IdentityKey { get; init; }
+}
 
 /// <summary>
 /// M(h): who votes at one height, sorted by company. The order is the ring of leaders.

@@ -38,6 +38,9 @@ public abstract record Input
     /// </summary>
     public sealed record VotingAllowed : Input;
 
+    /// <summary>The replica casts no further vote at this height, and only follows.</summary>
+    public sealed record VotingStopped : Input;
+
     /// <summary>
     /// A message of a peer. <c>From</c> is whom the channel belongs to, not who signed.
     /// </summary>

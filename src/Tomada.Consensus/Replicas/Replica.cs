@@ -47,6 +47,9 @@ public sealed class Replica
     /// <summary>Whether it has no vote at the height being decided, and may get one.</summary>
     public bool OnlyFollows => _core.Current is { Votes: false };
 
+    /// <summary>The lock at the height being decided; null if there is none.</summary>
+    public Lock? Lock => _core.Current?.Lock;
+
     /// <summary>T0 as it is now, in milliseconds.</summary>
     public int BaseTimeoutMs => _core.BaseTimeoutMs;
 
@@ -69,6 +72,9 @@ public sealed class Replica
                 break;
             case Input.VotingAllowed:
                 BeginToVote();
+                break;
+            case Input.VotingStopped:
+                _core.Current?.Votes = false;
                 break;
             case Input.Received received:
                 Receive(received.From, received.Message);

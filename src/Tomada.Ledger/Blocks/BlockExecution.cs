@@ -47,8 +47,7 @@ public static class BlockExecution
         byte[]? certificate,
         VerifySignature verify)
     {
-        (LedgerState parent, Timestamp time) = (state.Parent, state.Time);
-        Invariant.Require(time > parent.Time, "block time strictly increases");
+        Invariant.Require(state.Time > state.ParentTime, "block time strictly increases");
         RetiredRows retired = state.Edition.LetsGoOfWhatEnded
             ? RetiringRules.Run(state, parts)
             : RetiredRows.None;
@@ -67,12 +66,28 @@ public static class BlockExecution
             parts.End();
         }
 
+        AppliedBlock block = Finish(
+            state, entries, entered, proposer, certificate, retired, LegacyCleanup.After);
+        return budget.IsFull ? block with { IsFull = true } : block;
+    }
+
+    /// <summary>Updates the indexes, checks the invariants and seals the block.</summary>
+    internal static AppliedBlock Finish(
+        Working state,
+        List<Entry> entries,
+        List<SignedTransaction?> entered,
+        CompanyId proposer,
+        byte[]? certificate,
+        RetiredRows retired,
+        Func<Working, LegacyCleanup> cleanup)
+    {
+        (LedgerState parent, Timestamp time) = (state.Parent, state.Time);
         entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
         RetiringIndex.Update(state);
         Footprints.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
-        LedgerState after = parent.With(rows, tree).With(LegacyCleanup.After(state));
+        LedgerState after = parent.With(rows, tree).With(cleanup(state));
         (Block block, Seal seal) = SealUp(parent, after, entries, time, proposer, certificate);
         Digest digest = block.Digest;
         return new AppliedBlock(
@@ -85,7 +100,6 @@ public static class BlockExecution
             state.Written,
             retired)
         {
-            IsFull = budget.IsFull,
             Steps = state.Work.Steps,
         };
     }
@@ -177,6 +191,14 @@ public static class BlockExecution
         else if (!parent.Members.ContainsKey(seal.Proposer))
         {
             why = $"seal: proposer {seal.Proposer} is not a member";
+        }
+        else if (seal.Certificate is null && RecoveryBlocks.PlanOf(block) is { } plan)
+        {
+            if (RecoveryBlocks.TryBuild(parent, plan, seal.Time, verify, out var own, out why))
+            {
+                why = BlockReading.FirstDifference(own.Block, block);
+                applied = why is null ? own : null;
+            }
         }
         else
         {

@@ -50,7 +50,7 @@ public static class IdentityKeyHistory
             return rotated.Key;
         }
 
-        return change.Leaving == company ? null : before;
+        return change.AllLeaving().Contains(company) ? null : before;
     }
 
     private static ImmutableArray<PublicKey> Of(

@@ -17,7 +17,8 @@ public abstract record MemberChange
         .Case(3, Remove.Codec)
         .Case(4, Replace.Codec)
         .Case(5, Depart.Codec)
-        .Case(6, Rotate.Codec);
+        .Case(6, Rotate.Codec)
+        .Case(20, Recover.Codec);
 
     private MemberChange()
     {
@@ -51,6 +52,11 @@ public abstract record MemberChange
         Depart depart => depart.Company,
         _ => null,
     };
+
+    /// <summary>Lists every company that is no longer a member after the change.</summary>
+    public IEnumerable<CompanyId> AllLeaving() => this is Recover recover ? recover.Plan.Removed
+        : Leaving is { } leaving ? [leaving]
+        : [];
 
     /// <summary>Whether the company decides it for itself, without anybody's vote.</summary>
     public bool IsOwnWill => this is Depart or Rotate;
@@ -103,6 +109,17 @@ public abstract record MemberChange
     {
         public static new Codec<Depart> Codec { get; } = RecordCodec<Depart>.Part()
             .Field(1, "company", x => x.Company, CompanyId.Codec);
+    }
+
+    /// <summary>
+    /// Members continue the ledger without a quorum of voting keys. Only a recovery block makes
+    /// this change; it cannot be proposed.
+    /// </summary>
+    /// <param name="Plan">The participants, their new voting keys and the removed members.</param>
+    public sealed record Recover(RecoveryPlan Plan) : MemberChange
+    {
+        public static new Codec<Recover> Codec { get; } = RecordCodec<Recover>.Part()
+            .Field(1, "plan", x => x.Plan, RecoveryPlan.Codec);
     }
 
     /// <summary>A member changes one of its keys.</summary>

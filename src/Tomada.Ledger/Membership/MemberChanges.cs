@@ -25,6 +25,11 @@ public static class MemberChanges
     public static ImmutableSortedDictionary<CompanyId, MemberRecord> After(
         ImmutableSortedDictionary<CompanyId, MemberRecord> members, MemberChange change)
     {
+        if (change is MemberChange.Recover recover)
+        {
+            return recover.Plan.After(members);
+        }
+
         if (change is MemberChange.Rotate rotate)
         {
             return members.SetItem(rotate.Company, Rotated(members[rotate.Company], rotate.Key));
@@ -51,7 +56,7 @@ public static class MemberChanges
     {
         MemberChange.Depart => PartyStatus.Left,
         MemberChange.Suspend => PartyStatus.Suspended,
-        MemberChange.Remove => PartyStatus.Removed,
+        MemberChange.Remove or MemberChange.Recover => PartyStatus.Removed,
         MemberChange.Replace => PartyStatus.Replaced,
         MemberChange.Admit or MemberChange.Rotate => null,
         _ => throw new UnreachableException(change.ToString()),

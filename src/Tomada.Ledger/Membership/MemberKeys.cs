@@ -56,6 +56,8 @@ internal static class MemberKeys
             used = (history, [
                 .. state.Genesis.Draft.Founders.Select(each => each.Member.VotingKey),
                 .. history.Values.Select(each => VotingKeyOf(each.Change)).OfType<PublicKey>(),
+                .. history.Values.Select(each => each.Change).OfType<MemberChange.Recover>()
+                    .SelectMany(each => each.Plan.Participants).Select(each => each.Key.Key),
             ]);
             state.UsedVotingKeys = used;
         }

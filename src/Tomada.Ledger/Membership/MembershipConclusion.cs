@@ -42,6 +42,17 @@ internal static class MembershipConclusion
         state.Emit(new MemberProposalEnded(id, end));
     }
 
+    /// <summary>Makes a member a former member, which keeps its debts and claims.</summary>
+    public static void Dismiss(Working state, CompanyId company, PartyStatus status)
+    {
+        state.Parties.Put(company, new Party(state.Members.Get(company), status, state.Time));
+        state.Members.Remove(company);
+        state.RulesVotes.Remove(company);
+        CreditRules.Forget(state, company);
+        PageRules.Forget(state, company);
+        FormerMembers.Schedule(state, company);
+    }
+
     private static void ConcludeFirst(Working state, BlockParts parts)
     {
         if (FirstRipe(state) is not { } id)
@@ -117,13 +128,7 @@ internal static class MembershipConclusion
             state.Time);
         if (change.Leaving is { } leaving)
         {
-            PartyStatus status = MemberChanges.StatusAfter(change)!.Value;
-            state.Parties.Put(leaving, new Party(before[leaving], status, state.Time));
-            state.Members.Remove(leaving);
-            state.RulesVotes.Remove(leaving);
-            CreditRules.Forget(state, leaving);
-            PageRules.Forget(state, leaving);
-            FormerMembers.Schedule(state, leaving);
+            Dismiss(state, leaving, MemberChanges.StatusAfter(change)!.Value);
         }
 
         if (change.Joining is { } joining)

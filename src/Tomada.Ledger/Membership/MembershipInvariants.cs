@@ -21,7 +21,7 @@ internal static class MembershipInvariants
         foreach (ConcludedChange each in state.MemberHistory.Values)
         {
             RequireAllowed(each, members);
-            if (each.Change.Leaving is { } leaving)
+            foreach (CompanyId leaving in each.Change.AllLeaving())
             {
                 parties = parties.SetItem(leaving, new Party(
                     members[leaving], MemberChanges.StatusAfter(each.Change)!.Value, each.At));
@@ -80,6 +80,15 @@ internal static class MembershipInvariants
         ConcludedChange concluded, ImmutableSortedDictionary<CompanyId, MemberRecord> members)
     {
         MemberChange change = concluded.Change;
+        if (change is MemberChange.Recover { Plan: var plan })
+        {
+            Invariant.Require(
+                concluded.Proposal == change.Id && plan.WhyNotBy(members) is null
+                    && concluded.Votes.SequenceEqual(plan.Companies()),
+                "I12 a recovery is made by members, and removes only the absent ones");
+            return;
+        }
+
         ImmutableSortedDictionary<CompanyId, MemberRecord> after =
             MemberChanges.After(members, change);
         Invariant.Require(

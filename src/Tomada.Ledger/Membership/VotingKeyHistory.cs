@@ -39,6 +39,10 @@ public static class VotingKeyHistory
             {
                 key = rotated.Key;
             }
+            else if (each.Change is MemberChange.Recover recover)
+            {
+                key = recover.Plan.KeyOf(company) ?? key;
+            }
         }
 
         return key;

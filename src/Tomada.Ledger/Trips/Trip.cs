@@ -78,8 +78,8 @@ public enum LegState
 /// </param>
 /// <param name="Price">What the rules computed that the leg can cost as its CPO accepted it; the
 /// CPO's penalty is a share of it. Absent before edition 3 and at the eMSP's own EVSEs.</param>
-/// <param name="Faulted">True if a fault of the station ended an attempt. The driver came, so the
-/// leg has no no-show fee.</param>
+/// <param name="Faulted">True if a fault of the station ended an attempt, or if the window began
+/// during an outage that a recovery ended. The leg then has no no-show fee.</param>
 public sealed record Leg(
     int Number,
     LegRequest Request,

@@ -30,6 +30,7 @@ public sealed class SealChain
 {
     private readonly VoteVerifier _verifier;
     private readonly TrustAnchor? _anchor;
+    private readonly IReadOnlyCollection<Digest>? _acceptedBreaks;
     private Timestamp _time;
 
     /// <summary>Begins at a state that this node has executed, or at genesis.</summary>
@@ -37,9 +38,12 @@ public sealed class SealChain
     /// <param name="term">Whose term it is after it.</param>
     /// <param name="verify">Checks signatures.</param>
     /// <param name="anchor">The block that a person named, if one did.</param>
+    /// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
     public SealChain(
-        LedgerState state, LeaderTerm term, VerifySignature verify, TrustAnchor? anchor)
+        LedgerState state, LeaderTerm term, VerifySignature verify, TrustAnchor? anchor,
+        IReadOnlyCollection<Digest>? acceptedBreaks = null)
     {
+        _acceptedBreaks = acceptedBreaks;
         _verifier = new VoteVerifier(state.Network, verify);
         _anchor = anchor;
         _time = state.Time;
@@ -104,10 +108,12 @@ public sealed class SealChain
         }
 
         if (link.Proof is { } proof
-            ? !proof.Proves(digest, seal.Height, members, _verifier)
+            ? !proof.Proves(digest, seal.Height, members, _verifier, _acceptedBreaks)
             : changes)
         {
-            return $"header {seal.Height} is not certified";
+            return link.Proof?.Certificate.Recovery == RecoveryKind.Break
+                ? $"header {seal.Height} is a break that this node has not accepted"
+                : $"header {seal.Height} is not certified";
         }
 
         if (changes && link.Next?.Root() != seal.GovernanceRoot)

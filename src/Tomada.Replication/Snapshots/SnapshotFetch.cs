@@ -27,6 +27,7 @@ public sealed record RefusedSnapshot(CompanyId Peer, long Height, string Why);
 /// <param name="anchor">The block that a person named, if one did.</param>
 /// <param name="gapMin">Blocks that a snapshot must be ahead; 1 or more.</param>
 /// <param name="patienceMs">How long an answer may take.</param>
+/// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
 /// <param name="transferMs">Additional time for headers and parts, which are large.</param>
 public sealed class SnapshotFetch(
     LedgerState state,
@@ -146,7 +147,7 @@ public sealed class SnapshotFetch(
         // What another peer has proven holds; only a snapshot below it begins anew.
         if (_seals is null || _seals.Height > head.Height)
         {
-            _seals = new SealChain(state, term, verify, anchor);
+            _seals = new SealChain(state, term, verify, anchor, acceptedBreaks);
         }
 
         return NextSeals(nowMs);

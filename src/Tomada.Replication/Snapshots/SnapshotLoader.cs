@@ -8,7 +8,7 @@ namespace Tomada.Replication;
 /// <summary>
 /// Makes a standing from a snapshot. The block must be proven by its deciders and its seal must
 /// name the root of all rows; who gives the head knows that deciders and term follow from the
-/// chain.
+/// chain, and that the block is accepted if it is a break.
 /// </summary>
 /// <param name="genesis">The network's beginning.</param>
 /// <param name="head">What the snapshot is of.</param>
@@ -55,7 +55,7 @@ public sealed class SnapshotLoader(
             why = "the block is not the one that the snapshot names";
         }
         else if (!proof.Proves(
-            head.Tip, head.Height, MemberSets.Of(head.Deciders), verifier))
+            head.Tip, head.Height, MemberSets.Of(head.Deciders), verifier, [head.Tip]))
         {
             why = "the block is not certified by the snapshot's members";
         }

@@ -16,11 +16,14 @@ public static class MemberSets
 {
     /// <summary>Who votes at the height after a state.</summary>
     public static MemberSet Of(LedgerState state) => new(
-        state.Members.Values.Select(member => new Member(member.Company, member.VotingKey)),
+        state.Members.Values.Select(Of),
         state.GovernanceRoot);
 
     /// <summary>Who votes under a governance.</summary>
     public static MemberSet Of(Governance governance) => new(
-        governance.Members.Select(member => new Member(member.Company, member.VotingKey)),
+        governance.Members.Select(Of),
         governance.Root());
+
+    private static Member Of(MemberRecord member) =>
+        new(member.Company, member.VotingKey) { IdentityKey = member.IdentityKey };
 }
