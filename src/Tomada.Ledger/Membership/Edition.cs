@@ -175,7 +175,6 @@ public readonly record struct Edition(int Number)
     /// </summary>
     public bool Reads(Body body) => body switch
     {
-        ProposeMember { Change: MemberChange.Recover } => false,
         VoteWriteOff => WritesOffPayments,
         ReportCharge or RevokeCharge => HasVouchers,
         EndSession { FailedAttempt: not null } when !RetriesFailedAttempts => false,

@@ -87,6 +87,11 @@ public static class Admission
             return $"network: this is {terms.Network}";
         }
 
+        if (content.Body is ProposeMember { Change: MemberChange.Recover })
+        {
+            return "body: a recovery cannot be proposed; run 'tomada network recover'";
+        }
+
         if (!terms.Edition.Reads(content.Body))
         {
             return $"body: this {content.Body.Kind} needs newer ledger rules than the network's "

@@ -27,8 +27,8 @@ public sealed record RefusedSnapshot(CompanyId Peer, long Height, string Why);
 /// <param name="anchor">The block that a person named, if one did.</param>
 /// <param name="gapMin">Blocks that a snapshot must be ahead; 1 or more.</param>
 /// <param name="patienceMs">How long an answer may take.</param>
-/// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
 /// <param name="transferMs">Additional time for headers and parts, which are large.</param>
+/// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
 public sealed class SnapshotFetch(
     LedgerState state,
     LeaderTerm term,
@@ -36,7 +36,8 @@ public sealed class SnapshotFetch(
     TrustAnchor? anchor,
     long gapMin,
     long patienceMs,
-    long transferMs = 0)
+    long transferMs = 0,
+    IReadOnlyCollection<Digest>? acceptedBreaks = null)
 {
     private readonly SortedSet<CompanyId> _tried = [];
     private readonly List<RefusedSnapshot> _refused = [];
