@@ -282,13 +282,13 @@ public sealed class ControlClient : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<T> GetAsync<T>(string path, CancellationToken stop)
+    internal async Task<T> GetAsync<T>(string path, CancellationToken stop)
     {
         using HttpResponseMessage response = await SendAsync(HttpMethod.Get, path, null, stop);
         return await ReadAsync<T>(response, ExitCodes.Failed, stop);
     }
 
-    private async Task<T> PostAsync<T>(string path, byte[] json, CancellationToken stop)
+    internal async Task<T> PostAsync<T>(string path, byte[] json, CancellationToken stop)
     {
         using HttpResponseMessage response = await SendAsync(HttpMethod.Post, path, json, stop);
         return await ReadAsync<T>(response, ExitCodes.Failed, stop);
@@ -388,7 +388,7 @@ public sealed class ControlClient : IDisposable
     private static byte[] Json(JsonObject request) =>
         Encoding.UTF8.GetBytes(request.ToJsonString());
 
-    private static byte[] Json<T>(T request) =>
+    internal static byte[] Json<T>(T request) =>
         JsonSerializer.SerializeToUtf8Bytes(request, TypeInfoOf<T>());
 
     private static JsonTypeInfo<T> TypeInfoOf<T>() =>

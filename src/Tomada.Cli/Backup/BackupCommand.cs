@@ -47,7 +47,10 @@ internal static class BackupCommand
             Description = "A folder with room for an unencrypted, temporary copy of the databases. "
                 + "Default: the data directory.",
         };
-        Command command = new("backup", Help) { data, output, passphrase, temp, Verify() };
+        Command command = new("backup", Help)
+        {
+            data, output, passphrase, temp, Verify(), ShippingCommand.Create(),
+        };
         command.SetAction((parsed, stop) => Task.Run(
             () => Run(
                 new BackupMaker(

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Common;
 using Tomada.Node.Backup;
+using Tomada.Node.Hosting;
 
 namespace Tomada.Cli.Backup;
 
@@ -14,7 +15,12 @@ internal static class RestoreCommand
         Verifies the whole backup before it changes anything, and rejects a directory that is in
         use. Run it as the node's user, and make sure that the old node cannot start again.
 
-        Example: tomada restore aratu.backup --data aratu --passphrase-file passphrase.txt
+        With --events, the changes after the backup are replayed. Without it, the restored devices,
+        cards and staff accounts are suspended until you confirm them.
+
+        Examples:
+          tomada restore aratu.backup --data aratu --events /mnt/second/tomada
+          tomada restore aratu.backup --data aratu --passphrase-file passphrase.txt
         """;
 
     public static Command Create()
@@ -27,7 +33,22 @@ internal static class RestoreCommand
             Description = "Restore over a stopped node of the same company. Its files are moved to "
                 + "replaced/ in the data directory. Default: the directory must be empty or new.",
         };
-        Command command = new("restore", Help) { file, data, passphrase, replace };
+        Option<DirectoryInfo?> events = new("--events")
+        {
+            HelpName = "folder",
+            Description = "The directory to which the node shipped its events (backup.shipTo). "
+                + "Default: restore the backup alone.",
+        };
+        Option<bool> review = new("--review")
+        {
+            Description = "Suspend devices, cards and staff even after a complete replay. Use it "
+                + "if the node ran longer than it shipped.",
+        };
+        Command command = new("restore", Help)
+        {
+            file, data, passphrase, replace, events, review,
+            RestoreReview.Status(), RestoreReview.Confirm(),
+        };
         command.SetAction((parsed, stop) => Task.Run(
             () =>
             {
@@ -38,16 +59,28 @@ internal static class RestoreCommand
                     directory.FullName,
                     parsed.GetValue(replace),
                     BackupConsole.Progress(stop));
-                return Finish(restoration, directory.ToString());
+                RestoreReport report = LocalRestore.Run(
+                    restoration.Staging,
+                    restoration.Manifest.CreatedAt.ToDateTimeOffset(),
+                    parsed.GetValue(events)?.FullName,
+                    parsed.GetValue(review),
+                    BackupConsole.Progress(stop));
+                return Finish(restoration, report, directory.ToString());
             },
             stop));
         return command;
     }
 
-    private static int Finish(Restoration restoration, string directory)
+    private static int Finish(Restoration restoration, RestoreReport report, string directory)
     {
+        if (report.HasChain)
+        {
+            restoration.Mark = [.. "events"u8];
+        }
+
         restoration.Commit();
         BackupConsole.Describe(restoration.Manifest);
+        RestoreOutput.Write(report, directory);
         if (restoration.Replaced is { } replaced)
         {
             Console.WriteLine($"Moved the earlier files to {replaced}.");

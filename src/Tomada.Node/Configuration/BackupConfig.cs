@@ -5,8 +5,13 @@ namespace Tomada.Node.Configuration;
 /// <summary>The settings for backups.</summary>
 /// <param name="MaxAge">The age of the newest backup at which the node reports backup-old, such as
 /// 90m, 26h or 8d. Use "off" if another tool makes the backups. Default: 26h.</param>
-public sealed record BackupConfig(TimeSpan? MaxAge = null)
+/// <param name="ShipTo">An existing directory on another disk or machine, to which the node ships
+/// its local events every second. Default: none.</param>
+public sealed record BackupConfig(TimeSpan? MaxAge = null, string? ShipTo = null)
 {
+    private const int PathMax = 1000;
+
     public static Codec<BackupConfig> Codec { get; } = RecordCodec<BackupConfig>.Part()
-        .OptionalValue(1, "maxAge", x => x.MaxAge, BackupAge.Codec);
+        .OptionalValue(1, "maxAge", x => x.MaxAge, BackupAge.Codec)
+        .Optional(2, "shipTo", x => x.ShipTo, Codecs.Text(1, PathMax));
 }

@@ -49,6 +49,7 @@ internal static class ControlServer
         routes.MapStatementFile(status);
         routes.MapDevices(status);
         routes.MapCards(status);
+        routes.MapRestore(status);
         routes.MapChargers(status, dataDirectory);
         routes.MapRules(status);
         routes.MapSignedValues(status);

@@ -41,6 +41,13 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The company's cards; null until the ledger runs.</summary>
     public CardService? Cards { get; set; }
 
+    /// <summary>What a restore has suspended; null until the database is open.</summary>
+    public Storage.RestoreHolds? Holds { get; set; }
+
+    /// <summary>Ships local events; null if that is off, or until the node is in a network.
+    /// </summary>
+    public Backup.Shipping.EventShipper? Shipper { get; set; }
+
     /// <summary>Why the node does not vote; empty when it does.</summary>
     public Func<string> WhyNotVoting { get; set; } = () => "";
 

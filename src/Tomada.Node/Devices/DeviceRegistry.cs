@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices;
@@ -87,6 +88,7 @@ public sealed class DeviceRegistry : IDisposable
     public string Enroll(DeviceKind kind, string id)
     {
         DeviceAddress device = AddressOf(kind, id);
+        DropIfHeld(device);
         string secret = NewSecret();
         Keep(device, CredentialKind.Secret, Hmac("credential", device.User, secret), 0);
         Forget(device, CredentialKind.Certificate);
@@ -102,6 +104,7 @@ public sealed class DeviceRegistry : IDisposable
     public string IssueToken(DeviceKind kind, string id)
     {
         DeviceAddress device = AddressOf(kind, id);
+        DropIfHeld(device);
         string token = NewSecret();
         Keep(
             device, CredentialKind.Token, Hmac("token", device.User, token),
@@ -142,9 +145,20 @@ public sealed class DeviceRegistry : IDisposable
             known |= Forget(device, each);
         }
 
+        if (IsHeld(device))
+        {
+            _store.Holds.Release(HoldOf(device));
+        }
+
         OnChanged?.Invoke(new CredentialChange.Revoked(device));
         return known;
     }
+
+    /// <summary>Returns whether a restore has suspended the device's credentials.</summary>
+    public bool IsHeld(DeviceAddress device) => _store.Holds.IsHeld(HoldOf(device).Kind, device.Id);
+
+    /// <summary>Returns whether this node knows which car reserved a trip.</summary>
+    public bool HasTrip(TripId trip) => _store.FindReservation(trip) is not null;
 
     /// <summary>
     /// As what a device counts that another broker let in; null when it may not be heard. A token
@@ -152,6 +166,11 @@ public sealed class DeviceRegistry : IDisposable
     /// </summary>
     public DeviceLogin? LoginOf(DeviceAddress device)
     {
+        if (IsHeld(device))
+        {
+            return null;
+        }
+
         foreach (CredentialKind kind in s_best)
         {
             if (_known.TryGetValue(KeyOf(device.User, kind), out KeptProof? kept) && IsGood(kept))
@@ -210,11 +229,23 @@ public sealed class DeviceRegistry : IDisposable
     private static string NewSecret() =>
         Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretSize));
 
+    private static Hold HoldOf(DeviceAddress device) =>
+        new(device.Kind == DeviceKind.Car ? HoldKind.Car : HoldKind.Station, device.Id);
+
     private static string KeyOf(string user, CredentialKind kind) => $"{kind} {user}";
 
     private DeviceAddress AddressOf(DeviceKind kind, string id) => IdRules.IsName(id)
         ? new DeviceAddress(_company, kind, id)
         : throw new FormatException($"id: '{id}'; expected {IdRules.NameAllowed}");
+
+    /// <summary>Revokes suspended credentials, so that only a new one can be used.</summary>
+    private void DropIfHeld(DeviceAddress device)
+    {
+        if (IsHeld(device))
+        {
+            Revoke(device.Kind, device.Id);
+        }
+    }
 
     /// <summary>It has its credential for sure: the token that led there is spent.</summary>
     private DeviceLogin Connected(DeviceLogin login)

@@ -31,6 +31,9 @@ public sealed class DeviceStore
     /// <summary>The tables; give it to <see cref="NodeStore.Open"/>.</summary>
     public static StoreExtension Extension => DeviceTables.Extension;
 
+    /// <inheritdoc cref="NodeStore.Holds"/>
+    public RestoreHolds Holds => _store.Holds;
+
     /// <inheritdoc cref="LogRows.Moment"/>
     public Func<LogMoment>? Moment
     {

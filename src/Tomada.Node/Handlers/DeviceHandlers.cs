@@ -24,8 +24,6 @@ namespace Tomada.Node.Handlers;
 /// </summary>
 public sealed class DeviceHandlers : IAsyncDisposable
 {
-    private const string EpochKey = "devices.epoch";
-
     private readonly DeviceHandlersOptions _options;
     private readonly HandlerLedger _ledger;
     private readonly Channel<HandlerInput> _inputs = Channel.CreateBounded<HandlerInput>(
@@ -206,11 +204,11 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// <summary>Counts the starts of this node, so that devices see a restart.</summary>
     private static long NextEpoch(NodeStore store)
     {
-        long last = store.ReadMeta(EpochKey) is { } bytes
+        long last = store.ReadMeta(MetaRecord.DeviceEpochKey) is { } bytes
             ? long.Parse(Encoding.ASCII.GetString(bytes), CultureInfo.InvariantCulture)
             : 0;
         byte[] next = Encoding.ASCII.GetBytes((last + 1).ToString(CultureInfo.InvariantCulture));
-        store.Write(new StoreBatch { Meta = [new MetaRecord(EpochKey, next)] });
+        store.Write(new StoreBatch { Meta = [new MetaRecord(MetaRecord.DeviceEpochKey, next)] });
         return last + 1;
     }
 

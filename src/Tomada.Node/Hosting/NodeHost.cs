@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Api;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -16,6 +17,10 @@ namespace Tomada.Node.Hosting;
 /// <summary>The entry point of a node: it composes the features and runs them.</summary>
 public static class NodeHost
 {
+    /// <summary>The tables that the features keep in <c>node.db</c>.</summary>
+    internal static ImmutableArray<StoreExtension> Extensions =>
+        [DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension];
+
     /// <summary>Runs the node of a data directory until it is stopped.</summary>
     /// <param name="dataDirectory">A directory that <c>tomada init</c> created.</param>
     /// <param name="stop">Stops the node.</param>
@@ -64,11 +69,8 @@ public static class NodeHost
     }
 
     /// <summary>Opens the node's database with the tables of all features.</summary>
-    internal static NodeStore OpenStore(string dataDirectory) => NodeStore.Open(
-        dataDirectory,
-        DeviceStore.Extension,
-        CpoStore.Extension,
-        SignedValueStore.Extension);
+    internal static NodeStore OpenStore(string dataDirectory) =>
+        NodeStore.Open(dataDirectory, Extensions);
 
     /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
     private static void AddFeatures(IServiceCollection services, NodeSettings settings) => services
@@ -89,6 +91,7 @@ public static class NodeHost
         .AddFeature<DataDirectoryFeature>()
         .AddFeature<DiskWatchFeature>()
         .AddFeature<HealthFeature>()
+        .AddFeature<RestoreFeature>()
         .AddFeature<PeerFeature>()
         .AddFeature<ControlApiFeature>()
         .AddFeature<BootstrapFeature>() // waits until the network exists
@@ -97,6 +100,7 @@ public static class NodeHost
         .AddFeature<SignedValueFeature>()
         .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
+        .AddFeature<ShippingFeature>()
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()
         .AddFeature<EvidenceFeature>()

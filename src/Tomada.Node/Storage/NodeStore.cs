@@ -24,6 +24,7 @@ public sealed class NodeStore : IDisposable
         _lock = directory;
         _file = file;
         Chain = new ChainStore(file);
+        Holds = new RestoreHolds(file);
         Snapshots = SnapshotStore.Open(dataDirectory);
         States = StateHistory.Open(dataDirectory);
         Log = LogStore.Open(dataDirectory);
@@ -36,6 +37,9 @@ public sealed class NodeStore : IDisposable
 
     /// <summary>The decided blocks.</summary>
     public ChainStore Chain { get; }
+
+    /// <summary>What a restore has suspended.</summary>
+    public RestoreHolds Holds { get; }
 
     /// <summary>Snapshots of the state, beside the chain.</summary>
     public SnapshotStore Snapshots { get; }
@@ -75,8 +79,7 @@ public sealed class NodeStore : IDisposable
         StoreFile? file = null;
         try
         {
-            file = StoreFile.Open(
-                dataDirectory, [EvidenceStore.Extension, HeadStore.Extension, .. extensions]);
+            file = OpenFile(dataDirectory, extensions);
             return new NodeStore(dataDirectory, directory, file);
         }
         catch (Exception damaged) when (damaged is SqliteException or StoreCorruptException)
@@ -95,6 +98,12 @@ public sealed class NodeStore : IDisposable
             throw;
         }
     }
+
+    /// <summary>Opens <c>node.db</c> alone, in a directory that no node uses.</summary>
+    internal static StoreFile OpenFile(
+        string dataDirectory, ImmutableArray<StoreExtension> extensions) => StoreFile.Open(
+        dataDirectory,
+        [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions]);
 
     /// <summary>Writes the batch; it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>

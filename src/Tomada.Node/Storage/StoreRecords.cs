@@ -72,6 +72,9 @@ public sealed record MetaRecord(string Key, byte[] Bytes)
 
     /// <summary>Under this name it keeps the steps of founding.</summary>
     public const string FoundingKey = "founding";
+
+    /// <summary>The key of the number by which devices notice that the node restarted.</summary>
+    public const string DeviceEpochKey = "devices.epoch";
 }
 
 /// <summary>A block read back.</summary>

@@ -46,6 +46,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
+        await _node.CallAsync("GET /shipping");
+        await _node.CallAsync("GET /restore");
+        await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
+        await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);
         await _node.CallAsync("GET /cpo-sessions");
         await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
         foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])

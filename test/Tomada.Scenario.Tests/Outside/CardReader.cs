@@ -26,12 +26,16 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
         await StatusAsync("Available", stop);
     }
 
+    /// <summary>Taps a card once, and returns whether it is accepted.</summary>
+    public async Task<bool> AuthorizeAsync(string card, CancellationToken stop) =>
+        IsAccepted(await CallAsync("Authorize", new JsonObject { ["idTag"] = card }, stop));
+
     /// <summary>Taps the card until it is accepted, charges, and unplugs.</summary>
     /// <returns>False if the start was rejected. No energy has flowed then.</returns>
     public async Task<bool> ChargeAsync(string card, int energyWh, CancellationToken stop)
     {
         await StatusAsync("Preparing", stop);
-        while (!IsAccepted(await CallAsync("Authorize", new JsonObject { ["idTag"] = card }, stop)))
+        while (!await AuthorizeAsync(card, stop))
         {
             await _pause.WaitForNextTickAsync(stop);
         }

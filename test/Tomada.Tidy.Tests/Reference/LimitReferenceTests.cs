@@ -36,6 +36,7 @@ public partial class LimitReferenceTests
         ("Node startup and database", "Node", "NodeLimits"),
         ("Health checks", "Node", "HealthLimits"),
         ("Backup and restore", "Node", "BackupLimits"),
+        ("Shipping local events", "Node", "ShippingLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),

@@ -172,6 +172,9 @@ public sealed class EmbeddedBroker : DeviceBroker
     private (MqttConnectReasonCode Code, string? Why) WhyNot(DeviceLogin? login, string clientId) =>
         login is null
             ? (MqttConnectReasonCode.BadUserNameOrPassword, "wrong user name or password")
+        : _registry.IsHeld(login.Device)
+            ? (MqttConnectReasonCode.ServerUnavailable,
+                "the node was restored from a backup, and its operator must confirm this device")
         : !login.Device.OwnsClientId(clientId)
             ? (MqttConnectReasonCode.ClientIdentifierNotValid,
                 $"client id: expected {login.Device.User} or {login.Device.User}/NAME")

@@ -31,7 +31,10 @@ internal sealed class EmspFeature(
             new EmspParts(
                 HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards,
                 keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
-                settings.Config.Sessions ?? new SessionsConfig(), logger),
+                settings.Config.Sessions ?? new SessionsConfig(), logger)
+            {
+                AreCardsHeld = () => store.Holds.IsHeld(HoldKind.Cards),
+            },
             settings.DataDirectory));
         status.Emsp = Service;
         tasks.Add(Service.RunAsync);

@@ -9,7 +9,10 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>What the card lists need to know about the network now.</summary>
 /// <param name="Members">All members.</param>
 /// <param name="HasLists">Whether the network's edition lets members exchange lists.</param>
-internal sealed record CardNetwork(IReadOnlyCollection<CompanyId> Members, bool HasLists);
+/// <param name="IsHeld">Whether a restore has suspended the company's cards. The list is then not
+/// sent, because the copies at the CPOs are newer.</param>
+internal sealed record CardNetwork(
+    IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false);
 
 /// <summary>Holds the company's cards, and exchanges card lists with the other members.</summary>
 internal sealed partial class CardService : IAsyncDisposable
@@ -164,7 +167,8 @@ internal sealed partial class CardService : IAsyncDisposable
             _senders.TryRemove(cpo, out _);
         }
 
-        foreach (CompanyId cpo in _network().HasLists ? Others.Except(sending.Keys).ToArray() : [])
+        bool sends = _network() is { HasLists: true, IsHeld: false };
+        foreach (CompanyId cpo in sends ? Others.Except(sending.Keys).ToArray() : [])
         {
             sending[cpo] = SenderTo(cpo).RunAsync(Own, () => Others.Contains(cpo), stop);
         }

@@ -32,6 +32,9 @@ internal sealed record EmspParts(
 {
     public TimeProvider Wall { get; init; } = TimeProvider.System;
 
+    /// <summary>Whether a restore has suspended the company's cards.</summary>
+    public Func<bool> AreCardsHeld { get; init; } = () => false;
+
     /// <inheritdoc cref="EmspLimits.UnbilledPerCpoMax"/>
     public int UnbilledPerCpoMax { get; init; } = EmspLimits.UnbilledPerCpoMax;
 

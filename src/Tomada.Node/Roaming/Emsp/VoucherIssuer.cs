@@ -22,6 +22,9 @@ internal sealed class VoucherIssuer(EmspParts parts)
 {
     public const string CardInvalid = "the card is blocked or has expired";
 
+    private const string CardsHeld =
+        "the card's provider was restored from a backup and has not confirmed its cards yet";
+
     private readonly RecordQuota _unbilled = new(parts.UnbilledPerCpoMax);
 
     private CompanyId Self => parts.Ledger.Self;
@@ -45,6 +48,12 @@ internal sealed class VoucherIssuer(EmspParts parts)
         if (known is { Voucher: { } signed } && IsRepeated(state, known, call))
         {
             return new AuthorizeResult(signed, null, null);
+        }
+
+        if (parts.AreCardsHeld())
+        {
+            // Temporary, so that a session that began offline is billed after the confirmation.
+            return Rejected(CardsHeld) with { IsTemporary = true };
         }
 
         if (parts.Cards.Resolve(owner, call.Alias) is not { } card)

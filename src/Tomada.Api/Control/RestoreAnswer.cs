@@ -1,0 +1,41 @@
+namespace Tomada.Api.Control;
+
+/// <summary>What the latest restore of this node has suspended or lost.</summary>
+/// <param name="RestoredAt">When it ran; null if the node was never restored.</param>
+/// <param name="DataAt">The time of the local data that it restored.</param>
+/// <param name="IsComplete">Whether shipped events were replayed to their end.</param>
+/// <param name="Devices">The devices that cannot log in until they are confirmed, such as
+/// "car/ana".</param>
+/// <param name="AreCardsSuspended">Whether the company's cards wait for confirmation.</param>
+/// <param name="IsCaughtUp">Whether the node has the newest blocks. Until then, the two lists below
+/// are incomplete.</param>
+/// <param name="LostTrips">The company's trips on the ledger whose car is no longer known.</param>
+/// <param name="LostSessions">The ad hoc sessions billed to the company whose driver is no longer
+/// known.</param>
+public sealed record RestoreAnswer(
+    DateTimeOffset? RestoredAt,
+    DateTimeOffset? DataAt,
+    bool IsComplete,
+    string[] Devices,
+    bool AreCardsSuspended,
+    bool IsCaughtUp,
+    string[] LostTrips,
+    string[] LostSessions);
+
+/// <summary>Confirms that credentials from a backup are still valid.</summary>
+/// <param name="Devices">Single devices, such as "car/ana".</param>
+/// <param name="Stations">Whether to confirm all charging stations.</param>
+/// <param name="Cars">Whether to confirm all cars.</param>
+/// <param name="Cards">Whether to confirm the company's cards.</param>
+public sealed record ConfirmRestoreRequest(
+    string[]? Devices = null, bool Stations = false, bool Cars = false, bool Cards = false);
+
+/// <summary>How far the node has shipped its local events.</summary>
+/// <param name="Directory">The target; null if shipping is off, or until the node is in a network.
+/// </param>
+/// <param name="ShippedUntil">Every change before this time is at the target; null until the first
+/// shipment since the node started.</param>
+/// <param name="IsBehind">Whether the node reports shipping-behind.</param>
+/// <param name="Failure">Why the last attempt failed; null if it succeeded.</param>
+public sealed record ShippingAnswer(
+    string? Directory, DateTimeOffset? ShippedUntil, bool IsBehind, string? Failure);

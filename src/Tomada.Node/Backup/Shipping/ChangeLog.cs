@@ -1,0 +1,221 @@
+using System.Security.Cryptography;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Backup.Shipping;
+
+/// <summary>
+/// Records which rows of one database change. Triggers write the keys into a table of limited
+/// size, in the transaction of the change. The shipper only reads that table, so the node's writes
+/// never wait for it.
+/// </summary>
+internal sealed class ChangeLog : IDisposable
+{
+    private const int KeysMax = 4;
+
+    // Trimming in steps keeps a delete out of most writes.
+    private const int TrimEvery = 256;
+
+    private const string OwnTriggers =
+        "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND name GLOB 'shipping_*'";
+
+    private List<ShippedTable> _tables = [];
+
+    public ChangeLog(string dataDirectory, string name)
+    {
+        Name = name;
+        Connection = StoreFile.Connect(Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite);
+    }
+
+    /// <summary>The database's file name.</summary>
+    public string Name { get; }
+
+    public SqliteConnection Connection { get; }
+
+    /// <summary>The newest change that has reached the target.</summary>
+    public long Shipped { get; private set; }
+
+    /// <summary>The newest change that the last <see cref="Write"/> included.</summary>
+    public long Written { get; private set; }
+
+    public bool HasChanges => Newest(Connection) != Shipped;
+
+    public static bool IsInstalled(SqliteConnection db) =>
+        db.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'shipping_lineage'") > 0;
+
+    /// <summary>
+    /// Reads a database's place in its history. A plain copy keeps the lineage, so its position
+    /// shows that it is older. A restore starts a new lineage.
+    /// </summary>
+    public static (string Lineage, long Position)? PlaceOf(SqliteConnection db) => IsInstalled(db)
+        ? (db.Select("SELECT id FROM shipping_lineage", row => row.GetString(0))[0], Newest(db))
+        : null;
+
+    /// <summary>Removes the triggers and their tables from all databases of a directory.</summary>
+    public static void RemoveAll(string dataDirectory)
+    {
+        // node.db goes last, because it shows whether anything is left to remove.
+        foreach (string name in ShippedTables.Databases.Reverse()
+            .Where(each => File.Exists(Path.Combine(dataDirectory, each))))
+        {
+            using ChangeLog log = new(dataDirectory, name);
+            log.Change(
+                log.DropTriggers()
+                + "DROP TABLE IF EXISTS shipping_changes; DROP TABLE IF EXISTS shipping_lineage;");
+        }
+    }
+
+    /// <summary>
+    /// Starts recording, and forgets the earlier keys, which can name an erased driver. A full copy
+    /// must follow.
+    /// </summary>
+    public void Restart(int changesMax)
+    {
+        _tables = ShippedTables.Of(Connection, Name);
+        string lineage = RandomNumberGenerator.GetHexString(16, lowercase: true);
+        Change(DropTriggers() + FormattableString.Invariant($"""
+            CREATE TABLE IF NOT EXISTS shipping_lineage (id TEXT NOT NULL);
+            INSERT INTO shipping_lineage
+                SELECT '{lineage}' WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
+            CREATE TABLE IF NOT EXISTS shipping_changes (
+                number INTEGER PRIMARY KEY, source TEXT, k1, k2, k3, k4);
+            DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
+            UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
+            CREATE TRIGGER shipping_trim AFTER INSERT ON shipping_changes
+            WHEN new.number % {TrimEvery} = 0 BEGIN
+                DELETE FROM shipping_changes WHERE number <= new.number - {changesMax};
+            END;
+            """) + string.Concat(_tables.Select(TriggersOf)));
+    }
+
+    /// <summary>Writes all rows, or those that changed, as they are at one instant.</summary>
+    /// <returns>False if changes were trimmed before they were shipped.</returns>
+    public bool Write(SegmentWriter segment, bool isFull)
+    {
+        Connection.Execute("BEGIN");
+        try
+        {
+            Written = Newest(Connection);
+            if (isFull)
+            {
+                WriteAll(segment);
+                return true;
+            }
+
+            if (Connection.Number("SELECT ifnull(min(number), 0) FROM shipping_changes")
+                > Shipped + 1)
+            {
+                return false;
+            }
+
+            _tables.ForEach(table => WriteChanges(segment, table));
+            return true;
+        }
+        finally
+        {
+            Connection.Execute("ROLLBACK");
+        }
+    }
+
+    /// <summary>Records that the last <see cref="Write"/> has reached the target.</summary>
+    public void Acknowledge() => Shipped = Written;
+
+    public void Dispose() => Connection.Dispose();
+
+    private static long Newest(SqliteConnection db) =>
+        db.Number("SELECT ifnull(max(number), 0) FROM shipping_changes");
+
+    private static object[] ValuesOf(SqliteDataReader row)
+    {
+        object[] values = new object[row.FieldCount];
+        row.GetValues(values);
+        return values;
+    }
+
+    private static string KeyColumns(ShippedTable table) =>
+        string.Join(", ", table.Keys.Select((_, at) => $"k{at + 1}"));
+
+    private static string TriggersOf(ShippedTable table)
+    {
+        Invariant.Require(table.Keys.Length <= KeysMax, $"{table.Name} has few key columns");
+        string name = ShippedTable.Quote(table.Name);
+        string insert = $"INSERT INTO shipping_changes (source, {KeyColumns(table)}) "
+            + $"SELECT '{table.Name}',";
+        (string before, string after) = (KeysOf("old"), KeysOf("new"));
+        return $"""
+            CREATE TRIGGER shipping_insert_{table.Name} AFTER INSERT ON {name} BEGIN
+                {insert} {after};
+            END;
+            CREATE TRIGGER shipping_delete_{table.Name} AFTER DELETE ON {name} BEGIN
+                {insert} {before};
+            END;
+            CREATE TRIGGER shipping_update_{table.Name} AFTER UPDATE ON {name} BEGIN
+                {insert} {before} WHERE ({before}) IS NOT ({after});
+                {insert} {after};
+            END;
+            """;
+
+        string KeysOf(string row) =>
+            string.Join(", ", table.Keys.Select(key => $"{row}.{ShippedTable.Quote(key)}"));
+    }
+
+    private string DropTriggers() => string.Concat(Connection.Select(
+        OwnTriggers, row => $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
+
+    /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
+    private void Change(string sql) =>
+        StoreSchema.Run(Connection, $"PRAGMA secure_delete = ON; BEGIN IMMEDIATE; {sql} COMMIT;");
+
+    private void WriteAll(SegmentWriter segment)
+    {
+        if (ShippedTables.IsWhole(Name))
+        {
+            IEnumerable<string> schema = Connection.Select(
+                "SELECT sql || ';' FROM sqlite_schema WHERE sql IS NOT NULL "
+                + "AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'shipping_*' ORDER BY rowid",
+                row => row.GetString(0));
+            segment.Write(new ShippedEvent.Schema(Name, FormattableString.Invariant(
+                $"{string.Concat(schema)} PRAGMA user_version = {Version()};")));
+        }
+
+        foreach (ShippedTable table in _tables)
+        {
+            segment.Write(new ShippedEvent.Table(Name, table, IsFull: true));
+            using SqliteCommand select = Connection.CreateCommand();
+#pragma warning disable CA2100 // Names of this program's own tables.
+            select.CommandText = $"SELECT {table.ColumnList} FROM {ShippedTable.Quote(table.Name)}";
+#pragma warning restore CA2100
+            using SqliteDataReader rows = select.ExecuteReader();
+            while (rows.Read())
+            {
+                segment.Write(new ShippedEvent.Row(ValuesOf(rows)));
+            }
+        }
+
+        long Version() => Connection.Number("PRAGMA user_version");
+    }
+
+    private void WriteChanges(SegmentWriter segment, ShippedTable table)
+    {
+        List<object[]> keys = Connection.Select(
+            $"SELECT DISTINCT {KeyColumns(table)} FROM shipping_changes "
+            + "WHERE number > ?1 AND source = ?2",
+            ValuesOf, Shipped, table.Name);
+        if (keys.Count == 0)
+        {
+            return;
+        }
+
+        segment.Write(new ShippedEvent.Table(Name, table, IsFull: false));
+        string select = $"SELECT {table.ColumnList} FROM {ShippedTable.Quote(table.Name)} "
+            + $"WHERE {table.KeyCondition}";
+        foreach (object[] key in keys)
+        {
+            segment.Write(Connection.Select(select, ValuesOf, key) is [var row]
+                ? new ShippedEvent.Row(row)
+                : new ShippedEvent.RowDeleted(key));
+        }
+    }
+}

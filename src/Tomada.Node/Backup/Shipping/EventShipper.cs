@@ -1,0 +1,118 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.Node.Common;
+
+namespace Tomada.Node.Backup.Shipping;
+
+/// <summary>
+/// Ships local events on a thread of its own, so that a slow, hung or missing target delays nothing
+/// else. Its properties read only memory.
+/// </summary>
+internal sealed partial class EventShipper(
+    string directory, Func<Shipment> open, TimeProvider wall, ILogger logger)
+{
+    private volatile Progress _progress = new(null, wall.GetTimestamp());
+    private volatile string? _failure;
+
+    /// <summary>The target.</summary>
+    public string Directory => directory;
+
+    /// <summary>Every change before this time is at the target; null until the first shipment.
+    /// </summary>
+    public DateTimeOffset? ShippedUntil => _progress.Until;
+
+    /// <summary>Why the last attempt failed; null if it succeeded.</summary>
+    public string? Failure => _failure;
+
+    public bool IsBehind => wall.GetElapsedTime(_progress.Timestamp) > ShippingLimits.LagMax;
+
+    public IEnumerable<HealthFinding> Check() => IsBehind
+        ? [new(
+            HealthCodes.ShippingBehind,
+            "",
+            $"Local events are not reaching {directory}, so a restore would lose them. "
+                + (Failure ?? "The directory is slow or does not respond. Check its mount."))]
+        : [];
+
+    /// <summary>Ships until it is stopped, and then once more.</summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        Task work = Task.Factory.StartNew(
+            () => Run(stop), CancellationToken.None, TaskCreationOptions.LongRunning,
+            TaskScheduler.Default);
+        await work.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        try
+        {
+            await work.WaitAsync(ShippingLimits.StopTimeout, CancellationToken.None);
+        }
+        catch (TimeoutException)
+        {
+            LogUnfinished(logger, directory);
+        }
+    }
+
+    /// <summary>Makes one attempt, and returns the pause before the next.</summary>
+    internal TimeSpan ShipOnce(Shipment shipment)
+    {
+        long begun = wall.GetTimestamp();
+        try
+        {
+            DateTimeOffset until = shipment.Run();
+            if (_failure is not null || ShippedUntil is null)
+            {
+                LogShipping(logger, directory);
+            }
+
+            (_progress, _failure) = (new(until, begun), null);
+            return ShippingLimits.Period;
+        }
+        catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)
+        {
+            if (failure is SqliteException)
+            {
+                shipment.Dispose();
+            }
+
+            if (_failure is null)
+            {
+                LogFailed(logger, directory, failure.Message);
+            }
+
+            _failure = failure.Message;
+
+            // A full copy that fails late must not keep the disk busy.
+            return TimeSpan.FromTicks(Math.Clamp(
+                4 * wall.GetElapsedTime(begun).Ticks, ShippingLimits.RetryPeriod.Ticks,
+                ShippingLimits.RetryPeriodMax.Ticks));
+        }
+    }
+
+    private void Run(CancellationToken stop)
+    {
+        // The token's own wait handle is disposed if the node stops while the target hangs.
+        using ManualResetEventSlim stopped = new();
+        using CancellationTokenRegistration registration = stop.Register(stopped.Set);
+        using Shipment shipment = open();
+        while (!stop.IsCancellationRequested)
+        {
+            stopped.Wait(ShipOnce(shipment), CancellationToken.None);
+        }
+
+        ShipOnce(shipment);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Shipping local events to {Directory}.")]
+    private static partial void LogShipping(ILogger logger, string directory);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "Cannot ship local events to {Directory}: {Why}")]
+    private static partial void LogFailed(ILogger logger, string directory, string why);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The last local events may not have reached {Directory}, because it did not "
+            + "respond in time.")]
+    private static partial void LogUnfinished(ILogger logger, string directory);
+
+    private sealed record Progress(DateTimeOffset? Until, long Timestamp);
+}

@@ -1,0 +1,99 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using Tomada.Common;
+
+namespace Tomada.Node.Backup.Shipping;
+
+/// <summary>
+/// The directory that receives shipped events. Each generation is a folder with numbered segments
+/// and a head, which names the newest segment. Only one process ever writes to a generation.
+/// </summary>
+internal sealed class EventTarget(string directory, EventKey key)
+{
+    public const string HeadName = "head";
+
+    private const string Prefix = "events-";
+    private const string SupersededName = "superseded";
+
+    /// <summary>The folders of this node's generations. Other nodes may share the directory.
+    /// </summary>
+    public string[] Generations => Directory.GetDirectories(directory, $"{Prefix}{key.Id}-*");
+
+    /// <summary>Whether the directory has the generations of any node.</summary>
+    public bool HasAny => Directory.EnumerateDirectories(directory, Prefix + "*").Any();
+
+    public static bool IsGeneration(string folder) =>
+        Path.GetFileName(folder).StartsWith(Prefix, StringComparison.Ordinal)
+        && File.Exists(Path.Combine(folder, SegmentName(0)));
+
+    public static string SegmentName(long number) =>
+        number.ToString("D8", CultureInfo.InvariantCulture) + ".events";
+
+    /// <summary>Checks that the directory exists. It is never created, because a missing one
+    /// usually means that its disk is not mounted.</summary>
+    public void Require()
+    {
+        if (!Directory.Exists(directory))
+        {
+            throw new IOException("The directory does not exist. Mount or create it.");
+        }
+    }
+
+    public string NewName(DateTimeOffset now) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Prefix}{key.Id}-{now.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}-"
+        + $"{RandomNumberGenerator.GetHexString(6, lowercase: true)}");
+
+    public void Create(string generation) =>
+        PrivateFiles.CreateDirectory(Path.Combine(directory, generation));
+
+    public bool Has(string generation, long number) =>
+        File.Exists(Path.Combine(directory, generation, SegmentName(number)));
+
+    /// <summary>Copies an encrypted segment. It is on disk when this returns.</summary>
+    public void WriteSegment(string generation, long number, Stream encrypted) =>
+        AtomicFile.Replace(
+            Path.Combine(directory, generation, SegmentName(number)), encrypted.CopyTo);
+
+    public void WriteHead(SegmentHeader header) => AtomicFile.Replace(
+        Path.Combine(directory, header.Generation, HeadName),
+        file => key.Write(file, header, _ => { }));
+
+    /// <summary>
+    /// Deletes old generations. One from an earlier start stays for a while, because it can be
+    /// newer than this node's data after a restore.
+    /// </summary>
+    /// <param name="current">The generation that is being written.</param>
+    /// <param name="replaced">Earlier generations of this process.</param>
+    /// <param name="now">The wall time.</param>
+    public void DeleteOld(string current, IReadOnlySet<string> replaced, DateTimeOffset now)
+    {
+        IEnumerable<(string Folder, DateTime WrittenAt)> others = Generations
+            .Where(each => Path.GetFileName(each) != current)
+            .Select(each => (each, Supersede(each, now)));
+        int kept = 0;
+        foreach ((string folder, DateTime at) in others.OrderByDescending(each => each.WrittenAt))
+        {
+            if (replaced.Contains(Path.GetFileName(folder))
+                || now.UtcDateTime - at > ShippingLimits.GenerationAge
+                || (IsGeneration(folder) && ++kept > ShippingLimits.GenerationsMax))
+            {
+                Directory.Delete(folder, recursive: true);
+            }
+        }
+    }
+
+    /// <summary>Returns when a generation was last written. The first call counts as a write, so
+    /// that the time of an outage does not count toward its age.</summary>
+    private static DateTime Supersede(string folder, DateTimeOffset now)
+    {
+        string mark = Path.Combine(folder, SupersededName);
+        if (File.Exists(mark))
+        {
+            return Directory.GetLastWriteTimeUtc(folder);
+        }
+
+        File.WriteAllBytes(mark, []);
+        return now.UtcDateTime;
+    }
+}

@@ -1,0 +1,64 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Backup.Shipping;
+
+/// <summary>Ships the blocks of a sole member, because no peer has a copy of them.</summary>
+/// <param name="isSoleMember">Returns whether the company is the network's only member.</param>
+internal sealed class ShippedBlocks(Func<bool> isSoleMember)
+{
+    private const int BlocksPerRead = 16;
+
+    // Null while no block of this generation is shipped.
+    private long? _shipped;
+    private long? _written;
+
+    public bool HasChanges(SqliteConnection db) => isSoleMember() && Tip(db) > (_shipped ?? 0);
+
+    public void Restart() => (_shipped, _written) = (null, null);
+
+    public void Write(SqliteConnection db, SegmentWriter segment)
+    {
+        _written = _shipped;
+        if (!HasChanges(db))
+        {
+            return;
+        }
+
+        long tip = Tip(db);
+        _written ??= BelowNewest(db);
+        while (_written < tip && Read(db, _written.Value, tip) is [.., var last] blocks)
+        {
+            blocks.ForEach(segment.Write);
+            _written = last.Height;
+        }
+
+        _written = tip;
+    }
+
+    public void Acknowledge() => _shipped = _written;
+
+    private static long Tip(SqliteConnection db) =>
+        db.Number("SELECT ifnull(max(height), 0) FROM blocks");
+
+    /// <summary>Returns the height below the newest blocks that fit into the limit.</summary>
+    private static long BelowNewest(SqliteConnection db) => db.Select(
+        """
+        SELECT height FROM (
+            SELECT height, sum(length(bytes) + 512) OVER (ORDER BY height DESC) AS total
+            FROM blocks)
+        WHERE total > ?1 LIMIT 1
+        """,
+        row => row.GetInt64(0), ShippingLimits.BlockBytesMax).SingleOrDefault();
+
+    private static List<ShippedEvent.ChainBlock> Read(SqliteConnection db, long above, long upTo) =>
+        db.Select(
+            """
+            SELECT height, first_index, b.bytes, c.bytes FROM blocks b JOIN certificates c
+            USING (height) WHERE height > ?1 AND height <= ?2 ORDER BY height LIMIT ?3
+            """,
+            row => new ShippedEvent.ChainBlock(
+                row.GetInt64(0), row.GetInt64(1), row.Blob(2), row.Blob(3)),
+            above, upTo, BlocksPerRead);
+}

@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Backup.Shipping;
+
+/// <summary>A table whose rows are shipped.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Keys">The columns that identify a row.</param>
+/// <param name="Columns">All columns, including the keys.</param>
+internal sealed record ShippedTable(
+    string Name, ImmutableArray<string> Keys, ImmutableArray<string> Columns)
+{
+    public string ColumnList => string.Join(", ", Columns.Select(Quote));
+
+    /// <summary>The condition that selects one row by the parameters ?1, ?2 and so on.</summary>
+    public string KeyCondition =>
+        string.Join(" AND ", Keys.Select((key, at) => $"{Quote(key)} IS ?{at + 1}"));
+
+    public static string Quote(string name) =>
+        $"`{name.Replace("`", "``", StringComparison.Ordinal)}`";
+}
+
+/// <summary>Decides which tables of which databases are shipped.</summary>
+internal static class ShippedTables
+{
+    public const string StaffFile = "staff.db";
+
+    /// <summary>A session in <c>drivers.db</c> refers to a card, so it is read first.</summary>
+    public static ImmutableArray<string> Databases { get; } =
+        [StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile];
+
+    /// <summary>
+    /// The tables that are not shipped, in the databases that have such tables. Every other table
+    /// is shipped. A test lists them, so that a new table needs a decision.
+    /// </summary>
+    private static readonly Dictionary<string, string[]> s_excluded = new(StringComparer.Ordinal)
+    {
+        [StoreFile.Name] =
+        [
+            // The peers have the chain and the waiting transactions.
+            "blocks", "certificates", "transactions", "governance", "damaged", "pending",
+            "cosigned_heads", "heard_votes", "found_evidence", "found_heads",
+
+            // A copy that lags by a second cannot prove what this node has signed.
+            "votes", "cosign_record",
+
+            // These describe the tables above.
+            "meta", "parts",
+        ],
+
+        // The other eMSPs send their lists again.
+        [CardDatabase.FileName] = ["lists", "listed", "conflicts"],
+    };
+
+    /// <summary>Returns whether the events hold all tables of a database.</summary>
+    public static bool IsWhole(string database) => !s_excluded.ContainsKey(database);
+
+    public static List<ShippedTable> Of(SqliteConnection db, string database) =>
+    [
+        .. db.Select(
+                "SELECT name FROM sqlite_schema WHERE type = 'table' "
+                + "AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'shipping_*' ORDER BY name",
+                row => row.GetString(0))
+            .Except(s_excluded.GetValueOrDefault(database, []))
+            .Select(name => Describe(db, name)),
+    ];
+
+    private static ShippedTable Describe(SqliteConnection db, string table)
+    {
+        List<(string Name, long Key)> columns = db.Select(
+            "SELECT name, pk FROM pragma_table_info(?1)",
+            row => (row.GetString(0), row.GetInt64(1)),
+            table);
+        ImmutableArray<string> names = [.. columns.Select(each => each.Name)];
+        ImmutableArray<string> keys =
+            [.. columns.Where(each => each.Key > 0).OrderBy(each => each.Key).Select(x => x.Name)];
+        return keys.IsEmpty
+            ? new ShippedTable(table, ["rowid"], ["rowid", .. names])
+            : new ShippedTable(table, keys, names);
+    }
+}

@@ -1,0 +1,143 @@
+using System.Globalization;
+using System.Text;
+using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Devices.Rows;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting;
+
+/// <summary>What a restore did with the company's local data.</summary>
+/// <param name="Record">The time of that data, and whether it is complete.</param>
+/// <param name="Events">The folder of the replayed events; null if there were none.</param>
+/// <param name="Problem">Why the replay ended early; null if it did not.</param>
+/// <param name="Blocks">The number of blocks that the events added.</param>
+/// <param name="HasChain">Whether complete events supplied a sole member's whole chain.</param>
+/// <param name="Holds">The suspended devices and cards.</param>
+/// <param name="Staff">The suspended staff accounts and API tokens.</param>
+public sealed record RestoreReport(
+    RestoreRecord Record, string? Events, string? Problem, long Blocks, bool HasChain,
+    IReadOnlyList<Hold> Holds, IReadOnlyList<string> Staff);
+
+/// <summary>
+/// Makes an unpacked backup safe to start. It replays the shipped events, and without a complete
+/// replay it suspends every credential that may have been revoked since.
+/// </summary>
+public static class LocalRestore
+{
+    /// <summary>Changes a restore's staging directory.</summary>
+    /// <param name="staging">The unpacked backup.</param>
+    /// <param name="backupAt">When the backup was made.</param>
+    /// <param name="events">The directory with the shipped events; null if there is none.</param>
+    /// <param name="review">Whether to suspend the credentials even after a complete replay.
+    /// </param>
+    /// <param name="progress">Receives the progress.</param>
+    /// <exception cref="UserException">The events are rejected, or the disk fails.</exception>
+    public static RestoreReport Run(
+        string staging, DateTimeOffset backupAt, string? events, bool review,
+        BackupProgress progress)
+    {
+        try
+        {
+            (ShippedGeneration? generation, long blocks, bool hasChain) = events is null
+                ? default
+                : Replay(staging, backupAt, events, progress);
+            RestoreRecord record = new(
+                TimeProvider.System.GetUtcNow(),
+                generation?.Last.At ?? backupAt,
+                IsComplete: generation is { Problem: null } && !review);
+            ChangeLog.RemoveAll(staging);
+            return new RestoreReport(
+                record, generation?.Folder, generation?.Problem, blocks,
+                hasChain && record.IsComplete, Record(staging, record),
+                []);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure)
+            || failure is SqliteException or StoreFailedException or InvalidDataException)
+        {
+            throw new UserException(
+                ExitCodes.Disk,
+                $"Cannot restore the local data: {failure.Message} Check the free space, and that "
+                + "this version of Tomada is not older than the node's. Nothing was changed.");
+        }
+    }
+
+    private static (ShippedGeneration, long Blocks, bool HasChain) Replay(
+        string staging, DateTimeOffset backupAt, string events, BackupProgress progress)
+    {
+        if (!File.Exists(Path.Combine(staging, EventKey.FilePath)))
+        {
+            throw UserException.Configuration(
+                $"The backup has no {EventKey.FilePath}, so it cannot decrypt the events. Use a "
+                + "newer backup, or restore without --events.");
+        }
+
+        EventKey key = EventKey.Load(staging);
+        ShippedGeneration generation = ShippedGeneration.Find(
+            Path.TrimEndingDirectorySeparator(events), key, progress);
+        using EventReplay replay = new(staging, Prepare(staging, backupAt, generation.Last));
+        generation.Replay(key, replay, progress);
+        return (generation, replay.Blocks, replay.HasChain);
+    }
+
+    /// <summary>Brings the tables to this version, and rejects events older than the backup.
+    /// </summary>
+    /// <returns>The backup's newest block; null if it has no network.</returns>
+    private static long? Prepare(string staging, DateTimeOffset backupAt, SegmentHeader events)
+    {
+        new CardDatabase(staging).Dispose();
+        using StoreFile file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        if (events.At < backupAt
+            || (file.Read(ChangeLog.PlaceOf) is var (lineage, position)
+                && lineage == events.Lineage && position > events.Position))
+        {
+            throw UserException.Configuration(string.Create(
+                CultureInfo.InvariantCulture,
+                $"The events end at {events.At:u}, and the backup from {backupAt:u} is newer. "
+                + $"Restore without --events."));
+        }
+
+        // A start looks for unindexed transactions only in the newest blocks.
+        ChainStore chain = new(file);
+        new WaitingPlaces(file, chain.ReadBlock).WriteAll(file);
+        return MetaRows.Read(file, MetaRecord.GenesisKey) is null ? null : chain.TipHeight;
+    }
+
+    private static List<Hold> Record(string staging, RestoreRecord record)
+    {
+        if (!File.Exists(Path.Combine(staging, StoreFile.Name)))
+        {
+            return [];
+        }
+
+        List<Hold> holds = record.IsComplete || !HasCards(staging) ? [] : [new(HoldKind.Cards)];
+        using StoreFile file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        return file.Write(db =>
+        {
+            // Devices behind an external broker reconnect only if this number grows.
+            byte[] epoch = Encoding.ASCII.GetBytes(
+                record.At.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
+            MetaRows.Write(db, new MetaRecord(MetaRecord.DeviceEpochKey, epoch));
+            return RestoreHolds.Begin(
+                db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)]);
+        });
+    }
+
+    private static bool HasCards(string staging)
+    {
+        using CardDatabase cards = new(staging);
+        return cards.Read(db => db.Number("SELECT card_count FROM settings")) > 0;
+    }
+
+    private static IEnumerable<Hold> DevicesOf(SqliteConnection db) =>
+        CredentialRows.Read(db).Select(each => each.Device)
+            .Concat(ProofRows.Read(db).Select(each => each.Device))
+            .Select(user => user.Split('/'))
+            .Select(user => new Hold(
+                user[0] == DeviceAddress.KindName(DeviceKind.Car) ? HoldKind.Car : HoldKind.Station,
+                user[1]));
+}

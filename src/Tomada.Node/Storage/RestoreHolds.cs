@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using Microsoft.Data.Sqlite;
+
+namespace Tomada.Node.Storage;
+
+/// <summary>What a restore can suspend. The numbers are stored.</summary>
+public enum HoldKind
+{
+    /// <summary>One charging station's login.</summary>
+    Station = 1,
+
+    /// <summary>One car's login.</summary>
+    Car = 2,
+
+    /// <summary>All of the company's cards.</summary>
+    Cards = 3,
+}
+
+/// <summary>One suspended item.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Id">The device's ID; empty for the cards.</param>
+public readonly record struct Hold(HoldKind Kind, string Id = "");
+
+/// <summary>The latest restore of a data directory.</summary>
+/// <param name="At">When it ran.</param>
+/// <param name="DataAt">The time of the local data that it restored.</param>
+/// <param name="IsComplete">Whether shipped events were replayed to their end.</param>
+public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, bool IsComplete);
+
+/// <summary>
+/// The credentials that a restore has suspended until the operator confirms them, because they may
+/// have been revoked after the backup. Reads use memory only. Thread-safe.
+/// </summary>
+public sealed class RestoreHolds
+{
+    private readonly StoreFile _file;
+    private readonly ConcurrentDictionary<Hold, bool> _held;
+
+    internal RestoreHolds(StoreFile file)
+    {
+        _file = file;
+        _held = new(file.Read(Read).Select(each => KeyValuePair.Create(each, true)));
+        Restore = file.Read(connection => connection.Select(
+            "SELECT at_ms, data_ms, is_complete FROM last_restore",
+            row => new RestoreRecord(
+                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
+                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
+                row.GetBoolean(2)))).SingleOrDefault();
+    }
+
+    /// <summary>The tables.</summary>
+    public static StoreExtension Extension { get; } = new("restore", [
+        """
+        CREATE TABLE restore_holds (
+            kind INTEGER NOT NULL, id TEXT NOT NULL, PRIMARY KEY (kind, id)) WITHOUT ROWID, STRICT;
+        CREATE TABLE last_restore (
+            only INTEGER PRIMARY KEY CHECK (only = 1), at_ms INTEGER NOT NULL,
+            data_ms INTEGER NOT NULL, is_complete INTEGER NOT NULL) STRICT;
+        """,
+    ]);
+
+    /// <summary>Null if the directory was never restored.</summary>
+    public RestoreRecord? Restore { get; }
+
+    public int Count => _held.Count;
+
+    /// <summary>Everything that is suspended, by kind and ID.</summary>
+    public IReadOnlyList<Hold> All =>
+        [.. _held.Keys.OrderBy(each => each.Kind).ThenBy(each => each.Id, StringComparer.Ordinal)];
+
+    public bool IsHeld(HoldKind kind, string id = "") => _held.ContainsKey(new Hold(kind, id));
+
+    /// <summary>Ends suspensions in one write, which is on disk when this returns.</summary>
+    public void Release(params IReadOnlyList<Hold> holds)
+    {
+        _file.Write(connection => holds.Sum(each => connection.Execute(
+            "DELETE FROM restore_holds WHERE kind = ?1 AND id = ?2", (int)each.Kind, each.Id)));
+        foreach (Hold each in holds)
+        {
+            _held.TryRemove(each, out _);
+        }
+    }
+
+    /// <summary>Records a restore, and adds to the suspensions that the backup had.</summary>
+    /// <returns>All suspensions.</returns>
+    internal static List<Hold> Begin(
+        SqliteConnection connection, RestoreRecord restore, IEnumerable<Hold> holds)
+    {
+        connection.Execute(
+            "INSERT OR REPLACE INTO last_restore VALUES (1, ?1, ?2, ?3)",
+            restore.At.ToUnixTimeMilliseconds(), restore.DataAt.ToUnixTimeMilliseconds(),
+            restore.IsComplete);
+        foreach (Hold each in holds)
+        {
+            connection.Execute(
+                "INSERT OR IGNORE INTO restore_holds VALUES (?1, ?2)", (int)each.Kind, each.Id);
+        }
+
+        return Read(connection);
+    }
+
+    private static List<Hold> Read(SqliteConnection connection) => connection.Select(
+        "SELECT kind, id FROM restore_holds ORDER BY kind, id",
+        row => new Hold((HoldKind)row.GetInt32(0), row.GetString(1)));
+}

@@ -1,0 +1,287 @@
+using System.Text;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Common;
+using Tomada.Node.Devices;
+using Tomada.Node.Hosting;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+using Tomada.Node.Tests.Cards;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Tests.Shipping;
+
+public sealed class ShippingTests : IAsyncDisposable
+{
+    private const int ChangesMax = 300;
+
+    private readonly ShippingNode _node = new(ChangesMax);
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Fact]
+    public void A_new_table_of_the_main_database_needs_a_decision() => Assert.Equal(
+        [
+            "cpo_grants", "cpo_sessions", "cpo_tariffs", "device_credentials", "device_log",
+            "device_proofs", "device_replies", "device_reservations", "last_restore", "meter_keys",
+            "restore_holds", "signed_values",
+        ],
+        _node.Store.Read(db => ShippedTables.Of(db, StoreFile.Name)).Select(each => each.Name));
+
+    [Fact]
+    public void Every_essential_database_is_shipped() => Assert.Equal(
+        Node.Backup.BackupClasses.Table
+            .Where(each => each.Class == Node.Backup.BackupClass.Essential)
+            .Select(each => each.Pattern)
+            .Where(Node.Backup.BackupClasses.IsDatabase)
+            .Order(StringComparer.Ordinal),
+        ShippedTables.Databases.Order(StringComparer.Ordinal));
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_replay_gives_the_rows_and_files_of_the_last_shipment(int seed)
+    {
+        Random random = new(seed);
+        _node.Write("ocpp/chargers/gone/key", "old");
+        var backup = _node.BackUp();
+        Directory.Delete(Path.Combine(_node.Data, "ocpp/chargers/gone"), recursive: true);
+        using SqliteConnection staff = ShippingNode.Connect(_node.Data, ShippedTables.StaffFile);
+        StoreSchema.Run(staff, "CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
+        DateTimeOffset shipped = default;
+        for (int step = 0; step < 120; step++)
+        {
+            Change(random, staff);
+            shipped = step % 8 == 7 ? _node.Ship() : shipped;
+        }
+
+        List<string> expected = ShippingNode.Dump(_node.Data);
+        _node.Registry.Enroll(DeviceKind.Car, "not-shipped");
+        for (int replay = 0; replay < 2; replay++)
+        {
+            RestoreReport report = _node.Replay(backup);
+            Assert.True(report.Record.IsComplete);
+            Assert.Empty(report.Holds);
+            Assert.Equal(
+                shipped.ToUnixTimeMilliseconds(), report.Record.DataAt.ToUnixTimeMilliseconds());
+            Assert.Equal(expected, ShippingNode.Dump(backup.Folder));
+        }
+
+        Assert.False(Directory.Exists(Path.Combine(backup.Folder, "ocpp/chargers/gone")));
+    }
+
+    [Fact]
+    public void A_missing_target_is_reported_and_limits_the_change_log()
+    {
+        var backup = _node.BackUp();
+        using Shipment shipment = _node.Open(_node.Data);
+        EventShipper shipper = new(_node.Target, () => shipment, _node.Wall, NullLogger.Instance);
+        shipper.ShipOnce(shipment);
+        Directory.Move(_node.Target, _node.Target + "-away");
+        CardWorld.Import(_node.Cards, "id\n" + string.Join(
+            '\n', Enumerable.Range(0, 10 * ChangesMax).Select(number => $"04AA{number:X8}")));
+        shipper.ShipOnce(shipment);
+        Assert.Empty(shipper.Check());
+        _node.Wall.Advance(ShippingLimits.LagMax + ShippingLimits.Period);
+        HealthFinding finding = Assert.Single(shipper.Check());
+        Assert.Equal(HealthCodes.ShippingBehind, finding.Code);
+        Assert.Contains("does not exist", finding.Message, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_node.Target));
+        using SqliteConnection cards = ShippingNode.Connect(_node.Data, CardDatabase.FileName);
+        Assert.InRange(cards.Number("SELECT count(*) FROM shipping_changes"), 1, 2 * ChangesMax);
+
+        Directory.Move(_node.Target + "-away", _node.Target);
+        shipper.ShipOnce(shipment);
+        Assert.Empty(shipper.Check());
+        _node.Replay(backup);
+        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
+    }
+
+    [Theory]
+    [InlineData("missing", "is missing")]
+    [InlineData("truncated", "is truncated, modified")]
+    [InlineData("modified", "is truncated, modified")]
+    [InlineData("repeated", "from another place")]
+    [InlineData("headless", "head is missing or damaged")]
+    public void A_damaged_segment_ends_the_replay_and_suspends_the_devices(string how, string why)
+    {
+        var backup = _node.BackUp();
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Ship();
+        _node.Registry.Enroll(DeviceKind.Station, "posto");
+        DateTimeOffset intact = _node.Ship();
+        _node.Registry.Revoke(DeviceKind.Car, "ana");
+        _node.Ship();
+        string last = Path.Combine(_node.Generation, EventTarget.SegmentName(2));
+        byte[] bytes = File.ReadAllBytes(last);
+        File.Delete(last);
+        byte[]? damaged = how switch
+        {
+            "truncated" => bytes[..^1],
+            "modified" => [.. bytes[..50], (byte)(bytes[50] ^ 1), .. bytes[51..]],
+            "repeated" => File.ReadAllBytes($"{_node.Generation}/{EventTarget.SegmentName(1)}"),
+            _ => null,
+        };
+        if (damaged is not null)
+        {
+            File.WriteAllBytes(last, damaged);
+        }
+
+        if (how == "headless")
+        {
+            File.Delete(Path.Combine(_node.Generation, EventTarget.HeadName));
+        }
+
+        RestoreReport report = _node.Replay(backup);
+        Assert.Contains(why, report.Problem, StringComparison.Ordinal);
+        Assert.Equal(
+            intact.ToUnixTimeMilliseconds(), report.Record.DataAt.ToUnixTimeMilliseconds());
+        Assert.Equal([new(HoldKind.Station, "posto"), new(HoldKind.Car, "ana")], report.Holds);
+    }
+
+    [Fact]
+    public async Task Missing_foreign_and_outdated_events_are_rejected()
+    {
+        var backup = _node.BackUp();
+        AssertRejected(backup, "has no shipped events");
+        await using ShippingNode other = new();
+        other.Ship();
+        Directory.Move(other.Generation, $"{_node.Target}/{Path.GetFileName(other.Generation)}");
+        AssertRejected(backup, "belong to another node");
+        _node.Ship();
+        _node.Wall.Advance(ShippingLimits.Period);
+        AssertRejected(_node.BackUp(), "is newer");
+        Assert.Equal(2, Directory.GetDirectories(_node.Target).Length);
+        foreach (string folder in Directory.GetDirectories(_node.Target))
+        {
+            File.WriteAllText(Path.Combine(folder, EventTarget.SegmentName(0)), "torn");
+        }
+
+        AssertRejected(backup, "00000000.events is truncated");
+    }
+
+    [Fact]
+    public void An_outdated_copy_that_ships_last_does_not_replace_the_events()
+    {
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Ship();
+        var (copy, backup) = (_node.BackUp(), _node.BackUp());
+        _node.Registry.Revoke(DeviceKind.Car, "ana");
+        _node.Ship();
+        _node.Wall.Advance(TimeSpan.FromMinutes(1));
+        using Shipment outdated = _node.Open(copy.Folder);
+        outdated.Run();
+        _node.Replay(backup);
+        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
+    }
+
+    [Fact]
+    public void A_node_that_is_restored_without_its_events_does_not_delete_them_at_once()
+    {
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        var (restored, backup) = (_node.BackUp(), _node.BackUp());
+        _node.Registry.Revoke(DeviceKind.Car, "ana");
+        _node.Ship();
+        string events = _node.Generation;
+        _node.Wall.Advance(3 * ShippingLimits.GenerationAge);
+        LocalRestore.Run(restored.Folder, restored.At, null, review: false, (_, _, _) => { });
+        using Shipment shipment = _node.Open(restored.Folder);
+        shipment.Run();
+        LocalRestore.Run(backup.Folder, backup.At, events, review: false, (_, _, _) => { });
+        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
+
+        // The newest events are those of the restored node, with its suspensions.
+        Assert.Equal([new(HoldKind.Car, "ana")], _node.Replay(backup).Holds);
+    }
+
+    [Fact]
+    public void An_erased_car_leaves_the_shipped_files_and_the_change_log_within_two_days()
+    {
+        const string Car = "ana-souza";
+        _node.Ship();
+        _node.Registry.Enroll(DeviceKind.Car, Car);
+        _node.Ship();
+        _node.Restart();
+        _node.Ship();
+        _node.Registry.Revoke(DeviceKind.Car, Car);
+        Assert.Equal(Erasure.Done, _node.Registry.Erase(Car, _ => false));
+        _node.Ship();
+        Assert.True(IsShipped(Car));
+        Assert.DoesNotContain(
+            ShippedPaths(), path => File.ReadAllText(path).Contains(Car, StringComparison.Ordinal));
+
+        _node.Wall.Advance(2 * ShippingLimits.GenerationAge);
+        _node.Ship();
+        Assert.False(IsShipped(Car));
+        Assert.Equal(0, _node.Store.Read(db =>
+            db.Number("SELECT count(*) FROM shipping_changes WHERE k1 = ?1", $"car/{Car}")));
+    }
+
+    [Fact]
+    public void A_suspended_device_needs_a_confirmation_or_a_new_credential()
+    {
+        CompanyId company = _node.Registry.Company;
+        string stolen = _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Registry.IssueToken(DeviceKind.Car, "bia");
+        _node.Cards.Add(new("04AABBCC"));
+        var backup = _node.BackUp();
+        _node.Ship();
+        Assert.Equal(3, _node.Replay(backup, review: true).Holds.Count);
+        using (NodeStore store = NodeHost.OpenStore(backup.Folder))
+        {
+            using DeviceRegistry registry = new(company, new(store), backup.Folder, _node.Wall);
+            Assert.Null(registry.LoginOf(new(company, DeviceKind.Car, "ana")));
+            string token = registry.IssueToken(DeviceKind.Car, "ana");
+            Assert.Null(registry.Authenticate("car/ana", stolen));
+            Assert.False(registry.IsHeld(registry.Authenticate("car/ana", token)!.Device));
+            Assert.False(store.Read(ChangeLog.IsInstalled));
+        }
+
+        using NodeStore again = NodeHost.OpenStore(backup.Folder);
+        Assert.Equal([new(HoldKind.Car, "bia"), new(HoldKind.Cards)], again.Holds.All);
+    }
+
+    private void Change(Random random, SqliteConnection staff)
+    {
+        string name = $"n{random.Next(4)}";
+        string card = $"04AABB0{random.Next(6)}";
+        string journal = $"ocpp/chargers/{name}/journal";
+        Action[] changes =
+        [
+            () => _node.Registry.Enroll(DeviceKind.Car, name),
+            () => _node.Registry.IssueToken(DeviceKind.Station, name),
+            () => _node.Registry.Revoke(DeviceKind.Car, name),
+            () => _node.Registry.Erase(name, _ => false),
+            () => _node.Devices.PutReservation(
+                $"car/{name}", MessageId.Parse($"{Guid.CreateVersion7()}"), [1, 2]),
+            () => CardWorld.Import(_node.Cards, $"id\n{card}"),
+            () => _node.Cards.Own.Block(CardFilter.OfId(card)),
+            () => _node.Cards.Own.Remove(CardFilter.OfId(card)),
+            () => _node.Cards.Sent.EraseRemovedIds(),
+            () => _node.Write(journal, $"{random.Next(10)}"),
+            () => _node.Write("accounts.json", name),
+            () => File.Delete(Path.Combine(_node.Data, "accounts.json")),
+            () => staff.Execute(
+                "INSERT OR REPLACE INTO t VALUES (x'01', ?1, ?2)", name, random.Next(3) / 2.0),
+            () => staff.Execute("UPDATE OR IGNORE t SET b = ?1 WHERE b > ?1", name),
+        ];
+        changes[random.Next(changes.Length)]();
+    }
+
+    private string[] ShippedPaths() =>
+        Directory.GetFiles(_node.Target, "*.events", SearchOption.AllDirectories);
+
+    private bool IsShipped(string text) => ShippedPaths().Any(path =>
+        EventKey.Load(_node.Data).Read(path, (_, events) => events
+            .SelectMany(each =>
+                (each as ShippedEvent.Row)?.Values ?? (each as ShippedEvent.RowDeleted)?.Key ?? [])
+            .Select(value => value is byte[] bytes ? Encoding.UTF8.GetString(bytes) : $"{value}")
+            .Any(value => value.Contains(text, StringComparison.Ordinal))));
+
+    private void AssertRejected((string, DateTimeOffset) backup, string why) => Assert.Contains(
+        why, Assert.Throws<UserException>(() => _node.Replay(backup)).Message,
+        StringComparison.Ordinal);
+}
