@@ -16,7 +16,7 @@ public partial class ModuleTests
     {
         ["Tomada.Cli"] =
         [
-            "Commands", "Sessions", "Cards", "Audit", "Ocpp", "Clearing", "Publish",
+            "Commands", "Sessions", "Staff", "Cards", "Audit", "Ocpp", "Clearing", "Publish",
             "Import", "Backup", "Help", Root,
         ],
         ["Tomada.Node"] =

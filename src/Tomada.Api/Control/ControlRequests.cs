@@ -42,8 +42,8 @@ public sealed record UpgradeRequest(bool? Force = null);
 public sealed record RotateKeyRequest(string Key);
 
 /// <summary>A request for a sign-in link.</summary>
-/// <param name="Roles">Any of `look`, `operate` and `money`. An empty list grants all
-/// three.</param>
+/// <param name="Roles">Any of `look`, `operate`, `money` and `govern`. An empty list grants the
+/// first three. A link with `operate` can also do what `govern` allows.</param>
 public sealed record LinkRequest(string[] Roles);
 
 /// <summary>A request to sign in.</summary>

@@ -32,6 +32,8 @@ internal static class CommandTree
         CompanyCommand.Create(),
         DeviceCommand.Create(),
         CardCommand.Create(),
+        Staff.StaffCommand.Create(),
+        Staff.TokenCommand.Create(),
         Sessions.SessionCommands.Create(),
         BrokerCommand.Create(),
         RebuildCommand.Create(),

@@ -15,12 +15,14 @@ internal static class OpenCommand
         """
         Open the staff app in a browser.
 
-        It prints a link that is valid for one sign-in, and opens it if there is a browser.
+        It prints a link that is valid for one sign-in, and opens it if there is a browser. For
+        people who sign in regularly, create accounts with 'tomada staff invite'.
 
         Roles:
           look     Read everything.
           operate  Also change stations, tariffs and devices, and vote on members and rules.
           money    Also handle periods, payments, disputes and credit limits.
+          govern   Also vote on members and rules, without the other rights of operate.
 
         Examples:
           tomada company open --data aratu
@@ -38,7 +40,7 @@ internal static class OpenCommand
             Arity = ArgumentArity.OneOrMore,
             AllowMultipleArgumentsPerToken = true,
         };
-        role.AcceptOnlyFromAmong(StaffRoles.All.Names());
+        role.AcceptOnlyFromAmong(StaffRoles.OfLinks.Names());
         Command command = new("open", Help) { data, role };
         command.SetAction(async (parsed, stop) =>
         {

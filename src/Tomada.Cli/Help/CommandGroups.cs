@@ -19,6 +19,7 @@ internal static class CommandGroups
             ("Operate a node", "init node network keys doctor rebuild broker completion"),
             ("Back up a node", "backup restore"),
             ("Run a charging business", "company ocpp device card meter session import price"),
+            ("Control access", "staff token"),
             ("Drive and simulate", "car cars plan station fleet"),
             ("Inspect the ledger", "trip audit"),
             ("Develop (needs the source)", "sim bench"),

@@ -37,6 +37,8 @@ namespace Tomada.Node.Configuration;
 /// if that is a single IPv4 address that other machines can reach.</param>
 /// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
 /// 500 kWh and 72 hours.</param>
+/// <param name="Staff">The URL of the staff app, and its OpenID Connect provider. Default: the
+/// staff app works only at an IP address or localhost.</param>
 /// <param name="Backup">The settings for backups. Default: the node expects a daily backup.</param>
 /// <param name="TrustedProxies">The addresses of your reverse proxies. For requests from them, the
 /// node takes the visitor's address and scheme from X-Forwarded-For and X-Forwarded-Proto. Default:
@@ -57,6 +59,7 @@ public sealed record NodeConfig(
     PageOrigin? Page = null,
     SessionsConfig? Sessions = null,
     ImmutableArray<IPNetwork>? TrustedProxies = null,
+    StaffConfig? Staff = null,
     BackupConfig? Backup = null)
 {
     /// <summary>The maximum number of seeds.</summary>
@@ -87,6 +90,7 @@ public sealed record NodeConfig(
             "trustedProxies",
             x => x.TrustedProxies,
             Codecs.List(AddressCodec.Range, 1, NodeLimits.TrustedProxiesMax))
+        .Optional(18, "staff", x => x.Staff, StaffConfig.Codec)
         .Optional(19, "backup", x => x.Backup, BackupConfig.Codec);
 
     /// <summary>

@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
@@ -14,27 +15,38 @@ internal static class ControlServer
 {
     public static async Task<WebApplication> StartAsync(
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        CancellationToken stop)
+        StaffConfig? config, CancellationToken stop)
     {
-        WebApplication app = Build(listen, dataDirectory, status, logger, TimeProvider.System);
-        await app.ListenAsync("control.listen", stop);
-        return app;
+        WebApplication app =
+            Build(listen, dataDirectory, status, logger, TimeProvider.System, config);
+        try
+        {
+            await app.ListenAsync("control.listen", stop);
+            return app;
+        }
+        catch
+        {
+            await app.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Builds the server without starting it.</summary>
     public static WebApplication Build(
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        TimeProvider wall)
+        TimeProvider wall, StaffConfig? config = null)
     {
         WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
         builder.WebHost.ConfigureKestrel(
             kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
         builder.ExpectBusyConnections();
+        // The container disposes what its factories create.
+        builder.Services.AddSingleton(_ => new StaffServices(dataDirectory, config, wall, logger));
         WebApplication app = builder.Build();
-        SignIns signIns = new(wall);
-        StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), signIns, logger);
+        StaffServices staff = app.Services.GetRequiredService<StaffServices>();
+        StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
         app.Use(next => context => guard.PassAsync(context, next));
-        app.UsePages(SignInEndpoints.Page);
+        app.UsePages(StaffSite.Page);
         ControlRoutes routes = new(app, status);
         routes.MapStatus(status);
         routes.MapTransactions();
@@ -54,7 +66,8 @@ internal static class ControlServer
         routes.MapRules(status);
         routes.MapSignedValues(status);
         routes.MapMembership(status);
-        routes.MapSignIns(status, signIns, logger);
+        routes.MapSignIns(status, staff);
+        routes.MapAccounts(staff);
         return app;
     }
 }

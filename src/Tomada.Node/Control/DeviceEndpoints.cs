@@ -36,8 +36,13 @@ internal static class DeviceEndpoints
             (registry, kind, id) => Revoke(registry, kind, id, status));
         routes.Post(
             Route("/devices/erased", "eraseDevice", "Erase this node's data about a revoked car."),
-            (DeviceRequest device, HttpContext context) =>
-                EraseAsync(Note(device, context), device.Id, status, context.RequestAborted));
+            async (DeviceRequest device, HttpContext context) =>
+            {
+                TextAnswer erased = await EraseAsync(
+                    Note(device, context), device.Id, status, context.RequestAborted);
+                await StaffGuard.EraseLogSubjectAsync(context);
+                return erased;
+            });
 
         void Post<T>(
             string path, string name, string summary,
@@ -50,7 +55,7 @@ internal static class DeviceEndpoints
     private static ControlRoute Route(string path, string name, string summary) =>
         new(path, name, StaffRole.Operate, summary) { Needs = node => node.Devices };
 
-    /// <summary>Validates a device and names it in the staff log.</summary>
+    /// <summary>Validates a device and names it in the audit log.</summary>
     private static DeviceKind Note(DeviceRequest device, HttpContext context)
     {
         DeviceKind kind = Validate(device);

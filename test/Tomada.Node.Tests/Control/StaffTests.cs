@@ -37,12 +37,12 @@ public sealed class StaffTests : IAsyncLifetime
     public async Task A_link_and_a_sign_in_end_by_themselves()
     {
         string old = await _node.LinkAsync();
-        _node.Wall.Advance(SignIns.LinkLife);
+        _node.Wall.Advance(StaffLimits.LinkLife);
         using HttpResponseMessage late = await _node.RedeemAsync(old);
         Assert.Equal(HttpStatusCode.Unauthorized, late.StatusCode);
 
         await _node.SignInAsync();
-        _node.Wall.Advance(SignIns.Life - TimeSpan.FromSeconds(1));
+        _node.Wall.Advance(StaffLimits.SignInLife - TimeSpan.FromSeconds(1));
         Assert.Equal(HttpStatusCode.OK, await _node.StatusAsync(HttpMethod.Get, Status));
         _node.Wall.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(HttpStatusCode.Unauthorized, await _node.StatusAsync(HttpMethod.Get, Status));

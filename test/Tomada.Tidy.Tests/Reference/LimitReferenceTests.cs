@@ -16,6 +16,7 @@ public partial class LimitReferenceTests
     [
         ("MQTT API", "DeviceApi", "DeviceLimits"),
         ("Public API", "Node", "PublicApiLimits"),
+        ("Staff accounts and the audit log", "Node", "StaffLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),

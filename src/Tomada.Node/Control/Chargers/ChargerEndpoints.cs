@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Control.Http;
@@ -20,12 +21,12 @@ internal static class ChargerEndpoints
             new("/ocpp/chargers", "addCharger", StaffRole.Operate,
                 "Add an OCPP charging station, or replace its settings."),
             (AddChargerRequest request, HttpContext context) =>
-                RunAsync(() => chargers.AddAsync(request, context.RequestAborted)));
+                ChangeAsync(request, context, chargers.AddAsync));
         routes.Post(
             new("/ocpp/removed", "removeCharger", StaffRole.Operate,
                 "Remove an OCPP charging station. Its EVSEs stay on the ledger."),
-            (RemoveChargerRequest request, HttpContext context) =>
-                RunAsync(() => chargers.RemoveAsync(request.Charger, context.RequestAborted)));
+            (RemoveChargerRequest request, HttpContext context) => ChangeAsync(
+                request, context, (_, stop) => chargers.RemoveAsync(request.Charger, stop)));
         MapOperations(routes, new ChargerControl(dataDirectory));
         routes.Get(
             new("/ocpp/power-limits", "listPowerLimits", StaffRole.Look,
@@ -79,8 +80,37 @@ internal static class ChargerEndpoints
         Func<TRequest, CancellationToken, Task<T>> handle, string summary)
         where TRequest : class => routes.Post(
             new($"/ocpp/{path}", name, StaffRole.Operate, summary),
-            (TRequest request, HttpContext context) =>
-                RunAsync(() => handle(request, context.RequestAborted)));
+            (TRequest request, HttpContext context) => ChangeAsync(request, context, handle));
+
+    private static Task<T> ChangeAsync<TRequest, T>(
+        TRequest request, HttpContext context, Func<TRequest, CancellationToken, Task<T>> handle)
+        where TRequest : class
+    {
+        StaffGuard.SetLogSubject(context, SubjectOf(request));
+        return RunAsync(() => handle(request, context.RequestAborted));
+    }
+
+    /// <summary>Leaves out cards, URLs and the values of settings, which can be secret.</summary>
+    private static string SubjectOf(object request) => request switch
+    {
+        AddChargerRequest each => each.Charger,
+        RemoveChargerRequest each => each.Charger,
+        ChargerResetRequest each => each.Charger,
+        ChargerReadRequest each => each.Charger,
+        ChargerFirmwareRequest each => each.Charger,
+        ChargerDiagnosticsRequest each => each.Charger,
+        ChargerSettingRequest each => $"{each.Charger} {each.Key}",
+        ChargerUnlockRequest each => $"{each.Charger} connector {each.Connector}",
+        ChargerStopRequest each => $"{each.Charger} connector {each.Connector}",
+        ChargerStartRequest each =>
+            $"{each.Charger} connector {each.Connector}{(each.Free ? " free" : "")}",
+        ChargerAvailabilityRequest each =>
+            $"{each.Charger} {(each.Operative ? "operative" : "inoperative")}",
+        ChargerFreeChargingRequest each => $"{each.Charger} {(each.On ? "on" : "off")}",
+        PowerLimitRequest each => $"{each.Location} {each.LimitW} W",
+        RemovePowerLimitRequest each => each.Location,
+        _ => throw new UnreachableException(request.GetType().Name),
+    };
 
     private static async Task<T> RunAsync<T>(Func<Task<T>> handle)
     {

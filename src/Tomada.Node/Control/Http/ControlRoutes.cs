@@ -54,6 +54,7 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
             {
                 LedgerClient ledger = status.RequireLedger();
                 Body body = await create(await ReadAsync<TRequest>(context), context);
+                StaffGuard.SetLogSubject(context, body.Kind);
                 TransactionResult result = await ledger.SubmitAsync(body, context.RequestAborted);
                 StaffGuard.SetLogSubject(context, $"{body.Kind} {result.Id}");
                 context.Response.StatusCode =

@@ -1,122 +1,118 @@
-using System.Security.Cryptography;
-using System.Text;
+using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Control.Staff;
 
-/// <summary>Somebody of the company's staff who has signed in.</summary>
-/// <param name="Name">For the log: not secret.</param>
-/// <param name="Roles">What they may do.</param>
-/// <param name="Until">When it ends by itself.</param>
-internal sealed record SignIn(string Name, StaffRole Roles, DateTimeOffset Until)
+/// <summary>A new sign-in and the secret for its cookie.</summary>
+internal sealed record NewSignIn(string Secret, Caller Caller);
+
+/// <summary>Stores single-use links and the browsers that are signed in.</summary>
+internal sealed class SignIns(StaffDatabase database, AuditLog audit, TimeProvider wall)
 {
-    /// <summary>As the log has it.</summary>
-    public override string ToString() => $"staff {Name} ({string.Join(", ", Roles.Names())})";
-}
-
-/// <summary>
-/// Links for one sign-in each, and who has signed in by them. All of it is in memory: a restart
-/// ends every sign-in.
-/// </summary>
-internal sealed class SignIns(TimeProvider wall)
-{
-    /// <summary>How long a link waits for its one sign-in.</summary>
-    public static readonly TimeSpan LinkLife = TimeSpan.FromMinutes(5);
-
-    /// <summary>A sign-in ends so long after it began, whatever is done in it.</summary>
-    public static readonly TimeSpan Life = TimeSpan.FromHours(12);
-
-    /// <summary>Links that wait and sign-ins that live; past it the oldest ends.</summary>
-    public const int Most = 64;
-
-    private const int SecretBytes = 32;
-
-    private readonly Lock _lock = new();
-
-    // By the hash of what proves them: a look-up tells nothing by the time that it takes.
-    private readonly Dictionary<string, SignIn> _links = [];
-    private readonly Dictionary<string, SignIn> _live = [];
-
-    /// <summary>Makes a link's code; it is good for one <see cref="Redeem"/>.</summary>
-    public (string Code, DateTimeOffset Until) Invite(StaffRole roles)
+    /// <summary>Creates a link that is valid for one sign-in.</summary>
+    public async Task<(string Id, string Code, DateTimeOffset Until)> CreateLinkAsync(
+        StaffRole roles)
     {
-        DateTimeOffset until = wall.GetUtcNow() + LinkLife;
-        return (Add(_links, new SignIn("", roles, until)), until);
+        (string id, string code) = (StaffSecret.CreateId(), StaffSecret.Create());
+        DateTimeOffset until = wall.GetUtcNow() + StaffLimits.LinkLife;
+        await database.WriteAsync(connection =>
+        {
+            connection.Execute(
+                """
+                DELETE FROM codes WHERE hash IN (SELECT hash FROM codes WHERE account IS NULL
+                    ORDER BY until DESC LIMIT -1 OFFSET ?1)
+                """,
+                StaffLimits.LinksMax - 1);
+            return connection.Execute(
+                "INSERT INTO codes VALUES (?1, ?2, NULL, ?3, ?4)",
+                StaffSecret.Hash(code), id, (int)roles, until.ToUnixTimeMilliseconds());
+        });
+        return (id, code, until);
     }
 
-    /// <summary>Spends a code: the secret of a new sign-in; null when it is spent, too old or
-    /// none.</summary>
-    public (string Secret, SignIn SignIn)? Redeem(string code)
+    /// <summary>Signs in with a link. Returns null if it is used, expired or unknown.</summary>
+    public Task<NewSignIn?> RedeemLinkAsync(string code, string address) =>
+        database.WriteAsync(connection => connection.Select(
+            """
+            DELETE FROM codes WHERE hash = ?1 AND account IS NULL AND until > ?2
+            RETURNING id, roles
+            """,
+            row => (Id: row.GetString(0), Roles: row.RolesAt(1)),
+            StaffSecret.Hash(code), wall.NowMs()) is [var link]
+            ? Add(connection, link.Id, null, link.Roles, "link", address)
+            : null);
+
+    /// <summary>Signs an account in, within the write that checked its credential.</summary>
+    /// <exception cref="ControlProblemException">The account is not confirmed.</exception>
+    public NewSignIn Start(
+        SqliteConnection connection, string account, string method, string address) =>
+        connection.Select(
+            "UPDATE accounts SET last_sign_in = ?2 WHERE name = ?1 AND confirmed RETURNING roles",
+            row => row.RolesAt(0), account, wall.NowMs()) is [var roles]
+            ? Add(connection, StaffSecret.CreateId(), account, roles, method, address)
+            : throw ControlProblem.Unauthorized(
+                $"The account {account} is disabled, because the node was restored from a backup. "
+                + "Ask its operator to run 'tomada staff confirm'.");
+
+    /// <summary>Returns the owner of a cookie with its current roles, or null.</summary>
+    public Task<Caller?> FindAsync(string secret) => database.ReadAsync(
+        connection => connection.Select(
+            """
+            SELECT id, account, coalesce(accounts.roles, sign_ins.roles), until
+            FROM sign_ins LEFT JOIN accounts ON name = account
+            WHERE hash = ?1 AND until > ?2 AND (account IS NULL OR confirmed)
+            """,
+            row => new Caller(ActorOf(row), row.RolesAt(2), row.TimeOrNull(3), row.TextOrNull(1)),
+            StaffSecret.Hash(secret), wall.NowMs()).SingleOrDefault());
+
+    public Task<StaffSignInAnswer[]> ListAsync() => database.ReadAsync(
+        connection => connection.Select(
+            """
+            SELECT id, account, method, address, until FROM sign_ins WHERE until > ?1
+            ORDER BY until DESC
+            """,
+            row => new StaffSignInAnswer(
+                row.GetString(0), ActorOf(row), row.GetString(2), row.GetString(3),
+                row.TimeOrNull(4)!.Value),
+            wall.NowMs()).ToArray());
+
+    /// <summary>Ends the sign-in of a cookie.</summary>
+    public Task EndAsync(string secret) => database.WriteAsync(connection =>
+        connection.Execute("DELETE FROM sign_ins WHERE hash = ?1", StaffSecret.Hash(secret)));
+
+    /// <summary>Ends one sign-in by its ID, or all of an account. Returns how many ended.</summary>
+    public Task<int> RevokeAsync(string accountOrId) => database.WriteAsync(connection =>
+        connection.Execute(
+            "DELETE FROM sign_ins WHERE (account = ?1 OR id = ?1) AND until > ?2",
+            accountOrId, wall.NowMs()));
+
+    private static string ActorOf(SqliteDataReader row) => ActorOf(row.GetString(0), row.TextOrNull(1));
+
+    private static string ActorOf(string id, string? account) =>
+        account is null ? Caller.LinkActor(id) : Caller.AccountActor(account);
+
+    private NewSignIn Add(
+        SqliteConnection connection, string id, string? account, StaffRole roles, string method,
+        string address)
     {
-        SignIn? link;
-        lock (_lock)
-        {
-            _links.Remove(KeyOf(code), out link);
-        }
-
-        if (link is null || link.Until <= wall.GetUtcNow())
-        {
-            return null;
-        }
-
-        SignIn signIn = new(
-            Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(3)),
-            link.Roles,
-            wall.GetUtcNow() + Life);
-        return (Add(_live, signIn), signIn);
+        string secret = StaffSecret.Create();
+        DateTimeOffset until = wall.GetUtcNow() + StaffLimits.SignInLife;
+        connection.Execute(
+            """
+            DELETE FROM sign_ins WHERE until <= ?1 OR hash IN (
+                SELECT hash FROM sign_ins WHERE account IS ?2
+                ORDER BY until DESC LIMIT -1 OFFSET ?3)
+            """,
+            wall.NowMs(), StaffTables.OrNull(account), StaffLimits.SignInsMax - 1);
+        connection.Execute(
+            "INSERT INTO sign_ins VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+            StaffSecret.Hash(secret), id, StaffTables.OrNull(account), (int)roles, method, address,
+            until.ToUnixTimeMilliseconds());
+        string actor = ActorOf(id, account);
+        audit.Add(connection, actor, address, "signIn", method, StatusCodes.Status204NoContent);
+        return new NewSignIn(secret, new Caller(actor, roles, until, account));
     }
-
-    /// <summary>The sign-in that a secret proves; null when it has ended, or is none.</summary>
-    public SignIn? Find(string? secret)
-    {
-        if (secret is null)
-        {
-            return null;
-        }
-
-        lock (_lock)
-        {
-            return _live.TryGetValue(KeyOf(secret), out SignIn? signIn)
-                && signIn.Until > wall.GetUtcNow()
-                    ? signIn
-                    : null;
-        }
-    }
-
-    /// <summary>Signs out.</summary>
-    public void End(string? secret)
-    {
-        if (secret is not null)
-        {
-            lock (_lock)
-            {
-                _live.Remove(KeyOf(secret));
-            }
-        }
-    }
-
-    private string Add(Dictionary<string, SignIn> all, SignIn one)
-    {
-        string secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes));
-        lock (_lock)
-        {
-            DateTimeOffset now = wall.GetUtcNow();
-            foreach (string old in all.Where(each => each.Value.Until <= now)
-                .Select(each => each.Key).ToArray())
-            {
-                all.Remove(old);
-            }
-
-            if (all.Count == Most)
-            {
-                all.Remove(all.MinBy(each => each.Value.Until).Key);
-            }
-
-            all.Add(KeyOf(secret), one);
-        }
-
-        return secret;
-    }
-
-    private static string KeyOf(string secret) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 }

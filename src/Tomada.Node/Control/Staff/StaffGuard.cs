@@ -1,39 +1,43 @@
 using System.Net;
+using System.Net.Sockets;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 
 namespace Tomada.Node.Control.Staff;
 
 /// <summary>
-/// Authenticates requests to the control API. The control token allows everything, a sign-in allows
-/// what its roles permit, and requests from other sites are rejected.
+/// Authenticates requests to the control API, checks their roles and records every change in the
+/// audit log. The control token allows everything.
 /// </summary>
-internal sealed partial class StaffGuard(string token, SignIns signIns, ILogger logger)
+internal sealed partial class StaffGuard(string token, StaffServices staff)
 {
-    private const string SameOrigin = "same-origin";
+    /// <summary>One subscriber has all IPv6 addresses that share this many bytes.</summary>
+    private const int Ipv6PrefixBytes = 8;
+
+    private readonly TokenBuckets<string> _attempts =
+        new(StaffLimits.AttemptsPerSecond, StaffLimits.AttemptBurst, staff.Wall);
+
+    /// <summary>Returns the caller of a route that needs a role.</summary>
+    public static Caller CallerOf(HttpContext context) => context.Features.Get<Caller>()!;
 
     /// <summary>
-    /// Returns the name of the sign-in cookie. It includes the port, because browsers send a cookie
-    /// to every port of a host and several nodes can share a machine.
+    /// Names the object of a change in the audit log and the node's log. It must contain no secret
+    /// and no card ID.
     /// </summary>
-    public static string CookieOf(HttpContext context) =>
-        $"tomada-staff-{context.Connection.LocalPort}";
-
-    /// <summary>Returns the caller's sign-in; null for the token and while signing in.</summary>
-    public static SignIn? SignInOf(HttpContext context) =>
-        context.Features.Get<SignIn>();
-
-    /// <summary>Names the subject of a request in its log line.</summary>
     public static void SetLogSubject(HttpContext context, string subject) =>
-        context.Features.Set(new LogSubject(subject));
+        context.Features.Get<AuditLog.Entry>()?.SetSubject(subject);
 
-    /// <exception cref="ControlProblemException">The sign-in has none of the roles.</exception>
+    /// <summary>Removes the subject of this request from every entry of the audit log.</summary>
+    public static Task EraseLogSubjectAsync(HttpContext context) =>
+        context.Features.Get<AuditLog.Entry>()!.EraseSubjectAsync();
+
+    /// <exception cref="ControlProblemException">The caller has none of the roles.</exception>
     public static void RequireRole(HttpContext context, StaffRole needed)
     {
-        // A link with the role operate includes voting.
-        StaffRole any = needed.HasFlag(StaffRole.Govern) ? needed | StaffRole.Operate : needed;
-        if (SignInOf(context) is not { } signIn || (signIn.Roles & any) != StaffRole.None)
+        Caller caller = CallerOf(context);
+        if (caller.HasAny(needed))
         {
             return;
         }
@@ -42,112 +46,138 @@ internal sealed partial class StaffGuard(string token, SignIns signIns, ILogger 
             ? "No staff role allows this request. Use the 'tomada' command on the node's machine, "
                 + "or send the control token."
             : $"This request needs the role {string.Join(" or ", needed.Names())}, and you have "
-                + $"{string.Join(", ", signIn.Roles.Names())}. Sign in with a link from "
-                + $"'tomada company open --role {needed.Names()[0]}'.");
+                + $"{caller.Roles.Text()}. Ask your administrator for the role.");
     }
 
     public async Task PassAsync(HttpContext context, RequestDelegate next)
     {
         PagePolicy.Write(context.Response.Headers);
+        ControlRoute? route = context.GetEndpoint()?.Metadata.GetMetadata<ControlRoute>();
+        // A route that declares no roles needs the token. The staff app's files are not routes.
+        StaffRole? needed =
+            context.GetEndpoint() is RouteEndpoint ? route?.Roles ?? StaffRole.Token : null;
         try
         {
-            Authorize(context);
+            Caller? caller = await AuthenticateAsync(context, needed);
+            if (caller is null || needed is not { } roles || roles == StaffRole.None)
+            {
+                await next(context);
+                return;
+            }
+
+            context.Features.Set(caller);
+            if (route is not null && IsChange(context.Request, roles))
+            {
+                await RunAuditedAsync(context, next, caller, route);
+                return;
+            }
+
+            RequireRole(context, roles);
+            await next(context);
         }
-        catch (ControlProblemException problem)
+        catch (ControlProblemException problem) when (!context.Response.HasStarted)
         {
             await problem.WriteAsync(context);
-            return;
-        }
-
-        await next(context);
-        if (SignInOf(context) is { } signIn && !IsRead(context.Request))
-        {
-            string? route = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText;
-            string subject = context.Features.Get<LogSubject>() is { } set ? $" ({set.Text})" : "";
-            LogRequest(
-                logger, signIn, context.Request.Method, route, subject,
-                context.Response.StatusCode);
         }
     }
 
-    private void Authorize(HttpContext context)
+    /// <summary>A POST that needs only the role look is a query with a body.</summary>
+    private static bool IsChange(HttpRequest request, StaffRole needed) =>
+        !StaffSite.IsRead(request)
+        && !(needed == StaffRole.Look && HttpMethods.IsPost(request.Method));
+
+    private static string NetworkOf(HttpContext context) =>
+        context.Connection.RemoteIpAddress is
+        { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false } address
+            ? Convert.ToHexString(address.GetAddressBytes(), 0, Ipv6PrefixBytes)
+            : Caller.AddressOf(context);
+
+    /// <summary>Returns the caller, or null for a file or a sign-in route.</summary>
+    private async Task<Caller?> AuthenticateAsync(HttpContext context, StaffRole? needed)
     {
         HttpRequest request = context.Request;
         if (ControlToken.Matches(token, request.Headers.Authorization))
         {
-            return;
+            return Caller.Operator;
         }
 
-        SignIn? signIn = signIns.Find(request.Cookies[CookieOf(context)]);
-        // A route that declares no roles needs the token. The staff app's files are not routes.
-        StaffRole? needed = context.GetEndpoint() is RouteEndpoint route
-            ? route.Metadata.GetMetadata<ControlRoute>()?.Roles ?? StaffRole.Token
-            : null;
-        if (needed is not (null or StaffRole.None) && signIn is null)
+        // Browsers never add a bearer token by themselves, so it needs no check of the site.
+        if (await staff.Tokens.FindAsync(request.Headers.Authorization) is { } program)
         {
-            throw ControlProblem.Unauthorized(
-                "The request has no valid token or sign-in. Send 'Authorization: Bearer TOKEN' "
-                + $"with the content of {ControlToken.FileName}, or sign in with a link from "
-                + "'tomada company open'.");
+            return program;
         }
 
-        if (!IsOwnAddress(request.Host.Host))
+        Caller? person = needed is null or StaffRole.None ? null : await SignedInAsync(context);
+        staff.Site.RequireOwnHost(request);
+        if (needed is not null)
         {
-            throw ControlProblem.Forbidden(
-                $"The host name '{ControlProblem.Shorten(request.Host.Host)}' is rejected to "
-                + "prevent DNS rebinding. Use the node's IP address or localhost.");
+            staff.Site.RequireSameSite(request);
         }
 
-        if (needed is null)
+        if (needed == StaffRole.None && !StaffSite.IsRead(request))
         {
-            return;
+            Throttle(NetworkOf(context), "sign-in requests from your address");
         }
 
-        if (IsOfAnotherSite(request))
-        {
-            throw ControlProblem.Forbidden(
-                "Cross-site requests are rejected. Use the staff app that this node serves, or "
-                + "send the control token.");
-        }
-
-        if (signIn is not null && needed != StaffRole.None)
-        {
-            context.Features.Set(signIn);
-            RequireRole(context, needed.Value);
-        }
+        return person;
     }
 
-    /// <summary>
-    /// An attacker's host name can resolve to this machine, which makes the attacker's page
-    /// same-origin (DNS rebinding). An IP address cannot be taken over in that way.
-    /// </summary>
-    private static bool IsOwnAddress(string host) =>
-        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        || IPAddress.TryParse(host.Trim('[', ']'), out _);
+    private async Task<Caller> SignedInAsync(HttpContext context) =>
+        (context.Request.Cookies[staff.Site.CookieName(context)] is { } secret
+            ? await staff.SignIns.FindAsync(secret)
+            : null)
+        ?? throw ControlProblem.Unauthorized(
+            "The request has no valid token or sign-in. Send 'Authorization: Bearer TOKEN' with "
+            + $"an API token or the content of {ControlToken.FileName}, or sign in to the staff "
+            + "app.");
 
-    /// <summary>
-    /// Checks the headers in which browsers name a request's origin. Writes must have them. Another
-    /// port counts as another site, although its requests carry the cookie.
-    /// </summary>
-    private static bool IsOfAnotherSite(HttpRequest request)
+    private async Task RunAuditedAsync(
+        HttpContext context, RequestDelegate next, Caller caller, ControlRoute route)
     {
-        string? site = request.Headers["Sec-Fetch-Site"];
-        string? origin = request.Headers.Origin;
-        bool isOwn = Uri.TryCreate(origin, UriKind.Absolute, out Uri? from)
-            && from.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase);
-        return IsRead(request)
-            ? site is not (null or SameOrigin or "none") || (origin is not null && !isOwn)
-            : site is not (null or SameOrigin) || !isOwn;
+        if (!caller.HasAny(route.Roles))
+        {
+            // Rejected changes are recorded too, and must not displace the other entries.
+            Throttle(caller.Actor, "requests for which you lack the role");
+        }
+
+        AuditLog.Entry entry = await staff.Audit.BeginAsync(context, caller, route.Name);
+        context.Features.Set(entry);
+        // The result is stored before the client can see it.
+        context.Response.OnStarting(() => entry.FinishAsync(context.Response.StatusCode));
+        int? status = null;
+        try
+        {
+            RequireRole(context, route.Roles);
+            await next(context);
+            status = context.Response.StatusCode;
+        }
+        catch (ControlProblemException problem)
+        {
+            status = problem.Status;
+            throw;
+        }
+        finally
+        {
+            await entry.FinishAsync(status);
+            string subject = entry.Subject is { } text ? $" ({text})" : "";
+            string result = status is null ? "no response" : $"HTTP {status}";
+            LogChange(staff.Logger, caller, context.Request.Method, route.Path, subject, result);
+        }
     }
 
-    private static bool IsRead(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
+    private void Throttle(string key, string what)
+    {
+        if (!_attempts.TryTake(key))
+        {
+            throw new ControlProblemException(
+                (int)HttpStatusCode.TooManyRequests,
+                $"There are too many {what}. Wait a minute and try again.");
+        }
+    }
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{SignIn} sent {Method} {Route}{Subject}: HTTP {Status}")]
-    private static partial void LogRequest(
-        ILogger logger, SignIn signIn, string method, string? route, string subject, int status);
-
-    private sealed record LogSubject(string Text);
+        Message = "{Actor} sent {Method} " + ControlRoutes.Prefix + "{Route}{Subject}: {Result}")]
+    private static partial void LogChange(
+        ILogger logger, Caller actor, string method, string route, string subject, string result);
 }

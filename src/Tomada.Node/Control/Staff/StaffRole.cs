@@ -1,13 +1,15 @@
+using Tomada.Node.Control.Http;
+
 namespace Tomada.Node.Control.Staff;
 
-/// <summary>A permission at the control API. A sign-in has one or more.</summary>
+/// <summary>A permission at the control API. The database stores these numbers.</summary>
 [Flags]
 public enum StaffRole
 {
-    /// <summary>Marks the sign-in route, which needs no authentication.</summary>
+    /// <summary>Marks the sign-in routes, which need no authentication.</summary>
     None = 0,
 
-    /// <summary>Reads everything that the staff app shows.</summary>
+    /// <summary>Reads everything except accounts, API tokens and the audit log.</summary>
     Look = 1,
 
     /// <summary>Changes charging stations, devices and tariffs.</summary>
@@ -16,18 +18,27 @@ public enum StaffRole
     /// <summary>Handles disputes, payments and credit limits.</summary>
     Money = 4,
 
-    /// <summary>Marks what only the control token allows; no sign-in has it.</summary>
+    /// <summary>Marks what only the control token allows; no account or API token has it.</summary>
     Token = 8,
 
     /// <summary>Votes on members, their keys and the network's rules.</summary>
     Govern = 16,
+
+    /// <summary>Manages accounts and API tokens, and reads the audit log.</summary>
+    Admin = 32,
 }
 
 /// <summary>Converts roles to and from their names.</summary>
 public static class StaffRoles
 {
-    /// <summary>Every role that a sign-in can have.</summary>
-    public const StaffRole All = StaffRole.Look | StaffRole.Operate | StaffRole.Money;
+    /// <summary>The roles of a link that names none.</summary>
+    public const StaffRole LinkDefault = StaffRole.Look | StaffRole.Operate | StaffRole.Money;
+
+    /// <summary>Every role that a link can have.</summary>
+    public const StaffRole OfLinks = LinkDefault | StaffRole.Govern;
+
+    /// <summary>Every role that an account or API token can have.</summary>
+    public const StaffRole All = OfLinks | StaffRole.Admin;
 
     private static readonly Dictionary<string, StaffRole> s_byName = new(StringComparer.Ordinal)
     {
@@ -35,30 +46,35 @@ public static class StaffRoles
         ["operate"] = StaffRole.Operate,
         ["money"] = StaffRole.Money,
         ["govern"] = StaffRole.Govern,
+        ["admin"] = StaffRole.Admin,
     };
 
-    /// <summary>The single roles, in lower case: "look", "operate", "money".</summary>
+    /// <summary>Returns the name of each role, such as "look".</summary>
     public static string[] Names(this StaffRole roles) =>
         [.. s_byName.Where(each => roles.HasFlag(each.Value)).Select(each => each.Key)];
 
-    /// <summary>Parses role names. Every role includes <c>look</c>.</summary>
-    /// <param name="names">As <see cref="Names"/> has them; none means all.</param>
-    /// <param name="roles">All of them together.</param>
-    /// <returns>False if a name is unknown.</returns>
-    public static bool TryRead(IEnumerable<string?> names, out StaffRole roles)
-    {
-        roles = StaffRole.None;
-        foreach (string? name in names)
-        {
-            if (!s_byName.TryGetValue(name ?? "", out StaffRole role))
-            {
-                return false;
-            }
+    /// <summary>Returns the names as one text, such as "look, money".</summary>
+    internal static string Text(this StaffRole roles) => string.Join(", ", roles.Names());
 
-            roles |= role;
+    /// <summary>Parses role names and adds <c>look</c>. Returns null if there are none.</summary>
+    /// <exception cref="ControlProblemException">A name is not one of the allowed roles.
+    /// </exception>
+    internal static StaffRole? Parse(string?[]? names, StaffRole allowed = All)
+    {
+        if (names is null or [])
+        {
+            return null;
         }
 
-        roles = roles == StaffRole.None ? All : roles | StaffRole.Look;
-        return true;
+        StaffRole roles = StaffRole.Look;
+        foreach (string? name in names)
+        {
+            roles |= s_byName.TryGetValue(name ?? "", out StaffRole role) && allowed.HasFlag(role)
+                ? role
+                : throw ControlProblem.Invalid(
+                    "roles", string.Join(", ", names), $"any of {allowed.Text()}");
+        }
+
+        return roles;
     }
 }

@@ -1,0 +1,136 @@
+using System.Text;
+using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Control.Staff;
+
+/// <summary>
+/// Records every change that is requested through the control API. An entry is on disk before its
+/// change starts, so a crash can lose the result of a change but never hide the change.
+/// </summary>
+internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall, ILogger logger)
+{
+    private const string Erased = "(erased)";
+
+    /// <summary>The most old entries that one new entry deletes.</summary>
+    private const int PrunedMax = 16;
+
+    private const string Columns =
+        "SELECT number, time, actor, address, action, subject, status FROM audit_log";
+
+    /// <summary>Adds an entry within the caller's write, and returns its number.</summary>
+    public long Add(
+        SqliteConnection connection, string actor, string address, string action,
+        string? subject = null, int? status = null)
+    {
+        long now = wall.NowMs();
+        long number = connection.Number(
+            """
+            INSERT INTO audit_log (time, actor, address, action, subject, status)
+            VALUES (?1, ?2, ?3, ?4, ?5, ?6) RETURNING number
+            """,
+            now, actor, address, action, StaffTables.OrNull(subject), StaffTables.OrNull(status));
+        connection.Execute(
+            """
+            DELETE FROM audit_log
+            WHERE number < (SELECT min(number) FROM audit_log) + ?1 AND (time < ?2 OR number <= ?3)
+            """,
+            PrunedMax, now - (long)StaffLimits.AuditRetention.TotalMilliseconds,
+            number - StaffLimits.AuditEntriesMax);
+        return number;
+    }
+
+    /// <summary>Records a request that is about to run.</summary>
+    /// <exception cref="ControlProblemException">The entry cannot be written.</exception>
+    public async Task<Entry> BeginAsync(HttpContext context, Caller caller, string action)
+    {
+        string address = Caller.AddressOf(context);
+        long number = await database.WriteAsync(
+            connection => Add(connection, caller.Actor, address, action));
+        return new Entry(this, number);
+    }
+
+    /// <summary>Returns a page of entries, newest first.</summary>
+    public async Task<AuditPageAnswer> PageAsync(long? before, string? actor)
+    {
+        const int Rows = StaffLimits.AuditPageMax + 1;
+        long end = before ?? long.MaxValue;
+        List<AuditEntryAnswer> found = await database.ReadAsync(connection => actor is null or ""
+            ? connection.Select(
+                $"{Columns} WHERE number < ?1 ORDER BY number DESC LIMIT ?2", Read, end, Rows)
+            : connection.Select(
+                $"{Columns} WHERE number < ?1 AND actor = ?3 ORDER BY number DESC LIMIT ?2",
+                Read, end, Rows, actor));
+        return new AuditPageAnswer(
+            [.. found.Take(StaffLimits.AuditPageMax)],
+            found.Count == Rows ? found[^2].Number : null);
+    }
+
+    private static AuditEntryAnswer Read(SqliteDataReader row) => new(
+        row.GetInt64(0), row.TimeOrNull(1)!.Value, row.GetString(2), row.GetString(3),
+        row.GetString(4), row.TextOrNull(5), row.IsDBNull(6) ? null : row.GetInt32(6));
+
+    private async Task UpdateAsync(long number, string? subject, int? status)
+    {
+        try
+        {
+            await database.WriteAsync(
+                connection => connection.Execute(
+                    "UPDATE audit_log SET subject = ?2, status = ?3 WHERE number = ?1",
+                    number, StaffTables.OrNull(subject), StaffTables.OrNull(status)),
+                isSynced: false);
+        }
+        catch (ControlProblemException failure)
+        {
+            // The change may be made already, so the client must still get its response.
+            LogIncomplete(logger, number, failure.Message);
+        }
+    }
+
+    private async Task EraseAsync(string subject)
+    {
+        await database.WriteAsync(connection => connection.Execute(
+            "UPDATE audit_log SET subject = ?2 WHERE subject = ?1", subject, Erased));
+        await database.CheckpointAsync();
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "Entry {Number} of the audit log is incomplete. {Why}")]
+    private static partial void LogIncomplete(ILogger logger, long number, string why);
+
+    /// <summary>The entry of a running request.</summary>
+    internal sealed class Entry(AuditLog log, long number)
+    {
+        private Task? _finished;
+
+        public string? Subject { get; private set; }
+
+        /// <summary>Stores the subject now, in case the process ends during the request.</summary>
+        public void SetSubject(string subject)
+        {
+            // A subject can quote a request, which must not forge lines in a log or a terminal.
+            string text = string.Concat(subject.EnumerateRunes().Take(StaffLimits.SubjectLengthMax)
+                .Select(each => Rune.IsControl(each) ? " " : each.ToString()));
+            if (text != Subject)
+            {
+                Subject = text;
+                _ = log.UpdateAsync(number, text, null);
+            }
+        }
+
+        /// <summary>Removes the subject from this entry and from all earlier ones.</summary>
+        public Task EraseSubjectAsync()
+        {
+            string subject = Subject!;
+            Subject = Erased;
+            return log.EraseAsync(subject);
+        }
+
+        /// <summary>Stores the result. Only the first call counts.</summary>
+        public Task FinishAsync(int? status) =>
+            _finished ??= log.UpdateAsync(number, Subject, status);
+    }
+}

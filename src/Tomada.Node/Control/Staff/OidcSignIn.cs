@@ -1,0 +1,97 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Control.Staff;
+
+/// <summary>
+/// Signs in the users of an OpenID Connect provider. A user needs an account, and is linked to it
+/// at the first sign-in by an invitation or by a verified email address that equals its name.
+/// </summary>
+internal sealed class OidcSignIn(
+    OidcProvider provider,
+    StaffDatabase database,
+    StaffAccounts accounts,
+    SignIns signIns,
+    TimeProvider wall)
+{
+    private readonly Challenges<Attempt> _attempts = new(wall);
+
+    public OidcProvider Provider => provider;
+
+    /// <summary>Starts a sign-in. Returns its state and the URL to open.</summary>
+    /// <exception cref="ControlProblemException">The invitation is not valid, or the provider
+    /// cannot be used.</exception>
+    public async Task<(string State, string Url)> StartAsync(
+        string? invitation, CancellationToken stop)
+    {
+        if (invitation is not null)
+        {
+            await database.ReadAsync(connection => accounts.InvitedBy(connection, invitation));
+        }
+
+        Attempt attempt = new(StaffSecret.Create(), StaffSecret.Create(), invitation);
+        string state = _attempts.Add(attempt);
+        return (state,
+            await provider.AuthorizationUrlAsync(state, attempt.Nonce, attempt.Verifier, stop));
+    }
+
+    /// <exception cref="ControlProblemException">The sign-in is rejected.</exception>
+    public async Task<NewSignIn> FinishAsync(
+        string code, string state, string address, CancellationToken stop)
+    {
+        Attempt attempt = _attempts.Take(state);
+        OidcUser user = await provider.RedeemAsync(code, attempt.Nonce, attempt.Verifier, stop);
+        return await database.WriteAsync(connection => signIns.Start(
+            connection, AccountOf(connection, user, attempt.Invitation), "oidc", address));
+    }
+
+    private static string LinkByEmail(SqliteConnection connection, OidcUser user)
+    {
+        if (user.VerifiedEmail is not { } email || !email.Contains('@', StringComparison.Ordinal))
+        {
+            throw ControlProblem.Unauthorized(
+                "You have no account here, and the provider sent no verified email address. Open "
+                + "an invitation from your administrator.");
+        }
+
+        // An address can pass to another person, so it never replaces an existing link.
+        string name = StaffTables.TryParseName(email) ?? "";
+        if (connection.Execute(
+            "UPDATE accounts SET oidc_user = ?2 WHERE name = ?1 AND oidc_user IS NULL",
+            name, user.Id) == 0)
+        {
+            throw ControlProblem.Unauthorized(
+                $"'{ControlProblem.Shorten(email)}' has no account here. Ask your administrator "
+                + "for an invitation.");
+        }
+
+        // The unused invitation would let whoever finds it add a passkey.
+        connection.Execute("DELETE FROM codes WHERE account = ?1", name);
+        return name;
+    }
+
+    private string AccountOf(SqliteConnection connection, OidcUser user, string? invitation)
+    {
+        string? linked = connection.Select(
+            "SELECT name FROM accounts WHERE oidc_user = ?1", row => row.GetString(0), user.Id)
+            .SingleOrDefault();
+        if (invitation is null)
+        {
+            return linked ?? LinkByEmail(connection, user);
+        }
+
+        string invited = accounts.Accept(connection, invitation);
+        if (linked is not null && linked != invited)
+        {
+            throw ControlProblem.Unauthorized(
+                $"This invitation is for {invited}, but you are signed in at {provider.Host} as "
+                + $"the owner of the account {linked}. Sign out there and try again.");
+        }
+
+        connection.Execute("UPDATE accounts SET oidc_user = ?2 WHERE name = ?1", invited, user.Id);
+        return invited;
+    }
+
+    private sealed record Attempt(string Nonce, string Verifier, string? Invitation);
+}

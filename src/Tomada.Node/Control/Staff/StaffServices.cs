@@ -1,0 +1,53 @@
+using Tomada.Node.Configuration;
+
+namespace Tomada.Node.Control.Staff;
+
+/// <summary>Creates and owns the parts that authenticate callers and record changes.</summary>
+internal sealed class StaffServices : IAsyncDisposable
+{
+    public StaffServices(
+        string dataDirectory, StaffConfig? config, TimeProvider wall, ILogger logger)
+    {
+        Wall = wall;
+        Logger = logger;
+        Site = new StaffSite(config);
+        Database = new StaffDatabase(dataDirectory);
+        Audit = new AuditLog(Database, wall, logger);
+        SignIns = new SignIns(Database, Audit, wall);
+        Accounts = new StaffAccounts(Database, wall);
+        Tokens = new ApiTokens(Database, wall);
+        Passkeys = new Passkeys(Database, Accounts, SignIns, wall);
+        Oidc = config?.Oidc is { } oidc
+            ? new OidcSignIn(
+                new OidcProvider(oidc, $"{config.Url}{StaffSite.Page}"), Database, Accounts,
+                SignIns, wall)
+            : null;
+    }
+
+    public TimeProvider Wall { get; }
+
+    public ILogger Logger { get; }
+
+    public StaffSite Site { get; }
+
+    public StaffDatabase Database { get; }
+
+    public AuditLog Audit { get; }
+
+    public SignIns SignIns { get; }
+
+    public StaffAccounts Accounts { get; }
+
+    public ApiTokens Tokens { get; }
+
+    public Passkeys Passkeys { get; }
+
+    /// <summary>Null if no provider is configured.</summary>
+    public OidcSignIn? Oidc { get; }
+
+    public ValueTask DisposeAsync()
+    {
+        Oidc?.Provider.Dispose();
+        return Database.DisposeAsync();
+    }
+}
