@@ -42,11 +42,13 @@ export interface Trio {
   end(): Promise<void>;
 }
 
-async function init(folder: string, name: string, i: number): Promise<NodeProcess> {
+export async function initNode(
+  folder: string, name: string, i: number, ...options: string[]
+): Promise<NodeProcess> {
   const data = join(folder, name);
   await run('dotnet', [
     program, 'init', '--data', data, '--company', `br-${'abc'.charAt(i).repeat(3)}`,
-    '--name', name, '--network', basename(folder), '--code', basename(folder),
+    '--name', name, '--network', basename(folder), '--code', basename(folder), ...options,
   ], { env: environment });
   const { http } = JSON.parse(await readFile(join(data, 'tomada.json'), 'utf8')) as {
     http: { listen: string };
@@ -58,7 +60,7 @@ async function init(folder: string, name: string, i: number): Promise<NodeProces
 export async function startTrio(): Promise<Trio> {
   const folder = await mkdtemp(join(tmpdir(), 'tomada-trio-'));
   const nodes = await Promise.all(
-    names.map((name, i) => init(folder, name, i))) as Trio['nodes'];
+    names.map((name, i) => initNode(folder, name, i))) as Trio['nodes'];
   const liar = await Liar.before(nodes[1].company);
   const file = join(nodes[1].company.data, 'tomada.json');
   const config = JSON.parse(await readFile(file, 'utf8')) as object;

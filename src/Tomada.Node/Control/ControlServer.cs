@@ -15,7 +15,7 @@ internal static class ControlServer
 {
     public static async Task<WebApplication> StartAsync(
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        StaffConfig? config, CancellationToken stop)
+        NodeConfig? config, CancellationToken stop)
     {
         WebApplication app =
             Build(listen, dataDirectory, status, logger, TimeProvider.System, config);
@@ -34,17 +34,19 @@ internal static class ControlServer
     /// <summary>Builds the server without starting it.</summary>
     public static WebApplication Build(
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        TimeProvider wall, StaffConfig? config = null)
+        TimeProvider wall, NodeConfig? config = null)
     {
         WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
         builder.WebHost.ConfigureKestrel(
             kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
         builder.ExpectBusyConnections();
         // The container disposes what its factories create.
-        builder.Services.AddSingleton(_ => new StaffServices(dataDirectory, config, wall, logger));
+        builder.Services.AddSingleton(
+            _ => new StaffServices(dataDirectory, config?.Staff, wall, logger));
         WebApplication app = builder.Build();
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
+        new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
         app.Use(next => context => guard.PassAsync(context, next));
         app.UsePages(StaffSite.Page);
         ControlRoutes routes = new(app, status);

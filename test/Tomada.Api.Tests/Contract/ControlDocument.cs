@@ -74,7 +74,7 @@ internal static class ControlDocument
     private static string RolesText(StaffRole roles) => roles switch
     {
         StaffRole.None => "anyone",
-        StaffRole.Token => "token only",
+        StaffRole.Token => "control token only",
         _ => string.Join(" or ", roles.Names().Select(each => $"`{each}`")),
     };
 
@@ -161,14 +161,16 @@ internal static class ControlDocument
         {
             Type = SecuritySchemeType.Http,
             Scheme = "bearer",
-            Description = $"The content of {ControlToken.FileName} in the data directory.",
+            Description = $"The content of {ControlToken.FileName} in the data directory, or an "
+                + "API token with one of the operation's roles.",
         });
         document.AddComponent(Cookie, new OpenApiSecurityScheme
         {
             Type = SecuritySchemeType.ApiKey,
             In = ParameterLocation.Cookie,
             Name = "tomada-staff-PORT",
-            Description = "Set by signIn. PORT is the port of the control API.",
+            Description = "Set by a sign-in. PORT is the port of the control API or of staff.url. "
+                + "Over https, the name starts with __Host-.",
         });
     }
 }

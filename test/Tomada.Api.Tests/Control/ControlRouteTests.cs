@@ -62,8 +62,33 @@ public sealed class ControlRouteTests : IAsyncLifetime
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
         await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
         await _node.CallAsync("DELETE /sign-in", null, 204);
+        await ManageStaffAsync();
         await ChangeMembershipAsync();
         Assert.Empty(_node.NotCalled);
+    }
+
+    [Fact]
+    public async Task The_audit_log_names_a_car_until_it_is_erased()
+    {
+        const string Bia = """{"kind":"car","id":"bia-lima"}""";
+        await _node.CallAsync("POST /devices", Car);
+        await _node.CallAsync("POST /devices", Bia);
+        await _node.CallAsync("POST /devices/revoked", Bia);
+        Assert.Equal(["car/bia-lima", "car/bia-lima", "car/ana"], await SubjectsAsync());
+        await _node.CallAsync("POST /devices/erased", Bia);
+        Assert.Equal(["(erased)", "(erased)", "(erased)", "car/ana"], await SubjectsAsync());
+        foreach (string path in Directory.GetFiles(_node.DataDirectory, "staff.db*"))
+        {
+            await using FileStream file =
+                new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+            using StreamReader text = new(file, Encoding.Latin1);
+            Assert.DoesNotContain(
+                "bia-lima", await text.ReadToEndAsync(Stop), StringComparison.Ordinal);
+        }
+
+        async Task<IEnumerable<string?>> SubjectsAsync() =>
+            (await _node.CallAsync("GET /audit-log")).GetProperty("items").EnumerateArray()
+                .Select(each => each.GetProperty("subject").GetString());
     }
 
     [Fact]
@@ -116,6 +141,28 @@ public sealed class ControlRouteTests : IAsyncLifetime
     private static PutTariff Tariff(long priceMicros) => new(
         TariffId.Parse("br-aaa/dc"),
         new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, priceMicros, 1)])]));
+
+    private async Task ManageStaffAsync()
+    {
+        const string Ana = """{"name":"ana","roles":["money"]}""";
+        await _node.CallAsync("POST /staff/invitations", Ana);
+        await _node.CallAsync("POST /staff/roles", Ana);
+        await _node.CallAsync("POST /tokens", """{"name":"ana","days":1}""");
+        foreach (string path in (string[])
+            ["/staff", "/staff/sign-ins", "/tokens", "/audit-log", "/sign-in/methods"])
+        {
+            await _node.CallAsync($"GET {path}");
+        }
+
+        await _node.CallAsync("POST /staff/confirmed", "{}");
+        await _node.CallAsync("POST /staff/sign-ins/revoked", """{"name":"ana"}""", 404);
+        await _node.CallAsync("POST /staff/removed", """{"name":"ana"}""");
+        await _node.CallAsync("POST /tokens/revoked", """{"name":"ana"}""");
+        await _node.CallAsync("POST /sign-in/passkey/start", "{}", 422);
+        await _node.CallAsync("POST /sign-in/passkey", """{"ticket":"a","credential":{}}""", 401);
+        await _node.CallAsync("POST /sign-in/oidc/start", "{}", 422);
+        await _node.CallAsync("POST /sign-in/oidc", """{"code":"a","state":"b"}""", 422);
+    }
 
     private async Task PublishAsync()
     {

@@ -36,7 +36,7 @@ public sealed class SessionRouteTests : IAsyncLifetime
         IPEndPoint listen = new(IPAddress.Loopback, 0);
         _server = await ControlServer.StartAsync(
             listen, _folder, new(CpoWorld.Owner, _metrics, _totals) { Cpo = _world.Cpo },
-            NullLogger.Instance, Stop);
+            NullLogger.Instance, null, Stop);
         new NodeEndpoints(null, HttpServer.EndPointOf(_server, listen).ToString(), null, null)
             .Save(_folder);
         _control = ControlClient.Open(_folder);

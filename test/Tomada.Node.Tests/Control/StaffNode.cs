@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Primitives;
 
@@ -28,36 +29,94 @@ internal sealed class StaffNode : IAsyncDisposable
     private readonly NodeMetrics _metrics = new();
     private readonly CounterTotals _totals = new();
     private WebApplication _application = null!;
+    private StaffConfig? _staff;
 
     public FakeTimeProvider Wall { get; } = new(DateTimeOffset.UtcNow);
 
     public Uri Address => new(_application.Urls.First());
+
+    public string DataDirectory => _directory;
+
+    /// <summary>The URL at which the browser sees the app, if a reverse proxy is between.</summary>
+    public Uri? Proxy { get; set; }
 
     public LogLines Log { get; } = new();
 
     /// <summary>The sign-in's cookie as a browser would send it.</summary>
     public string? Cookie { get; set; }
 
+    /// <summary>The latest Set-Cookie header that <see cref="CallAsync"/> received.</summary>
+    public string? SetCookie { get; private set; }
+
     public IEnumerable<RouteEndpoint> Routes => ((IEndpointRouteBuilder)_application).DataSources
         .SelectMany(each => each.Endpoints).OfType<RouteEndpoint>();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static async Task<StaffNode> StartAsync()
+    /// <param name="staff">The settings. With them, requests come as through a proxy.</param>
+    public static async Task<StaffNode> StartAsync(StaffConfig? staff = null)
     {
-        StaffNode node = new();
+        StaffNode node = new()
+        {
+            _staff = staff,
+            Proxy = staff is null ? null : new Uri(staff.Url.ToString()),
+        };
         await File.WriteAllTextAsync(
             Path.Combine(node._directory, ControlToken.FileName), Token, Stop);
-        node._application = ControlServer.Build(
-            new IPEndPoint(IPAddress.Loopback, 0),
-            node._directory,
-            new NodeStatus(CompanyId.Parse("br-aaa"), node._metrics, node._totals),
-            node.Log,
-            node.Wall);
-        node._application.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
-        await node._application.StartAsync(Stop);
+        await node.ListenAsync();
         return node;
     }
+
+    /// <summary>Restarts the listener on another port, with the same data directory.</summary>
+    public async Task RestartAsync(Action? whileStopped = null)
+    {
+        await _application.DisposeAsync();
+        whileStopped?.Invoke();
+        await ListenAsync();
+    }
+
+    /// <summary>Sends a request such as "GET /status", and checks the response's status.</summary>
+    /// <param name="line">The method and the path.</param>
+    /// <param name="body">The JSON body.</param>
+    /// <param name="status">The expected status.</param>
+    /// <param name="token">A bearer token; null to send the browser's cookie.</param>
+    public async Task<JsonNode> CallAsync(
+        string line, string? body = null, int status = 200, string? token = Token)
+    {
+        string[] words = line.Split(' ');
+        using HttpResponseMessage response = await SendAsync(
+            new HttpMethod(words[0]), $"/control/v1{words[1]}",
+            body is null ? null : JsonNode.Parse(body)!.AsObject(),
+            request =>
+            {
+                if (token is not null)
+                {
+                    request.Headers.Remove("Cookie");
+                    request.Headers.Authorization = new("Bearer", token);
+                }
+            });
+        string text = await response.Content.ReadAsStringAsync(Stop);
+        Assert.True((int)response.StatusCode == status, $"{line}: {response.StatusCode} {text}");
+        if (response.Headers.TryGetValues("Set-Cookie", out IEnumerable<string>? cookies))
+        {
+            SetCookie = cookies.Last();
+            Cookie = SetCookie.Split(';')[0];
+        }
+
+        return JsonNode.Parse(text.Length == 0 ? "{}" : text)!;
+    }
+
+    /// <summary>Invites a person and returns the invitation's code.</summary>
+    public async Task<string> InviteAsync(string name, string more = "") =>
+        ((string)(await CallAsync("POST /staff/invitations", $$"""{"name":"{{name}}"{{more}}}"""))
+            ["address"]!).Split('=')[1];
+
+    /// <summary>Returns the audit log as lines, oldest first.</summary>
+    public async Task<string[]> AuditLogAsync() =>
+    [
+        .. (await CallAsync("GET /audit-log"))["items"]!.AsArray().Reverse().Select(
+            each => $"{each!["actor"]} {each["action"]} [{each["subject"]}] {each["status"]}"),
+    ];
 
     /// <summary>Follows a link of the operator, and keeps the cookie.</summary>
     public async Task SignInAsync(params string[] roles)
@@ -103,10 +162,11 @@ internal sealed class StaffNode : IAsyncDisposable
             request.Headers.Add("Cookie", Cookie);
         }
 
+        request.Headers.Host = Proxy?.Authority;
         request.Headers.Add("Sec-Fetch-Site", "same-origin");
         if (method != HttpMethod.Get)
         {
-            request.Headers.Add("Origin", Address.GetLeftPart(UriPartial.Authority));
+            request.Headers.Add("Origin", (Proxy ?? Address).GetLeftPart(UriPartial.Authority));
         }
 
         change?.Invoke(request);
@@ -128,6 +188,22 @@ internal sealed class StaffNode : IAsyncDisposable
         _metrics.Dispose();
         _totals.Dispose();
         Directory.Delete(_directory, recursive: true);
+    }
+
+    private async Task ListenAsync()
+    {
+        CompanyId company = CompanyId.Parse("br-aaa");
+        IPEndPoint any = new(IPAddress.Loopback, 0);
+        NodeConfig config = new(
+            company, "Aratu", new NetworkConfig("alone", "abra-te-sesamo", null, 1, true), null,
+            new(any), new(MqttMode.Embedded, any), new(any), new(any), Staff: _staff)
+        {
+            TrustedProxies = [IPNetwork.Parse("127.0.0.1/32")],
+        };
+        _application = ControlServer.Build(
+            any, _directory, new NodeStatus(company, _metrics, _totals), Log, Wall, config);
+        _application.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
+        await _application.StartAsync(Stop);
     }
 
     /// <summary>What the node has logged.</summary>

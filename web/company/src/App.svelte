@@ -4,18 +4,19 @@
   import Languages from '../../shared/Languages.svelte';
   import Mark from '../../explorer/src/parts/Mark.svelte';
   import type { Key } from './i18n/en';
+  import { invitation, open } from './signIn';
+  import Access from './views/Access.svelte';
   import Charges from './views/Charges.svelte';
   import Devices from './views/Devices.svelte';
   import Money from './views/Money.svelte';
   import Network from './views/Network.svelte';
   import Now from './views/Now.svelte';
   import Prices from './views/Prices.svelte';
+  import SignIn from './views/SignIn.svelte';
   import Stations from './views/Stations.svelte';
-  import {
-    facts, language, link, open, refresh, refusal, route, signOut, t, when,
-  } from './world';
+  import { facts, language, link, may, refresh, route, signOut, t, when } from './world';
 
-  const sections: [string, Key][] = [
+  const all: [string, Key][] = [
     ['', 'nav.now'],
     ['stations', 'nav.stations'],
     ['prices', 'nav.prices'],
@@ -23,7 +24,9 @@
     ['money', 'nav.money'],
     ['network', 'nav.network'],
     ['devices', 'nav.devices'],
+    ['access', 'nav.access'],
   ];
+  const sections = $derived(all.filter(([path]) => path !== 'access' || $may('admin')));
   const section = $derived(sections.find(([path]) => path === ($route[0] ?? '')) ?? sections[0]);
   const company = $derived(
     $facts === null ? '' : ($facts.network.names[$facts.signIn.company] ?? $facts.signIn.company),
@@ -40,7 +43,7 @@
     };
     // A link that is pasted into a page which is open already.
     const opened = () => {
-      if (location.hash.startsWith('#code=')) {
+      if (/^#(code|invitation)=/.test(location.hash) || $invitation !== null) {
         void open();
       }
     };
@@ -102,7 +105,7 @@
     </nav>
     <div class="known small soft">
       <span
-        >{$t('signIn.may')}
+        >{#if $facts.signIn.account}<strong>{$facts.signIn.account}</strong>{' · '}{/if}{$t('signIn.may')}
         {$facts.signIn.roles.map((role) => $t(`role.${role}`)).join(', ')}{#if $facts.signIn.until}{' '}{$t(
             'signIn.until', { time: $when($facts.signIn.until, 'minute') })}{/if}</span
       >
@@ -122,22 +125,17 @@
 </header>
 
 <main bind:this={main} tabindex="-1" class="stack">
-  {#if $facts}
+  {#if $link === 'signed-out' || ($invitation !== null && $link === 'live')}
+    <SignIn />
+  {:else if $facts}
     {#if section?.[0] === 'stations'}<Stations facts={$facts} chosen={$route[1]} />
     {:else if section?.[0] === 'prices'}<Prices facts={$facts} />
     {:else if section?.[0] === 'charges'}<Charges facts={$facts} />
     {:else if section?.[0] === 'money'}<Money facts={$facts} />
     {:else if section?.[0] === 'network'}<Network facts={$facts} />
     {:else if section?.[0] === 'devices'}<Devices facts={$facts} />
+    {:else if section?.[0] === 'access'}<Access facts={$facts} />
     {:else}<Now facts={$facts} />{/if}
-  {:else if $link === 'signed-out'}
-    <h1 tabindex="-1">{$t('signIn.title')}</h1>
-    <div class="card stack">
-      {#if $refusal !== ''}<p class="note bad" role="alert">{$t('signIn.spent')}</p>{/if}
-      <p>{$t('signIn.how')}</p>
-      <p><code>tomada company open --data DIR</code></p>
-      <p class="soft">{$t('signIn.why')}</p>
-    </div>
   {:else if $link === 'away'}
     <h1 tabindex="-1">{$t('away.title')}</h1>
     <div class="card stack" role="status">

@@ -37,7 +37,19 @@ export type Published = Extract<Schemas['LedgerBody'], {
   kind: 'PutLocation' | 'PutEvse' | 'PutTariff' | 'PutOcpiTariff' | 'SetEvseAvailability';
 }>;
 
-export type Role = 'look' | 'operate' | 'money';
+export type Role = 'look' | 'operate' | 'money' | 'govern' | 'admin';
+export type SignInMethods = Schemas['SignInMethods'];
+export type PasskeyChallenge = Schemas['PasskeyChallenge'];
+export type StaffAccount = Schemas['StaffAccount'];
+export type AuditPage = Schemas['AuditPage'];
+
+/** What only the role `admin` can read. */
+export interface Access {
+  accounts: StaffAccount[];
+  signIns: Schemas['StaffSignIn'][];
+  tokens: Schemas['ApiToken'][];
+  audit: AuditPage;
+}
 
 /** Everything that the page shows, as it was at one moment. Null: there is no network yet. */
 export interface Facts {

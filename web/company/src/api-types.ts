@@ -115,7 +115,7 @@ export interface paths {
         put?: never;
         /**
          * Sign and submit a transaction, and wait for its result. The role depends on `kind`.
-         * @description Role: `operate` or `money`.
+         * @description Role: `operate` or `money` or `govern`.
          */
         post: operations["submitTransaction"];
         delete?: never;
@@ -1145,7 +1145,7 @@ export interface paths {
         };
         /**
          * Get an invitation for a new member.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         get: operations["getInvitation"];
         put?: never;
@@ -1167,7 +1167,7 @@ export interface paths {
         put?: never;
         /**
          * Start joining the network of an invitation.
-         * @description Role: token only.
+         * @description Role: control token only.
          */
         post: operations["joinNetwork"];
         delete?: never;
@@ -1187,7 +1187,7 @@ export interface paths {
         put?: never;
         /**
          * Abandon a genesis that this company signed but that was never completed.
-         * @description Role: token only.
+         * @description Role: control token only.
          */
         post: operations["abandonGenesis"];
         delete?: never;
@@ -1207,7 +1207,7 @@ export interface paths {
         put?: never;
         /**
          * Vote for an open proposal, or to admit a candidate.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         post: operations["approveChange"];
         delete?: never;
@@ -1227,7 +1227,7 @@ export interface paths {
         put?: never;
         /**
          * Vote to suspend a member.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         post: operations["suspendMember"];
         delete?: never;
@@ -1247,7 +1247,7 @@ export interface paths {
         put?: never;
         /**
          * Vote to remove a member.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         post: operations["removeMember"];
         delete?: never;
@@ -1267,7 +1267,7 @@ export interface paths {
         put?: never;
         /**
          * Vote to replace a member with a candidate.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         post: operations["replaceMember"];
         delete?: never;
@@ -1287,7 +1287,7 @@ export interface paths {
         put?: never;
         /**
          * Vote for the next edition of the ledger rules.
-         * @description Role: `operate`.
+         * @description Role: `govern`.
          */
         post: operations["upgradeEdition"];
         delete?: never;
@@ -1307,7 +1307,7 @@ export interface paths {
         put?: never;
         /**
          * Leave the network.
-         * @description Role: token only.
+         * @description Role: control token only.
          */
         post: operations["leaveNetwork"];
         delete?: never;
@@ -1327,7 +1327,7 @@ export interface paths {
         put?: never;
         /**
          * Replace one of this company's keys.
-         * @description Role: token only.
+         * @description Role: control token only.
          */
         post: operations["rotateKey"];
         delete?: never;
@@ -1347,7 +1347,7 @@ export interface paths {
         put?: never;
         /**
          * Create a single-use sign-in link for the staff app.
-         * @description Role: token only.
+         * @description Role: control token only.
          */
         post: operations["createLink"];
         delete?: never;
@@ -1379,6 +1379,310 @@ export interface paths {
          * @description Role: `look`.
          */
         delete: operations["signOut"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/sign-in/methods": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the ways to sign in at this address.
+         * @description Role: anyone.
+         */
+        get: operations["getSignInMethods"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/sign-in/passkey/start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a challenge for a passkey. With an invitation, it creates a new passkey.
+         * @description Role: anyone.
+         */
+        post: operations["startPasskeySignIn"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/sign-in/passkey": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange the response to a passkey challenge for a cookie.
+         * @description Role: anyone.
+         */
+        post: operations["signInWithPasskey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/sign-in/oidc/start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the URL at which to sign in through OpenID Connect.
+         * @description Role: anyone.
+         */
+        post: operations["startOidcSignIn"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/sign-in/oidc": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange the provider's authorization code for a cookie.
+         * @description Role: anyone.
+         */
+        post: operations["signInWithOidc"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the staff accounts.
+         * @description Role: `admin`.
+         */
+        get: operations["listStaff"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create an invitation, and the account if it is new.
+         * @description Role: `admin`.
+         */
+        post: operations["inviteStaff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/roles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace an account's roles.
+         * @description Role: `admin`.
+         */
+        post: operations["setStaffRoles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove an account and end its sign-ins.
+         * @description Role: `admin`.
+         */
+        post: operations["removeStaff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/sign-ins": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the current sign-ins.
+         * @description Role: `admin`.
+         */
+        get: operations["listSignIns"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/sign-ins/revoked": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End one sign-in by its ID, or all sign-ins of an account.
+         * @description Role: `admin`.
+         */
+        post: operations["revokeSignIns"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/staff/confirmed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enable the accounts and API tokens of a restored backup, and list them.
+         * @description Role: control token only.
+         */
+        post: operations["confirmStaff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/tokens": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the API tokens.
+         * @description Role: `admin`.
+         */
+        get: operations["listApiTokens"];
+        put?: never;
+        /**
+         * Create a named API token.
+         * @description Role: `admin`.
+         */
+        post: operations["createApiToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/tokens/revoked": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Revoke an API token.
+         * @description Role: `admin`.
+         */
+        post: operations["revokeApiToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/audit-log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a page of the changes made through this API.
+         * @description Role: `admin`.
+         */
+        get: operations["getAuditLog"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1444,12 +1748,69 @@ export interface components {
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
         };
+        /** @description A named API token. */
+        ApiToken: {
+            /** @description Its name. */
+            name: string;
+            /** @description Its roles. */
+            roles: string[];
+            /** @description The actor that created it. */
+            createdBy: string;
+            /**
+             * Format: date-time
+             * @description When it was created.
+             */
+            created: string;
+            /**
+             * Format: date-time
+             * @description When it expires; null if it never does.
+             */
+            until: null | string;
+            /** @description False after a restore, until the operator confirms it. */
+            confirmed: boolean;
+        };
         /** @description A vote for a membership change. Set one of the two fields. */
         ApproveRequest: {
             /** @description The ID of an open proposal. */
             proposal?: string;
             /** @description A connected candidate to admit. */
             company?: string;
+        };
+        /** @description One change that was requested through the control API. */
+        AuditEntry: {
+            /**
+             * Format: int64
+             * @description Its position in the audit log.
+             */
+            number: number;
+            /**
+             * Format: date-time
+             * @description When the request arrived.
+             */
+            time: string;
+            /** @description `staff:NAME`, `token:NAME`, `link:ID` or `control.token`. */
+            actor: string;
+            /** @description The IP address of the client. */
+            address: string;
+            /** @description The operation ID of the route, such as `revokeDevice`. */
+            action: string;
+            /** @description The object of the change, such as `car/ana`; null if unknown. */
+            subject: null | string;
+            /**
+             * Format: int32
+             * @description The HTTP status of the response. It is null while the request runs, and if the client or the node stopped first. The change may then have been made.
+             */
+            status: null | number;
+        };
+        /** @description A page of the audit log, newest first. */
+        AuditPage: {
+            /** @description The entries. */
+            items: components["schemas"]["AuditEntry"][];
+            /**
+             * Format: int64
+             * @description Pass it as `before` to get the next page; null on the last.
+             */
+            before: null | number;
         };
         /** @description Bills a session, or corrects its CDR. */
         BillSessionRequest: {
@@ -1879,6 +2240,18 @@ export interface components {
              */
             before: null | number;
         };
+        /** @description A request for a named API token. */
+        CreateApiTokenRequest: {
+            /** @description The token's name. */
+            name: string;
+            /** @description Its roles. If omitted, it gets `look`. */
+            roles?: string[];
+            /**
+             * Format: int32
+             * @description The days until it expires. If omitted, it never expires.
+             */
+            days?: number;
+        };
         /** @description A credit limit in one currency, and how much of it is used. */
         CreditLimit: {
             /** @description The company that set the limit. */
@@ -2007,6 +2380,15 @@ export interface components {
             unchanged: number;
             /** @description Things to check, one sentence each. */
             warnings: string[];
+        };
+        /** @description A request to invite a person. */
+        InviteStaffRequest: {
+            /** @description The account's name or email address. */
+            name: string;
+            /** @description Its roles. If omitted, a new account gets `look` and an existing one keeps its roles. */
+            roles?: string[];
+            /** @description Whether to delete the account's passkeys, its link to the OpenID Connect provider and its sign-ins. */
+            reset?: boolean;
         };
         /** @description A request to join an existing network. */
         JoinRequest: {
@@ -3162,7 +3544,7 @@ export interface components {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
         };
-        /** @description A sign-in link for the staff app. */
+        /** @description A sign-in link or an invitation for the staff app. */
         Link: {
             /** @description The link. It works once. */
             address: string;
@@ -3176,7 +3558,7 @@ export interface components {
         };
         /** @description A request for a sign-in link. */
         LinkRequest: {
-            /** @description Any of `look`, `operate` and `money`. An empty list grants all three. */
+            /** @description Any of `look`, `operate`, `money` and `govern`. An empty list grants the first three. A link with `operate` can also do what `govern` allows. */
             roles: string[];
         };
         /** @description A request for a page of cards. */
@@ -3293,6 +3675,11 @@ export interface components {
             /** @description When the period closes automatically; absent if a member must close it. */
             cutOff?: components["schemas"]["Time"];
         };
+        /** @description A staff account, sign-in or API token. */
+        NameRequest: {
+            /** @description Its name, or the ID of a sign-in. */
+            name: string;
+        };
         /** @description The network's companies and open membership changes. */
         Network: {
             /** @description FOUNDING, MUST_JOIN, JOINING or RUNNING. */
@@ -3318,10 +3705,24 @@ export interface components {
             /** @description The edition of the ledger rules; null before the network is formed. */
             upgrade: null | components["schemas"]["Upgrade"];
         };
+        /** @description A new API token. */
+        NewApiToken: {
+            /** @description Its name, roles and expiry. */
+            token: components["schemas"]["ApiToken"];
+            /** @description The bearer token. It is returned only once. */
+            secret: string;
+        };
         /** @description An EVSE whose driver has not arrived. */
         NoShowRequest: {
             /** @description Its ID, with or without the company. */
             evse: string;
+        };
+        /** @description The query parameters with which an OpenID Connect provider redirected back. */
+        OidcSignInRequest: {
+            /** @description The authorization code. */
+            code: string;
+            /** @description The state. */
+            state: string;
         };
         /** @description A dispute that has not ended. */
         OpenDispute: {
@@ -3394,6 +3795,20 @@ export interface components {
             since: string;
             /** @description Whether it still has open obligations. */
             open: boolean;
+        };
+        /** @description A challenge for the browser's WebAuthn API. */
+        PasskeyChallenge: {
+            /** @description Identifies the challenge. Send it back with the credential. */
+            ticket: string;
+            /** @description The options for `navigator.credentials.create` if the request had an invitation, and otherwise for `navigator.credentials.get`. */
+            options: unknown;
+        };
+        /** @description The browser's response to a passkey challenge. */
+        PasskeySignInRequest: {
+            /** @description The ticket of the challenge. */
+            ticket: string;
+            /** @description The JSON form of the `PublicKeyCredential`. */
+            credential: unknown;
         };
         /** @description The power limit of a location. */
         PowerLimit: {
@@ -3619,11 +4034,11 @@ export interface components {
         SignIn: {
             /** @description This node's company. */
             company: string;
-            /** @description Any of `look`, `operate` and `money`; all three for the control token. */
+            /** @description Any of `look`, `operate`, `money`, `govern` and `admin`. The control token reports the first three and may do everything. */
             roles: string[];
             /**
              * Format: date-time
-             * @description When the sign-in expires; null for the control token.
+             * @description When the sign-in or API token expires; null if it never does.
              */
             until: null | string;
             /**
@@ -3631,6 +4046,15 @@ export interface components {
              * @description The URL of this node's explorer; null until it is served.
              */
             explorer: null | string;
+            /** @description The name of the staff account; null for a link or a token. */
+            account: null | string;
+        };
+        /** @description The ways to sign in at the address of this request. */
+        SignInMethods: {
+            /** @description Whether passkeys work here. They need a host name. */
+            passkey: boolean;
+            /** @description The host name of the OpenID Connect provider; null if none. */
+            provider: null | string;
         };
         /** @description A request to sign in. */
         SignInRequest: {
@@ -3665,6 +4089,60 @@ export interface components {
             meterKey: null | components["schemas"]["Digest"];
             /** @description The salted hash of the values, as the CDR has it. Null if they are missing. */
             hash: null | components["schemas"]["Digest"];
+        };
+        /** @description A named staff account. */
+        StaffAccount: {
+            /** @description Its name or email address. */
+            name: string;
+            /** @description Its roles. */
+            roles: string[];
+            /**
+             * Format: int32
+             * @description The number of its passkeys.
+             */
+            passkeys: number;
+            /** @description Whether it is linked to a user of the OpenID Connect provider. */
+            oidc: boolean;
+            /**
+             * Format: date-time
+             * @description When its open invitation expires; null if there is none.
+             */
+            invitedUntil: null | string;
+            /**
+             * Format: date-time
+             * @description When it last signed in; null if it never did.
+             */
+            lastSignIn: null | string;
+            /** @description False after a restore, until the operator confirms it. */
+            confirmed: boolean;
+        };
+        /** @description New roles for a staff account. */
+        StaffRolesRequest: {
+            /** @description The account's name. */
+            name: string;
+            /** @description Any of `look`, `operate`, `money`, `govern` and `admin`. */
+            roles: string[];
+        };
+        /** @description A browser that is signed in. */
+        StaffSignIn: {
+            /** @description Identifies the sign-in. It is not secret. */
+            id: string;
+            /** @description `staff:NAME` or `link:ID`. */
+            actor: string;
+            /** @description `passkey`, `oidc` or `link`. */
+            method: string;
+            /** @description The IP address from which it signed in. */
+            address: string;
+            /**
+             * Format: date-time
+             * @description When it expires.
+             */
+            until: string;
+        };
+        /** @description The first step of a sign-in with a passkey or OpenID Connect. */
+        StartSignInRequest: {
+            /** @description The code after `#invitation=` in an invitation, if there is one. */
+            invitation?: string;
         };
         /** @description One claim. Exactly one of `cdr`, `broken` and `credit` is present. */
         StatementItem: {
@@ -5865,6 +6343,403 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getSignInMethods: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInMethods"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    startPasskeySignIn: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartSignInRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PasskeyChallenge"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    signInWithPasskey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PasskeySignInRequest"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    startOidcSignIn: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartSignInRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    signInWithOidc: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OidcSignInRequest"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAccount"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    inviteStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InviteStaffRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Link"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setStaffRoles: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffRolesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listSignIns: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffSignIn"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    revokeSignIns: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    confirmStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": string[];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listApiTokens: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ApiToken"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createApiToken: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateApiTokenRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewApiToken"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    revokeApiToken: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getAuditLog: {
+        parameters: {
+            query?: {
+                /** @description The `before` field of the previous page. Omit it for the first. */
+                before?: number;
+                /** @description List only this actor's entries, such as `staff:ana`. */
+                actor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditPage"];
+                };
             };
             "4XX": components["responses"]["Problem"];
             "5XX": components["responses"]["Problem"];

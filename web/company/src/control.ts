@@ -3,6 +3,7 @@ import type {
   Accounts, CdrPage, Device, Estimate, Facts, Network, Published, RulesAnswer, Running, SignIn,
   Statement, Station, Status,
 } from './answers';
+import type { Access, AuditPage, PasskeyChallenge, SignInMethods } from './answers';
 
 /** `status` 0: the node does not answer. */
 export class Refused extends Error {
@@ -30,6 +31,62 @@ export class Control {
   signIn(code: string): Promise<unknown> { return this.send('POST', '/sign-in', { code }); }
 
   signOut(): Promise<unknown> { return this.send('DELETE', '/sign-in'); }
+
+  signInMethods(): Promise<SignInMethods> { return this.get('/sign-in/methods'); }
+
+  startPasskey(invitation: string | null): Promise<PasskeyChallenge> {
+    return this.send('POST', '/sign-in/passkey/start', { invitation }) as Promise<PasskeyChallenge>;
+  }
+
+  finishPasskey(ticket: string, credential: object): Promise<unknown> {
+    return this.send('POST', '/sign-in/passkey', { ticket, credential });
+  }
+
+  /** Returns the provider's URL to open. */
+  async startOidc(invitation: string | null): Promise<string> {
+    return textOf(await this.send('POST', '/sign-in/oidc/start', { invitation }), 'text');
+  }
+
+  finishOidc(code: string, state: string): Promise<unknown> {
+    return this.send('POST', '/sign-in/oidc', { code, state });
+  }
+
+  async access(): Promise<Access> {
+    const [accounts, signIns, tokens, audit] = await Promise.all([
+      this.get<Access['accounts']>('/staff'),
+      this.get<Access['signIns']>('/staff/sign-ins'),
+      this.get<Access['tokens']>('/tokens'),
+      this.get<AuditPage>('/audit-log'),
+    ]);
+    return { accounts, signIns, tokens, audit };
+  }
+
+  auditLog(before: number): Promise<AuditPage> { return this.get(`/audit-log?before=${before}`); }
+
+  /** Returns the invitation's link. Without roles, an existing account keeps its own. */
+  async invite(name: string, roles: string[], reset: boolean): Promise<string> {
+    return textOf(await this.send('POST', '/staff/invitations', { name, roles, reset }), 'address');
+  }
+
+  setRoles(name: string, roles: string[]): Promise<unknown> {
+    return this.send('POST', '/staff/roles', { name, roles });
+  }
+
+  removeAccount(name: string): Promise<unknown> {
+    return this.send('POST', '/staff/removed', { name });
+  }
+
+  endSignIn(id: string): Promise<unknown> {
+    return this.send('POST', '/staff/sign-ins/revoked', { name: id });
+  }
+
+  async createToken(name: string, roles: string[]): Promise<string> {
+    return textOf(await this.send('POST', '/tokens', { name, roles }), 'secret');
+  }
+
+  revokeToken(name: string): Promise<unknown> {
+    return this.send('POST', '/tokens/revoked', { name });
+  }
 
   /** Everything at once, so that the views agree with each other. */
   async facts(): Promise<Facts> {

@@ -18,9 +18,6 @@ export const facts = writable<Facts | null>(null);
 /** How it stands with the node. */
 export const link = writable<'reading' | 'live' | 'away' | 'signed-out'>('reading');
 
-/** Why a link did not sign in. */
-export const refusal = writable('');
-
 const periodMs = 5_000;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -46,30 +43,16 @@ export async function refresh(): Promise<void> {
   }, periodMs);
 }
 
-/** Signs in by the link that opened the page, if one did. */
-export async function open(): Promise<void> {
-  const code = /^#code=([0-9a-f]+)$/.exec(location.hash)?.[1];
-  if (code !== undefined) {
-    // It is spent by its first use, and has no business in the address.
-    history.replaceState(null, '', location.pathname);
-    try {
-      await control.signIn(code);
-    } catch (cause) {
-      refusal.set(cause instanceof Refused ? cause.message : String(cause));
-    }
-  }
-  await refresh();
-}
-
 export async function signOut(): Promise<void> {
   await control.signOut().catch(() => {});
   await refresh();
 }
 
-/** Whether the session may do what needs this role. */
-export const may = derived(
-  facts, ($facts) => (role: Role) => $facts?.signIn.roles.includes(role) ?? false,
-);
+/** Whether the sign-in has a role. A link with `operate` may also vote. */
+export const may = derived(facts, ($facts) => (role: Role) => {
+  const { roles = [] as Role[], account = null } = $facts?.signIn ?? {};
+  return roles.includes(role) || (role === 'govern' && account === null && roles.includes('operate'));
+});
 
 /** A company as people call it, with its id: "Baobá Recarga (br-bbb)". */
 export const named = derived(facts, ($facts) => (id: string) => {

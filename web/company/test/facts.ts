@@ -24,7 +24,7 @@ const rules: Rules = {
 };
 
 export const calm: Facts = {
-  signIn: { company: 'br-aaa', roles: ['look'], until: null, explorer: null },
+  signIn: { company: 'br-aaa', roles: ['look'], until: null, explorer: null, account: null },
   status: {
     phase: 'RUNNING', height: 9, networkHeight: 9, clockFactor: 1, ledgerNow: '',
     members: ['br-aaa', 'br-bbb', 'br-ccc'], reachable: ['br-bbb', 'br-ccc'], guilty: [],

@@ -39,7 +39,7 @@ internal sealed class ApiTokens(StaffDatabase database, TimeProvider wall)
             connection.Execute(
                 "INSERT INTO tokens VALUES (?1, ?2, ?3, ?4, ?5, ?6, 1)",
                 name, StaffSecret.Hash(secret), (int)roles, creator, now.ToUnixTimeMilliseconds(),
-                StaffTables.OrNull(until?.ToUnixTimeMilliseconds()));
+                CardTables.OrNull(until?.ToUnixTimeMilliseconds()));
             return new NewApiTokenAnswer(
                 new ApiTokenAnswer(name, roles.Names(), creator, now, until, Confirmed: true),
                 secret);
@@ -62,8 +62,8 @@ internal sealed class ApiTokens(StaffDatabase database, TimeProvider wall)
         connection => connection.Select(
             "SELECT name, roles, created_by, created, until, confirmed FROM tokens ORDER BY name",
             row => new ApiTokenAnswer(
-                row.GetString(0), row.RolesAt(1).Names(), row.GetString(2), row.TimeOrNull(3)!.Value,
-                row.TimeOrNull(4), row.GetBoolean(5))).ToArray());
+                row.GetString(0), row.RolesAt(1).Names(), row.GetString(2),
+                row.TimeOrNull(3)!.Value, row.TimeOrNull(4), row.GetBoolean(5))).ToArray());
 
     /// <exception cref="ControlProblemException">There is no such token.</exception>
     public async Task RevokeAsync(string name)

@@ -32,7 +32,7 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
             INSERT INTO audit_log (time, actor, address, action, subject, status)
             VALUES (?1, ?2, ?3, ?4, ?5, ?6) RETURNING number
             """,
-            now, actor, address, action, StaffTables.OrNull(subject), StaffTables.OrNull(status));
+            now, actor, address, action, CardTables.OrNull(subject), CardTables.OrNull(status));
         connection.Execute(
             """
             DELETE FROM audit_log
@@ -80,7 +80,7 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
             await database.WriteAsync(
                 connection => connection.Execute(
                     "UPDATE audit_log SET subject = ?2, status = ?3 WHERE number = ?1",
-                    number, StaffTables.OrNull(subject), StaffTables.OrNull(status)),
+                    number, CardTables.OrNull(subject), CardTables.OrNull(status)),
                 isSynced: false);
         }
         catch (ControlProblemException failure)

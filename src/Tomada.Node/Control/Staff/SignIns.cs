@@ -89,7 +89,8 @@ internal sealed class SignIns(StaffDatabase database, AuditLog audit, TimeProvid
             "DELETE FROM sign_ins WHERE (account = ?1 OR id = ?1) AND until > ?2",
             accountOrId, wall.NowMs()));
 
-    private static string ActorOf(SqliteDataReader row) => ActorOf(row.GetString(0), row.TextOrNull(1));
+    private static string ActorOf(SqliteDataReader row) =>
+        ActorOf(row.GetString(0), row.TextOrNull(1));
 
     private static string ActorOf(string id, string? account) =>
         account is null ? Caller.LinkActor(id) : Caller.AccountActor(account);
@@ -106,10 +107,10 @@ internal sealed class SignIns(StaffDatabase database, AuditLog audit, TimeProvid
                 SELECT hash FROM sign_ins WHERE account IS ?2
                 ORDER BY until DESC LIMIT -1 OFFSET ?3)
             """,
-            wall.NowMs(), StaffTables.OrNull(account), StaffLimits.SignInsMax - 1);
+            wall.NowMs(), CardTables.OrNull(account), StaffLimits.SignInsMax - 1);
         connection.Execute(
             "INSERT INTO sign_ins VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-            StaffSecret.Hash(secret), id, StaffTables.OrNull(account), (int)roles, method, address,
+            StaffSecret.Hash(secret), id, CardTables.OrNull(account), (int)roles, method, address,
             until.ToUnixTimeMilliseconds());
         string actor = ActorOf(id, account);
         audit.Add(connection, actor, address, "signIn", method, StatusCodes.Status204NoContent);

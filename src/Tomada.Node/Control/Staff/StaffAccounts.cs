@@ -25,7 +25,7 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
             RETURNING roles, confirmed
             """,
             row => (row.RolesAt(0), row.GetBoolean(1)),
-            name, StaffTables.OrNull((int?)roles), (int)StaffRole.Look,
+            name, CardTables.OrNull((int?)roles), (int)StaffRole.Look,
             RandomNumberGenerator.GetBytes(HandleBytes))[0];
         if (connection.Number("SELECT count(*) FROM accounts") > StaffLimits.AccountsMax)
         {

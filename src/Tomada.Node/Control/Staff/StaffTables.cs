@@ -42,8 +42,6 @@ internal static class StaffTables
     public static StaffRole RolesAt(this SqliteDataReader row, int column) =>
         (StaffRole)row.GetInt32(column);
 
-    public static object OrNull(object? value) => value ?? DBNull.Value;
-
     /// <summary>Returns the name of an account or API token in lower case.</summary>
     /// <exception cref="ControlProblemException">The name is invalid.</exception>
     public static string ParseName(string name)

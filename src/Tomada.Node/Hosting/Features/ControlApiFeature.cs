@@ -17,7 +17,7 @@ internal sealed class ControlApiFeature(
         IPEndPoint listen = settings.Config.Control.Listen;
         WebApplication server = Own(await ControlServer.StartAsync(
             listen, settings.DataDirectory, status, logs.CreateLogger("Tomada.Node.Staff"),
-            settings.Config.Staff, cancellationToken));
+            settings.Config, cancellationToken));
         directory.Publish(directory.Endpoints with
         {
             Peer = peers.Network.EndPoint.ToString(),

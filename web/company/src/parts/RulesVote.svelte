@@ -23,7 +23,7 @@
     <Deed
       label={$t('votes.for')}
       meaning={$t('rules.means')}
-      needs="operate"
+      needs="govern"
       act={() => control.submit('SetRules', { rules })}
     />
   </div>

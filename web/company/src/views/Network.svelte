@@ -66,7 +66,7 @@
             <Deed
               label={$t('votes.for')}
               meaning={saying(each, 1)}
-              needs="operate"
+              needs="govern"
               act={() => control.order('approve', { proposal: each.id })}
             />
           </div>
@@ -81,7 +81,7 @@
           <Deed
             label={$t('votes.admit')}
             meaning={$t('vote.AdmitMeans', { company: $named(each.company) })}
-            needs="operate"
+            needs="govern"
             act={() => control.order('approve', { company: each.company })}
           />
         </div>
@@ -103,7 +103,7 @@
             <Deed
               label={$t('votes.for')}
               meaning={$t('upgrade.means', { n: upgrade.next })}
-              needs="operate"
+              needs="govern"
               ready={behind.length === 0}
               act={() => control.order('upgrade', {})}
             />
@@ -140,12 +140,12 @@
       </li>
     {/each}
   </ul>
-  {#if $may('operate')}
+  {#if $may('govern')}
     <div class="deeds">
       <Deed
         label={$t('invite.do')}
         meaning={$t('invite.means')}
-        needs="operate"
+        needs="govern"
         act={async () => (invitation = await control.invitation())}
       />
     </div>
