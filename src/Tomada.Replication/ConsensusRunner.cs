@@ -264,6 +264,11 @@ internal sealed class ConsensusRunner
             return false;
         }
 
+        if (SignedHeight == proof.Height && proof.Certificate.Recovery is not null)
+        {
+            _awakening.ForgetHeights();
+        }
+
         bool hasBegun = HasBegun;
         Drive(new Input.VotingStopped(), output);
         if (Append(value, proof, output) && hasBegun)

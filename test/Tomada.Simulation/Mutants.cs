@@ -1,6 +1,7 @@
 using Tomada.Simulation.Cluster;
 using Tomada.Simulation.Consensus;
 using Tomada.Simulation.Defects;
+using Tomada.Simulation.Recovery;
 
 namespace Tomada.Simulation;
 
@@ -30,14 +31,25 @@ public static class Mutants
         .. Enum.GetNames<NodeDefect>().Skip(1),
     ];
 
+    /// <summary>The names of the defects in recovery, which has a simulation of its own.</summary>
+    public static IReadOnlyList<string> RecoveryNames { get; } =
+        [.. RecoveryDefects.All.Select(each => each.Name)];
+
     /// <summary>Runs histories with one defect in every member until one falls.</summary>
-    /// <param name="name">One of <see cref="Names"/>.</param>
+    /// <param name="name">One of <see cref="Names"/> or <see cref="RecoveryNames"/>.</param>
     /// <param name="checksProofs">
     /// False: only agreement, guilt and progress are judged, to see what really forks.
     /// </param>
     /// <param name="first">The seed of the first history.</param>
     public static MutantResult Run(string name, bool checksProofs = true, ulong first = 1)
     {
+        if (RecoveryDefects.All.FirstOrDefault(each => each.Name == name) is { } planted)
+        {
+            Func<ulong, string?> run =
+                new DefectiveProduct(planted).Of<Func<ulong, string?>>(InRecovery);
+            return Search(name, (seed, _) => run(seed), checksProofs, first);
+        }
+
         if (!Enum.TryParse(name, out NodeDefect defect))
         {
             DefectiveProduct product = Plant(name);
@@ -85,6 +97,8 @@ public static class Mutants
             seed,
             new ConsensusSimulationOptions { Defect = defect, ChecksProofs = checksProofs })
         .Violation;
+
+    private static string? InRecovery(ulong seed) => RecoverySimulation.Run(seed).Violation;
 
     private static string? Censoring()
     {

@@ -90,11 +90,11 @@ internal static class SimCommand
     {
         Option<string> kind = new("--kind")
         {
-            Description = "What to simulate: cluster (whole networks with trips and payments) or "
-                + "consensus (only the consensus core).",
+            Description = "What to simulate: cluster (whole networks with trips and payments), "
+                + "consensus (only the consensus core) or recovery (a lost quorum).",
             DefaultValueFactory = _ => SimKind.Cluster.Name,
         };
-        return kind.AcceptOnlyFromAmong(SimKind.Cluster.Name, SimKind.Consensus.Name);
+        return kind.AcceptOnlyFromAmong([.. SimKind.All.Select(each => each.Name)]);
     }
 
     private static async Task<int> RunAsync(Asked asked, CancellationToken stop)

@@ -1,10 +1,11 @@
 using Tomada.Simulation;
 using Tomada.Simulation.Cluster;
 using Tomada.Simulation.Consensus;
+using Tomada.Simulation.Recovery;
 
 namespace Tomada.Lab.Sim;
 
-/// <summary>A history of either kind, as <c>tomada sim</c> tells it.</summary>
+/// <summary>A history of any kind, as <c>tomada sim</c> tells it.</summary>
 internal sealed record SimHistory(
     string? Violation, string Plan, string ReplayCommand, long Height, long Events,
     FaultTable Faults, IReadOnlyList<string> Log);
@@ -23,8 +24,22 @@ internal sealed record SimKind(
     public static SimKind Consensus { get; } =
         new("consensus", ConsensusFaults.Kinds, RunConsensus);
 
+    /// <summary>Networks that lose their quorum, and the operators who recover them.</summary>
+    public static SimKind Recovery { get; } =
+        new("recovery", RecoverySimulation.Kinds, RunRecovery);
+
+    public static IReadOnlyList<SimKind> All { get; } = [Cluster, Consensus, Recovery];
+
     /// <summary>The kind of a name.</summary>
-    public static SimKind Of(string name) => name == Cluster.Name ? Cluster : Consensus;
+    public static SimKind Of(string name) => All.Single(each => each.Name == name);
+
+    private static SimHistory RunRecovery(ulong seed, bool keepsLog)
+    {
+        RecoveryHistory history = RecoverySimulation.Run(seed, keepsLog);
+        return new SimHistory(
+            history.Violation, history.Plan, history.ReplayCommand, history.Height,
+            history.Events, history.Faults, history.Log);
+    }
 
     private static SimHistory RunCluster(ulong seed, bool keepsLog)
     {

@@ -13,10 +13,11 @@ internal static class SimMutants
     public static async Task<int> RunAsync(string? jsonFile, CancellationToken stop)
     {
         List<MutantResult> results = [];
+        string[] names = [.. Mutants.Names, .. Mutants.RecoveryNames];
         await AnsiConsole.Progress().StartAsync(async progress =>
         {
-            ProgressTask bar = progress.AddTask("mutants", maxValue: Mutants.Names.Count);
-            foreach (string name in Mutants.Names)
+            ProgressTask bar = progress.AddTask("mutants", maxValue: names.Length);
+            foreach (string name in names)
             {
                 stop.ThrowIfCancellationRequested();
                 results.Add(await Task.Run(() => Mutants.Run(name), stop));

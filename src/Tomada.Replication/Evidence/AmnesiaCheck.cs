@@ -69,6 +69,18 @@ internal sealed class AmnesiaCheck(CompanyId self, VerifySignature verify, bool 
         Judge();
     }
 
+    /// <summary>
+    /// Forgets the reported heights after this node has signed and appended a recovery. Any block
+    /// above it that was reported earlier belongs to another chain.
+    /// </summary>
+    public void ForgetHeights()
+    {
+        foreach ((CompanyId company, PeerMessage.NewestVote answer) in _answers.ToArray())
+        {
+            _answers[company] = answer with { Height = 0 };
+        }
+    }
+
     /// <summary>Whether this node may vote at a height.</summary>
     public bool MayVote(LedgerState state) => _isHeard && state.Height + 1 > DecidedHeight
         && state.Members.TryGetValue(self, out MemberRecord? member)
