@@ -143,6 +143,9 @@ internal sealed class ConsensusRunner
         StandAt(ChainTip.Of(standing), MemberSets.Of(standing.Deciders));
     }
 
+    /// <summary>Whether consensus was last notified that work is waiting.</summary>
+    public bool IsWorkWaiting => _saidWork;
+
     /// <summary>Begins to take part.</summary>
     /// <param name="votes">The vote rows of the store.</param>
     /// <param name="output">Takes the effects.</param>

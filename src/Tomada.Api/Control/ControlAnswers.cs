@@ -44,6 +44,9 @@ public sealed record StatusAnswer(
 
     /// <summary>Ledger rules that failed recently, and parked work; empty if all is well.</summary>
     public string[] Problems { get; set; } = [];
+
+    /// <summary>Every problem that the health checks find, the critical ones first.</summary>
+    public HealthProblemAnswer[] Health { get; set; } = [];
 }
 
 /// <summary>A charging station of this company.</summary>
@@ -110,7 +113,8 @@ public sealed record NetworkAnswer(
     /// <summary>What the node is waiting for; empty once it has entered the network.</summary>
     public string Founding { get; init; } = "";
 
-    /// <summary>Problems with peer connections, one sentence each.</summary>
+    /// <summary>The messages of the failed health checks that concern members, clocks and the
+    /// quorum.</summary>
     public string[] Troubles { get; init; } = [];
 
     /// <summary>Each company's name, keyed by its ID.</summary>

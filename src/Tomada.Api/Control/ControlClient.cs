@@ -44,6 +44,9 @@ public sealed class ControlClient : IDisposable
     public Task<StatusAnswer> StatusAsync(CancellationToken stop) =>
         GetAsync<StatusAnswer>("status", stop);
 
+    public Task<HealthAnswer> HealthAsync(CancellationToken stop) =>
+        GetAsync<HealthAnswer>("health", stop);
+
     public Task<StationAnswer[]> StationsAsync(CancellationToken stop) =>
         GetAsync<StationAnswer[]>("stations", stop);
 

@@ -84,6 +84,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(DriverSessionPageAnswer))]
 [JsonSerializable(typeof(EnrolAnswer))]
 [JsonSerializable(typeof(EstimateAnswer))]
+[JsonSerializable(typeof(HealthAnswer))]
 [JsonSerializable(typeof(ImportCardsAnswer))]
 [JsonSerializable(typeof(JsonElement))]
 [JsonSerializable(typeof(LinkAnswer))]

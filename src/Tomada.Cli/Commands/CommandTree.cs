@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Cli.Audit;
 using Tomada.Cli.Cards;
+using Tomada.Cli.Doctor;
 using Tomada.Cli.Help;
 using Tomada.Cli.Import;
 using Tomada.Cli.Ocpp;

@@ -6,6 +6,7 @@ using Tomada.Common;
 using Tomada.Consensus;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
+using static Tomada.Node.Common.HealthCodes;
 
 namespace Tomada.Cli.Commands;
 
@@ -68,9 +69,14 @@ internal static class NetworkCommand
             Row("proposal", NetworkChanges.Describe(proposal));
         }
 
-        foreach (string trouble in network.Troubles)
+        // A node of an older version has no health checks. Failed rules have their own rows.
+        IEnumerable<(string, string)> failed = status.Health is { Length: > 0 } problems
+            ? problems.Where(each => each.Code is not (RuleFailed or RuleParked))
+                .Select(each => (each.Severity, $"{each.Message} [{each.Code}]"))
+            : network.Troubles.Select(each => ("warning", each));
+        foreach ((string severity, string message) in failed)
         {
-            Row("warning", trouble);
+            Row(severity, message);
         }
 
         if (page is not null)

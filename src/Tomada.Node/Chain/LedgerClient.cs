@@ -89,6 +89,9 @@ public sealed class LedgerClient
     /// <summary>Whether the node has stopped at a decided block that it cannot repeat.</summary>
     internal Func<bool> IsHalted { get; set; } = () => false;
 
+    /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
+    internal Func<string[]> ListOutages { get; set; } = () => [];
+
     /// <summary>How long this company's recent transactions took.</summary>
     internal DecisionTimes Times { get; }
 

@@ -104,6 +104,9 @@ public sealed partial class ReplicationLoop
     /// </summary>
     public int PendingCount => _replicator.PendingCount;
 
+    /// <inheritdoc cref="Replicator.HasWork"/>
+    internal bool HasWork => _replicator.HasWork;
+
     /// <summary>Recent failures of the ledger rules; from any thread.</summary>
     internal IEnumerable<string> Problems => _replicator.Halt is { } halt
         ? _replicator.Problems.Prepend(halt.Text)

@@ -12,6 +12,18 @@ internal sealed record VoteCount(int Blocks, int Voted, long? Newest)
     public static VoteCount None { get; } = new(0, 0, null);
 }
 
+/// <summary>The progress of the counting of votes, for the health checks.</summary>
+/// <param name="Looks">How often the loop has looked. It stands still while the loop is blocked.
+/// </param>
+/// <param name="Tallies">How many of those looks found new blocks.</param>
+/// <param name="VotedIn">For each member, the latest tally that found a vote from it.</param>
+internal sealed record VoteActivity(
+    long Looks, long Tallies, ImmutableSortedDictionary<CompanyId, long> VotedIn)
+{
+    public static VoteActivity None { get; } =
+        new(0, 0, ImmutableSortedDictionary<CompanyId, long>.Empty);
+}
+
 /// <summary>
 /// Who voted on the newest blocks, as far as this node heard. The loop looks now and then, any
 /// thread reads.
@@ -27,6 +39,9 @@ internal sealed class VoteRoll
 
     private long _counted;
     private long _decided;
+    private volatile VoteActivity _activity = VoteActivity.None;
+
+    public VoteActivity Activity => _activity;
 
     /// <summary>Of a member.</summary>
     public VoteCount Of(CompanyId member) =>
@@ -40,11 +55,14 @@ internal sealed class VoteRoll
         // A quorum decides, and the others' votes come later: the newest blocks have to wait.
         long until = _decided;
         _decided = height;
+        _activity = _activity with { Looks = _activity.Looks + 1 };
         if (until <= _counted)
         {
             return;
         }
 
+        long tally = _activity.Tallies + 1;
+        Dictionary<CompanyId, long> voters = [];
         for (long each = Math.Max(_counted, until - BlocksMax) + 1; each <= until; each++)
         {
             KeyValuePair<CompanyId, bool>[] roll = [.. rollAt(each)];
@@ -53,6 +71,16 @@ internal sealed class VoteRoll
             {
                 _blocks.Enqueue((each, roll));
             }
+
+            foreach ((CompanyId voter, _) in roll.Where(member => member.Value))
+            {
+                voters[voter] = tally;
+            }
+        }
+
+        if (voters.Count > 0)
+        {
+            _activity = new(_activity.Looks, tally, _activity.VotedIn.SetItems(voters));
         }
 
         _counted = until;

@@ -54,7 +54,8 @@ public static class HealthLimits
     public static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Time for which the broker may be disconnected, or the node behind, without a report.
+    /// Time for which the broker may not respond, a member may lack its voting key, or the node
+    /// may be behind, before that is reported.
     /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
@@ -81,6 +82,9 @@ public static class HealthLimits
 
     /// <summary>How long a rejected device login counts.</summary>
     public static readonly TimeSpan LoginWindow = TimeSpan.FromSeconds(60);
+
+    /// <summary>How long new proof against a member is reported, in ledger time.</summary>
+    public static readonly TimeSpan ProofReportedFor = TimeSpan.FromDays(1);
 
     /// <summary>How long `tomada doctor` waits for each response of the node.</summary>
     public static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);

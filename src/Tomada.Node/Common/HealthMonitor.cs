@@ -32,16 +32,21 @@ internal sealed partial class HealthMonitor(
         {
             Round latest = _latest;
             TimeSpan age = wall.GetElapsedTime(latest.At);
-            return age < HealthLimits.StaleAfter ? latest.Problems : [Stale(age), .. latest.Problems];
+            return age < HealthLimits.StaleAfter
+                ? latest.Problems
+                : [Stale(age), .. latest.Problems];
         }
     }
 
     /// <summary>The latest beginnings and ends of problems, oldest first.</summary>
     public ImmutableArray<HealthChange> Changes => _latest.Changes;
 
-    /// <summary>The problems that keep this node from serving current data or reserving.</summary>
-    public IEnumerable<HealthProblem> Outages => Problems.Where(each =>
-        each.Code is HealthCodes.NoQuorum or HealthCodes.ChainStalled or HealthCodes.DiskHung);
+    /// <summary>Returns the codes of the problems that make the node not ready.</summary>
+    public string[] ListOutages() =>
+    [
+        .. Problems.Select(each => each.Code).Where(code =>
+            code is HealthCodes.NoQuorum or HealthCodes.ChainStalled or HealthCodes.DiskHung),
+    ];
 
     /// <summary>Runs all checks once, and logs what began and ended. Only for one thread.</summary>
     public void Evaluate()

@@ -47,6 +47,7 @@ internal static class ControlServer
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
         new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
+        app.UseHealthProbes(status);
         app.Use(next => context => guard.PassAsync(context, next));
         app.UsePages(StaffSite.Page);
         ControlRoutes routes = new(app, status);

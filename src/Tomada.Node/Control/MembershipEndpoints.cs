@@ -20,7 +20,7 @@ internal static class MembershipEndpoints
         routes.Get(
             new("/network", "getNetwork", StaffRole.Look,
                 "Get the members, candidates, open proposals and edition."),
-            _ => status.Network!.Snapshot());
+            _ => status.Network!.Snapshot() with { Troubles = status.Health.ListTroubles() });
         routes.Get(
             new("/network/invitation", "getInvitation", StaffRole.Govern,
                 "Get an invitation for a new member."),

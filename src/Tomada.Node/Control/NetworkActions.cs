@@ -169,7 +169,6 @@ internal sealed class NetworkActions(
                     "waiting for a member of the network in the invitation to connect",
                 _ => _founding?.Status.Explain() ?? "",
             },
-            Troubles = [.. peers.Troubles],
             Upgrade = _desk is { } desk ? Upgrade(desk) : null,
         };
     }

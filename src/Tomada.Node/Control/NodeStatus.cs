@@ -17,10 +17,6 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, CounterTotals totals)
 {
-    /// <summary>Pieces of parked work that the status names; it only counts the others.</summary>
-    private const int ParkedNamedMax = 20;
-
-    private volatile Func<IEnumerable<string>> _problems = () => [];
     private volatile LedgerClient? _desk;
     private volatile Func<int> _pending = () => 0;
     private volatile CompanyDevices? _devices;
@@ -47,6 +43,12 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>Ships local events; null if that is off, or until the node is in a network.
     /// </summary>
     public Backup.Shipping.EventShipper? Shipper { get; set; }
+
+    /// <summary>The results of the health checks.</summary>
+    public HealthReport Health { get; set; } = new(null);
+
+    /// <summary>The health check of failed rules and parked work.</summary>
+    public Func<IEnumerable<HealthFinding>> CheckRules { get; private set; } = () => [];
 
     /// <summary>Why the node does not vote; empty when it does.</summary>
     public Func<string> WhyNotVoting { get; set; } = () => "";
@@ -87,6 +89,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The newest block that an honest member has.</summary>
     public Func<long> NetworkHeight { get; set; } = () => 0;
 
+    /// <summary>The same from the heartbeats, which also arrive while the loop is blocked.</summary>
+    public Func<long> ReportedHeight { get; set; } = () => 0;
+
     /// <summary>The network is formed, and the loop stands ready.</summary>
     public void Runs(ReplicationLoop loop, Storage.NodeStore store)
     {
@@ -103,7 +108,7 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
             var desk when desk.IsHalted() => Replication.RuleFault.HaltedText,
             var desk => loop.LostKey.WhyNotVoting(desk),
         };
-        _problems = () => loop.Problems;
+        CheckRules = () => LedgerWatch.CheckRules(loop.Problems, loop.Desk.State);
         Founded(loop.Desk, () => loop.PendingCount);
     }
 
@@ -146,7 +151,10 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
                 [],
                 [.. reachable],
                 0,
-                totals.Snapshot());
+                totals.Snapshot())
+            {
+                Health = Health.ListProblems(),
+            };
         }
 
         Ledger.LedgerState state = desk.State;
@@ -171,25 +179,10 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
                     .Select(each => each.Guilty.Value).Distinct(),
             ],
             NotVoting = WhyNotVoting(),
-            NetworkHeight = Math.Max(state.Height, NetworkHeight()),
-            Problems = [.. _problems(), .. Parked(state)],
+            NetworkHeight = Math.Max(state.Height, Math.Max(NetworkHeight(), ReportedHeight())),
+            Problems = [.. CheckRules().Select(each => each.Message)],
+            Health = Health.ListProblems(),
         };
-    }
-
-    private static IEnumerable<string> Parked(Ledger.LedgerState state)
-    {
-        ImmutableSortedDictionary<Ledger.TimerWork, Ledger.Parking> parked =
-            state.Of(Ledger.Tables.Parked);
-        foreach ((Ledger.TimerWork work, Ledger.Parking since) in parked.Take(ParkedNamedMax))
-        {
-            yield return $"Parked since block {since.Height}: {work}. Install a corrected version, "
-                + "then vote for the next rules version.";
-        }
-
-        if (parked.Count > ParkedNamedMax)
-        {
-            yield return $"Parked: {parked.Count - ParkedNamedMax} more.";
-        }
     }
 
     /// <exception cref="ControlProblemException">The network is not formed yet.</exception>

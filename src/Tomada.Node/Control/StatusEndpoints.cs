@@ -14,6 +14,9 @@ internal static class StatusEndpoints
             new("/status", "getStatus", StaffRole.Look, "Get the node's state and counters."),
             _ => status.Snapshot());
         routes.Get(
+            new("/health", "getHealth", StaffRole.Look, "Get the results of the health checks."),
+            _ => status.Health.Describe(status));
+        routes.Get(
             new("/stations", "listStations", StaffRole.Look,
                 "List this company's charging stations with their live status."),
             context => status.StationsAsync(context.RequestAborted));

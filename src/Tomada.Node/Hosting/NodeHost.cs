@@ -96,6 +96,7 @@ public static class NodeHost
         .AddFeature<ControlApiFeature>()
         .AddFeature<BootstrapFeature>() // waits until the network exists
         .AddFeature<LedgerFeature>()
+        .AddFeature<LedgerHealthFeature>()
         .AddFeature<CardFeature>()
         .AddFeature<SignedValueFeature>()
         .AddFeature<EmspFeature>()

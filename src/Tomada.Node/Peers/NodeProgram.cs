@@ -30,7 +30,8 @@ public sealed partial record NodeProgram(Edition Edition, string Version)
             said.Version.Length <= VersionMax && Plain().IsMatch(said.Version)
                 ? said.Version : "");
 
-    internal Wire.Program ToWire() => new() { Edition = Edition.Number, Version = Version };
+    internal Wire.Program ToWire() =>
+        new() { Edition = Edition.Number, Version = Version, AcceptsVitals = true };
 
     private static string OwnVersion()
     {

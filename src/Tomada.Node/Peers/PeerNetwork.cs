@@ -54,7 +54,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         Fence = new Fence(
             store.DataDirectory, takesOver, config.Company, keys, invitation.Tag, _links, wall);
         _multicast = config.Multicast is null ? null : new MulticastSocket(config.Multicast);
-        _watch = new PeerWatch(config, _links, wall, log);
+        _watch = new PeerWatch(config, _links, wall);
         _discovery = new PeerDiscovery(
             config.Advertise, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
             _stopping.Token);
@@ -88,8 +88,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// <summary>Members that do not answer.</summary>
     public ImmutableSortedSet<CompanyId> Silent => [.. _links.Silent.Select(each => each.Company)];
 
-    /// <summary>What is silent or wrong around this node, a sentence each.</summary>
-    public IReadOnlyList<string> Troubles => _watch.Troubles;
+    /// <summary>The health checks of the peers.</summary>
+    internal PeerWatch Watch => _watch;
 
     /// <summary>This company's signed record.</summary>
     public SignedMember Self { get; }
@@ -220,7 +220,6 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         _discovery.RecallEndPoints();
         Run(_discovery.AnnounceAsync());
         Run(Fence.RunAsync(_stopping.Token));
-        Run(_watch.RunAsync(_stopping.Token));
         if (_multicast is not null)
         {
             Run(_discovery.ListenAsync(_multicast));

@@ -103,7 +103,7 @@ internal sealed class PublicRoutes(
         routes.Json(
             new(
                 "/readyz", "getReadiness",
-                "Check that the node has read its chain. Returns 503 until then."),
+                "Check that the node follows a network that can decide. Otherwise returns 503."),
             network.ReadinessAsync);
         routes.Text(
             new("/openapi/v1.json", "getOpenApi", "Get this OpenAPI document."),

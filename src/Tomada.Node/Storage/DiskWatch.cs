@@ -34,6 +34,10 @@ internal sealed class DiskWatch(string dataDirectory, SyncTimer commits, TimePro
     /// <summary>The duration of the latest probe. It grows while a probe hangs.</summary>
     public TimeSpan LatestSync => _probes.Latest;
 
+    public bool IsHung => Blocked >= HealthLimits.HungSync;
+
+    private TimeSpan Blocked => ((TimeSpan[])[commits.Unfinished, _probes.Unfinished]).Max();
+
     /// <summary>Measures the free space and one sync. It blocks while the disk hangs.</summary>
     public void Probe()
     {
@@ -59,7 +63,7 @@ internal sealed class DiskWatch(string dataDirectory, SyncTimer commits, TimePro
 
     public IEnumerable<HealthFinding> Check()
     {
-        TimeSpan blocked = ((TimeSpan[])[commits.Unfinished, _probes.Unfinished]).Max();
+        TimeSpan blocked = Blocked;
         TimeSpan[] slow = ((TimeSpan[][])[commits.ListSlow(), _probes.ListSlow()]).MaxBy(Sum)!;
         if (blocked >= HealthLimits.HungSync)
         {

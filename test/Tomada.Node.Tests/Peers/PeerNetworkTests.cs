@@ -110,8 +110,8 @@ public sealed class PeerNetworkTests : IDisposable
 
     private async Task UntilToldAsync(TestPeer peer, string trouble)
     {
-        while (!peer.Network.Troubles.Any(
-            each => each.StartsWith(trouble, StringComparison.Ordinal)))
+        while (!peer.Network.Watch.Check().Any(
+            each => each.Message.StartsWith(trouble, StringComparison.Ordinal)))
         {
             Stop.ThrowIfCancellationRequested();
             await Task.Yield();

@@ -1,5 +1,5 @@
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Tests.Configuration;
@@ -7,7 +7,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Peers;
 
-/// <summary>What a node tells of the others, in words that its log has once.</summary>
+/// <summary>Clocks of peers that send only announcements, as older versions do.</summary>
 public class PeerWatchTests
 {
     private static readonly CompanyId s_other = CompanyId.Parse("br-aab");
@@ -18,8 +18,7 @@ public class PeerWatchTests
     public PeerWatchTests() => _watch = new PeerWatch(
         NodeConfigTests.Example,
         new PeerLinks(NodeConfigTests.Example.Company, new IncomingQueues(), _wall),
-        _wall,
-        NullLogger.Instance);
+        _wall);
 
     [Fact]
     public void A_clock_that_stays_wrong_is_told_of_in_the_same_words()
@@ -31,7 +30,8 @@ public class PeerWatchTests
             told.Add(Hear(measuredMs[i % measuredMs.Length]));
         }
 
-        Assert.Equal(["the clock of br-aab is 45 s ahead of this machine's"], told);
+        Assert.Equal(
+            ["The clock of br-aab is 45 s ahead of this machine's. Check NTP on both."], told);
     }
 
     [Fact]
@@ -46,11 +46,18 @@ public class PeerWatchTests
         Assert.Contains("45 s ahead", Hear(45_000), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_late_announcement_is_not_a_wrong_clock()
+    {
+        _watch.HearClock(s_other, TimeSpan.FromSeconds(-29));
+
+        Assert.Empty(_watch.Check());
+    }
+
     private string Hear(int aheadMs)
     {
         _wall.Advance(PeerLimits.AnnounceSlow);
         _watch.HearClock(s_other, TimeSpan.FromMilliseconds(aheadMs));
-        return Assert.Single(
-            _watch.Troubles, each => each.Contains("clock", StringComparison.Ordinal));
+        return Assert.Single(_watch.Check(), each => each.Code == HealthCodes.ClockSkew).Message;
     }
 }

@@ -59,13 +59,64 @@ public sealed class PulseTests
         Assert.Null(_mine.RoundTripMs);
     }
 
+    [Fact]
+    public void A_beat_carries_vitals_only_for_a_peer_that_accepts_them()
+    {
+        Vitals own = new(42, VoterState.NoKey);
+        byte[] plain = _theirs.Beat();
+        _mine.Hear(plain);
+        Assert.Equal(21, plain.Length);
+        Assert.Null(_mine.Vitals);
+
+        _mine.Hear(_theirs.Beat(own));
+        Assert.Equal(own, _mine.Vitals);
+    }
+
+    [Fact]
+    public void A_correction_of_the_clock_is_measured_with_the_next_beat()
+    {
+        Exchange(10, 500, 10);
+        Assert.Equal(TimeSpan.FromDays(3), _mine.Clock!.Skew);
+
+        _here.Advance(TimeSpan.FromDays(3));
+        Exchange(10, 500, 10);
+        Assert.Equal(TimeSpan.Zero, _mine.Clock.Skew);
+    }
+
+    [Fact]
+    public void A_delayed_beat_neither_causes_nor_hides_a_skew()
+    {
+        _here.Advance(TimeSpan.FromDays(3));
+        Exchange(5, 0, 9_000);
+        Assert.Equal(TimeSpan.Zero, _mine.Clock!.Skew);
+
+        _there.Advance(TimeSpan.FromMilliseconds(1_500));
+        Exchange(5, 0, 5);
+        Exchange(5, 0, 9_000);
+        Assert.Equal(TimeSpan.FromMilliseconds(1_500), _mine.Clock.Skew);
+    }
+
+    [Theory]
+    [InlineData(long.MinValue)]
+    [InlineData(long.MaxValue)]
+    public void An_impossible_clock_or_height_does_not_overflow(long value)
+    {
+        _theirs.Hear(_mine.Beat());
+        byte[] frame = _theirs.Beat(new Vitals(value, VoterState.Voting));
+        BinaryPrimitives.WriteInt64BigEndian(frame.AsSpan(Pulse.Size), value);
+        _mine.Hear(frame);
+
+        Assert.Equal(Math.Sign(value), Math.Sign(_mine.Clock!.Skew.Ticks));
+        Assert.Equal(Math.Max(0, value), _mine.Vitals!.Height);
+    }
+
     private void Exchange(int toMs, int heldMs, int backMs)
     {
         byte[] beat = _mine.Beat();
         Pass(toMs);
         _theirs.Hear(beat);
         Pass(heldMs);
-        byte[] answer = _theirs.Beat();
+        byte[] answer = _theirs.Beat(Vitals.Starting);
         Pass(backMs);
         _mine.Hear(answer);
     }

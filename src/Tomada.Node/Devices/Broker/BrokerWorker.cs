@@ -56,6 +56,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private int _connection;
     private Task _working = Task.CompletedTask;
     private Task _sending = Task.CompletedTask;
+    private Task _ping = Task.CompletedTask;
+    private long _respondedAt;
 
     public BrokerWorker(
         ExternalBrokerOptions options, string clientId, string filter, Intake intake,
@@ -67,6 +69,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         _intake = intake;
         _wall = wall;
         _logger = logger;
+        _respondedAt = wall.GetTimestamp();
         _client.ApplicationMessageReceivedAsync += OnReceivedAsync;
         _client.DisconnectedAsync += _ =>
         {
@@ -85,6 +88,20 @@ internal sealed class BrokerWorker : IAsyncDisposable
     {
         _working = Task.WhenAll(StayAsync(_stop.Token), TakeAsync(_stop.Token));
         _sending = SendAsync(_stop.Token);
+    }
+
+    /// <summary>
+    /// Sends a ping without waiting, and returns the time since the last response. The MQTT
+    /// keep-alive alone would take 20 s to find a broker that hangs.
+    /// </summary>
+    public TimeSpan Probe()
+    {
+        if (_ping.IsCompleted && _connected.Task.IsCompleted)
+        {
+            _ping = PingAsync(_lost);
+        }
+
+        return _wall.GetElapsedTime(Interlocked.Read(ref _respondedAt));
     }
 
     /// <summary>Queues a message; returns false if the queue is full.</summary>
@@ -205,6 +222,20 @@ internal sealed class BrokerWorker : IAsyncDisposable
             pause = pause * 2 < BrokerLimits.WorkerRetryMax
                 ? pause * 2
                 : BrokerLimits.WorkerRetryMax;
+        }
+    }
+
+    private async Task PingAsync(TaskCompletionSource lost)
+    {
+        try
+        {
+            await _client.PingAsync().ConfigureAwait(false);
+            Interlocked.Exchange(ref _respondedAt, _wall.GetTimestamp());
+        }
+        catch (Exception failed) when (IsTransport(failed))
+        {
+            // These pings replace the library's keep-alive, so they must also end the connection.
+            lost.TrySetResult();
         }
     }
 

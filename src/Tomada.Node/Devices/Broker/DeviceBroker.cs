@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Broker;
@@ -99,6 +100,9 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     public MessageId NewId() => new(Guid.CreateVersion7(wall.GetUtcNow()));
 
     public abstract ValueTask DisposeAsync();
+
+    /// <summary>Runs the broker's health checks.</summary>
+    internal virtual IEnumerable<HealthFinding> CheckHealth() => [];
 
     protected abstract bool TrySend(DeviceAddress to, Outgoing message);
 

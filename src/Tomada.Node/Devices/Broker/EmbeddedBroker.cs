@@ -26,6 +26,7 @@ public sealed class EmbeddedBroker : DeviceBroker
     private readonly ConcurrentDictionary<string, TokenBucket> _rates = new(StringComparer.Ordinal);
     private readonly DeviceRegistry _registry;
     private readonly DeviceLog _log;
+    private readonly RejectedLogins _rejected;
     private readonly TimeProvider _wall;
     private readonly WebApplication _app;
     private readonly MqttServer _server;
@@ -38,6 +39,7 @@ public sealed class EmbeddedBroker : DeviceBroker
     {
         _registry = registry;
         _log = log;
+        _rejected = new RejectedLogins(registry.Company, wall);
         _wall = wall;
         _app = BrokerHost.Build(listen, registry, wall);
         _server = _app.Services.GetRequiredService<MqttServer>();
@@ -131,6 +133,8 @@ public sealed class EmbeddedBroker : DeviceBroker
         Arrivals.Writer.TryComplete();
     }
 
+    internal override IEnumerable<HealthFinding> CheckHealth() => _rejected.Check();
+
     protected override bool TrySend(DeviceAddress to, Outgoing message)
     {
         bool taken = false;
@@ -159,6 +163,7 @@ public sealed class EmbeddedBroker : DeviceBroker
         if (why is not null)
         {
             BrokerMetrics.Refused("connect");
+            _rejected.Add(args.UserName, args.ClientCertificate, why);
             return Task.CompletedTask;
         }
 

@@ -1,6 +1,7 @@
 using MQTTnet;
 using MQTTnet.Protocol;
 using Tomada.DeviceApi;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Devices.Broker;
@@ -98,6 +99,20 @@ public sealed class ExternalBroker : DeviceBroker
         await Task.WhenAll(_workers.Select(each => each.DisposeAsync().AsTask()))
             .ConfigureAwait(false);
         Arrivals.Writer.TryComplete();
+    }
+
+    internal override IEnumerable<HealthFinding> CheckHealth()
+    {
+        int lost = _workers.Count(each => each.Probe() > HealthLimits.Grace);
+        if (lost > 0)
+        {
+            yield return new(
+                HealthCodes.BrokerLost,
+                "",
+                $"The MQTT broker at {Address} does not respond on {lost} of {_workers.Length} "
+                + "connections, so devices may not reach this node. Check the broker and "
+                + "mqtt.external in tomada.json.");
+        }
     }
 
     /// <summary>

@@ -17,6 +17,7 @@ internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
     NodeStatus status,
+    HealthSources health,
     PeerFeature peers,
     LedgerFeature ledger,
     CardFeature cards,
@@ -55,6 +56,7 @@ internal sealed class DeviceFeature(
                 SignedValues = signed.Service,
             },
             tasks.Stopping));
+        health.Add(Handlers.Broker.CheckHealth);
         status.Cpo = Handlers.Cpo;
         tasks.Add(Handlers.RunAsync);
         tasks.Add(stop => loop.Outlooks.RunAsync(Handlers.StationsAsync, stop));

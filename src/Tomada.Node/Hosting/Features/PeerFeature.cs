@@ -30,6 +30,7 @@ internal sealed class PeerFeature(
         status.Reachable = () => status.Desk is null
             ? Network.Connected.Select(each => each.Member.Company)
             : Network.Reachable;
+        health.Add(Network.Watch.Check);
         status.Network = new NetworkActions(config, keys, store, Network, clock);
     }
 }

@@ -77,6 +77,7 @@ internal sealed partial class LinkRunner(
             // holder.
             replaced?.End();
             stream.Proven();
+            link.OwnVitals = () => links.OwnVitals;
             LogConnected(log, link.Company);
             IncomingQueues.Lane lane = incoming.Open(link.Company);
             discovery.SayWhere(link);

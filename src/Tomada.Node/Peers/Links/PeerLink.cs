@@ -34,6 +34,9 @@ internal sealed class PeerLink(
     /// <summary>What this side says to show that it is there, and what it hears so.</summary>
     public Pulse Pulse { get; } = new(wall);
 
+    /// <summary>Returns what this node's heartbeats report.</summary>
+    public Func<Vitals> OwnVitals { get; set; } = () => Vitals.Starting;
+
     private Task[] _work = [];
     private bool _isListening;
     private long _heardAt;
@@ -152,7 +155,7 @@ internal sealed class PeerLink(
         while (silent < 2)
         {
             await timer.WaitForNextTickAsync(ending.Token).ConfigureAwait(false);
-            Queue.Enqueue(Pulse.Beat());
+            Queue.Enqueue(Pulse.Beat(stream.AcceptsVitals ? OwnVitals() : null));
             if (stream.Progress != progress)
             {
                 // On a slow link, one frame can take longer than the limit on silence.

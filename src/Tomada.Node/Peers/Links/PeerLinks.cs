@@ -27,6 +27,24 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     /// <summary>The network that this node has entered; null before.</summary>
     public NetworkId? Network => _joined?.Network;
 
+    /// <summary>What this node's heartbeats report.</summary>
+    public Vitals OwnVitals { get; set; } = Vitals.Starting;
+
+    /// <summary>The heartbeats of the members, or of all peers before the network exists.</summary>
+    public ImmutableSortedDictionary<CompanyId, Pulse> Pulses
+    {
+        get
+        {
+            LedgerState? state = _joined?.State();
+            lock (_gate)
+            {
+                return _links.Values
+                    .Where(link => state is null || state.Members.ContainsKey(link.Company))
+                    .ToImmutableSortedDictionary(link => link.Company, link => link.Pulse);
+            }
+        }
+    }
+
     /// <summary>Members with a live stream; none before the network is entered.</summary>
     public ImmutableSortedSet<CompanyId> Reachable =>
         [.. Reached().Select(link => link.Company)];

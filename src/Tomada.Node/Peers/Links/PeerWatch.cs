@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Discovery;
@@ -9,49 +10,34 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Links;
 
-/// <summary>
-/// Detects unreachable members, wrong clocks and mismatched settings, and reports them in the log
-/// and the status. Thread-safe.
-/// </summary>
+/// <summary>Finds unreachable members, wrong clocks and mismatched settings. Thread-safe.</summary>
 /// <param name="config">The node's configuration.</param>
 /// <param name="links">The current connections.</param>
 /// <param name="wall">The wall clock.</param>
-/// <param name="log">Receives each warning once, when it begins.</param>
-internal sealed partial class PeerWatch(
-    NodeConfig config, PeerLinks links, TimeProvider wall, ILogger log)
+internal sealed class PeerWatch(NodeConfig config, PeerLinks links, TimeProvider wall)
 {
+    /// <summary>An announcement's delay is unknown, so it proves only a large offset.</summary>
+    private static readonly TimeSpan s_announcedMin =
+        TimeSpan.FromMilliseconds(FoundingLimits.ClocksApartMaxMs, 0);
+
     private readonly Lock _gate = new();
     private readonly SortedDictionary<CompanyId, Heard<string>> _others = [];
     private readonly SortedDictionary<CompanyId, Heard<TimeSpan>> _clocks = [];
     private readonly long _started = wall.GetTimestamp();
-    private ImmutableSortedSet<string> _logged = [];
 
-    /// <summary>The current warnings, one sentence each.</summary>
-    public ImmutableArray<string> Troubles =>
-        [.. Others(), .. ClockTroubles.Explain(Clocks()), .. Silent(), .. Alone()];
+    /// <summary>The members that have had no connection for longer than a reconnect takes.</summary>
+    public IEnumerable<(CompanyId Company, DateTimeOffset? Since)> Unreachable => links.Silent
+        .Where(each => each.Since is not { } at || wall.GetUtcNow() - at > PeerLimits.SilenceMax);
 
-    /// <summary>Logs new warnings until the node stops.</summary>
-    public async Task RunAsync(CancellationToken stopping)
-    {
-        using PeriodicTimer timer = new(PeerLimits.AlivePeriod, wall);
-        try
-        {
-            while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
-            {
-                ImmutableSortedSet<string> now = [.. Troubles];
-                foreach (string each in now.Except(_logged))
-                {
-                    LogTrouble(log, each);
-                }
+    /// <summary>The latest report of each connected member.</summary>
+    public ImmutableSortedDictionary<CompanyId, Vitals?> Reports =>
+        links.Pulses.ToImmutableSortedDictionary(each => each.Key, each => each.Value.Vitals);
 
-                _logged = now;
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // The node stops.
-        }
-    }
+    /// <summary>Sets what this node's heartbeats report.</summary>
+    public void Report(Vitals own) => links.OwnVitals = own;
+
+    public IEnumerable<HealthFinding> Check() =>
+        [.. Others(), .. ClockSkew.Explain(config.Company, Clocks()), .. Silent(), .. Alone()];
 
     /// <summary>Records an announcement with another network name or code.</summary>
     public void HearOther(ReadOnlyMemory<byte> datagram)
@@ -109,23 +95,48 @@ internal sealed partial class PeerWatch(
     private bool IsOver<T>(Heard<T> heard) =>
         wall.GetElapsedTime(heard.At) > PeerLimits.HeardFor;
 
-    private ImmutableSortedDictionary<CompanyId, TimeSpan> Clocks() => Read(_clocks);
+    /// <summary>Uses announcements only for peers whose heartbeats carry no clock.</summary>
+    private ImmutableSortedDictionary<CompanyId, TimeSpan> Clocks()
+    {
+        Dictionary<CompanyId, TimeSpan> measured = [];
+        foreach ((CompanyId company, Pulse pulse) in links.Pulses)
+        {
+            if (pulse.Clock is { } offset)
+            {
+                measured[company] = offset.Skew;
+                lock (_gate)
+                {
+                    _clocks.Remove(company);
+                }
+            }
+        }
 
-    private IEnumerable<string> Others() => Read(_others)
+        return Read(_clocks)
+            .ToImmutableSortedDictionary(
+                each => each.Key,
+                each => each.Value.Duration() > s_announcedMin ? each.Value : TimeSpan.Zero)
+            .SetItems(measured);
+    }
+
+    private IEnumerable<HealthFinding> Others() => Read(_others)
         .Where(each => !links.IsConnected(each.Key))
-        .Select(each => $"{each.Key} ({each.Value}) is on this subnet with a different network "
-            + "name or invitation code; compare tomada.json on both nodes");
+        .Select(each => new HealthFinding(
+            HealthCodes.PeerMismatch,
+            each.Key.Value,
+            $"{each.Key} ({each.Value}) is on this subnet with a different network name or "
+            + "invitation code. Compare tomada.json on both nodes."));
 
-    private IEnumerable<string> Silent() => links.Silent
-        .Where(each => each.Since is not { } at || wall.GetUtcNow() - at > PeerLimits.SilenceMax)
-        .Select(each => each.Since is { } since
+    private IEnumerable<HealthFinding> Silent() => Unreachable.Select(each => new HealthFinding(
+        HealthCodes.MemberUnreachable,
+        each.Company.Value,
+        each.Since is { } since
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"{each.Company} has been unreachable since "
-                + $"{TimeZoneInfo.ConvertTime(since, wall.LocalTimeZone):yyyy-MM-dd HH:mm:ss zzz}")
-            : $"{each.Company} has not been reachable since this node started");
+                + $"{TimeZoneInfo.ConvertTime(since, wall.LocalTimeZone):yyyy-MM-dd HH:mm:ss zzz}.")
+            : $"{each.Company} has not been reachable since this node started."));
 
-    private IEnumerable<string> Alone()
+    private IEnumerable<HealthFinding> Alone()
     {
         if (links.Network is not null || config.Network.Founders == 1
             || links.Connected.Count > 0 || wall.GetElapsedTime(_started) < PeerLimits.FindWithin)
@@ -138,51 +149,12 @@ internal sealed partial class PeerWatch(
             : "at the seed addresses";
         return
         [
-            $"no other node with this network name and invitation code was found {where}; check "
-            + "that the others are running, and add 'seeds' to tomada.json if they are on another "
-            + "subnet",
+            new(HealthCodes.NoPeers, "",
+                $"No other node with this network name and invitation code was found {where}. "
+                + "Check that the others are running, and add 'seeds' to tomada.json if they are "
+                + "on another subnet."),
         ];
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Trouble}")]
-    private static partial void LogTrouble(ILogger logger, string trouble);
-
     private sealed record Heard<T>(T Value, long At);
-}
-
-/// <summary>Works out whose clock is wrong from the measured offsets.</summary>
-internal static class ClockTroubles
-{
-    /// <summary>Founders reject each other beyond this offset.</summary>
-    private static readonly TimeSpan s_apartMax =
-        TimeSpan.FromMilliseconds(FoundingLimits.ClocksApartMaxMs, 0);
-
-    /// <param name="ahead">How far each company's clock is ahead of this node's.</param>
-    public static IEnumerable<string> Explain(
-        ImmutableSortedDictionary<CompanyId, TimeSpan> ahead)
-    {
-        KeyValuePair<CompanyId, TimeSpan>[] apart =
-            [.. ahead.Where(each => each.Value.Duration() > s_apartMax)];
-        if (apart.Length > 1 && apart.Length == ahead.Count
-            && apart.Max(each => each.Value) - apart.Min(each => each.Value) <= s_apartMax)
-        {
-            // All others agree with each other.
-            return [$"this machine's clock is {Apart(-apart[0].Value)} the other nodes' clocks"];
-        }
-
-        return apart.Select(each =>
-            $"the clock of {each.Key} is {Apart(each.Value)} this machine's");
-    }
-
-    private static string Apart(TimeSpan ahead)
-    {
-        TimeSpan by = ahead.Duration();
-        string much = by.TotalHours >= 2 ? Number(by.TotalHours, "h")
-            : by.TotalMinutes >= 2 ? Number(by.TotalMinutes, "min")
-            : Number(by.TotalSeconds, "s");
-        return $"{much} {(ahead > TimeSpan.Zero ? "ahead of" : "behind")}";
-    }
-
-    private static string Number(double value, string unit) =>
-        string.Create(CultureInfo.InvariantCulture, $"{value:0} {unit}");
 }

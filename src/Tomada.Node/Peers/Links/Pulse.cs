@@ -4,28 +4,42 @@ using Tomada.Node.Common;
 namespace Tomada.Node.Peers.Links;
 
 /// <summary>
-/// What both sides of a link say each second: that they are there, and enough of their clocks to
-/// know how long a message takes there and back. A frame holds its kind, the sender's clock, the
-/// newest clock of the other side that it has heard (0 before any), and for how long it has held
-/// that: 8, 8 and 4 bytes, big-endian, in milliseconds. Clocks have any origin and never go back.
+/// The heartbeat that both sides of a link send each second. It measures the round-trip time and
+/// the offset of the wall clocks.
 /// </summary>
+/// <remarks>
+/// After its kind, a frame has the sender's monotonic clock, the latest monotonic clock that it
+/// received (0 before the first), and the time since it received that: 8, 8 and 4 bytes. If the
+/// receiver's hello accepts vitals, the sender's Unix time, height and <see cref="VoterState"/>
+/// follow: 8, 8 and 1 bytes. Numbers are big-endian, and times are in milliseconds.
+/// </remarks>
 internal sealed class Pulse(TimeProvider wall)
 {
-    /// <summary>Bytes of a frame, its kind included.</summary>
+    /// <summary>Bytes of a frame without vitals, including its kind.</summary>
     public const int Size = 21;
 
-    /// <summary>Of so many round trips the shortest counts: the others met busy machines.</summary>
+    /// <summary>Bytes of a frame with vitals.</summary>
+    public const int SizeWithVitals = 38;
+
+    /// <summary>The shortest of this many round trips counts, because load adds delay.</summary>
     private const int SamplesMax = 8;
 
     private const int HeardAt = 9;
     private const int HeldAt = 17;
+    private const int WallAt = 21;
+    private const int HeightAt = 29;
+    private const int StateAt = 37;
+
+    private static readonly long s_wallMsMax = DateTimeOffset.MaxValue.ToUnixTimeMilliseconds();
 
     private readonly Lock _gate = new();
     private readonly Queue<int> _samples = [];
     private long _theirs;
     private long _heardMs;
+    private volatile Vitals? _vitals;
+    private volatile ClockOffset? _clock;
 
-    /// <summary>Milliseconds there and back; null before it is known.</summary>
+    /// <summary>The round-trip time in milliseconds; null until it is known.</summary>
     public int? RoundTripMs
     {
         get
@@ -37,10 +51,17 @@ internal sealed class Pulse(TimeProvider wall)
         }
     }
 
-    /// <summary>The next frame to send.</summary>
-    public byte[] Beat()
+    /// <summary>The peer's latest report; null if it has sent none.</summary>
+    public Vitals? Vitals => _vitals;
+
+    /// <summary>The offset of the peer's wall clock; null until it is known.</summary>
+    public ClockOffset? Clock => _clock;
+
+    /// <summary>Returns the next frame to send.</summary>
+    /// <param name="own">This node's vitals; null for a peer that would reject them.</param>
+    public byte[] Beat(Vitals? own = null)
     {
-        byte[] frame = new byte[Size];
+        byte[] frame = new byte[own is null ? Size : SizeWithVitals];
         frame[0] = (byte)FrameKind.Alive;
         lock (_gate)
         {
@@ -51,12 +72,41 @@ internal sealed class Pulse(TimeProvider wall)
                 frame.AsSpan(HeldAt), (int)Math.Min(now - _heardMs, int.MaxValue));
         }
 
+        if (own is not null)
+        {
+            BinaryPrimitives.WriteInt64BigEndian(frame.AsSpan(WallAt), WallMs());
+            BinaryPrimitives.WriteInt64BigEndian(frame.AsSpan(HeightAt), own.Height);
+            frame[StateAt] = (byte)own.State;
+        }
+
         return frame;
     }
 
-    /// <summary>Takes the other side's; one that says what cannot be measures nothing.</summary>
-    /// <param name="frame">Of <see cref="Size"/> bytes.</param>
+    /// <summary>Reads the peer's frame. One with impossible times measures nothing.</summary>
+    /// <param name="frame">Of <see cref="Size"/> or <see cref="SizeWithVitals"/> bytes.</param>
     public void Hear(ReadOnlySpan<byte> frame)
+    {
+        // The wall clock is read first, so that a pause here can only widen the offset's bounds.
+        long wallMs = WallMs();
+        int? tripMs = MeasureRoundTrip(frame);
+        if (frame.Length < SizeWithVitals)
+        {
+            return;
+        }
+
+        _vitals = new Vitals(
+            Math.Max(0, BinaryPrimitives.ReadInt64BigEndian(frame[HeightAt..])),
+            (VoterState)frame[StateAt]);
+        if (tripMs is { } delayMaxMs)
+        {
+            long aheadMs = Math.Clamp(
+                BinaryPrimitives.ReadInt64BigEndian(frame[WallAt..]), 0, s_wallMsMax) - wallMs;
+            ClockOffset latest = new(aheadMs, aheadMs + delayMaxMs);
+            _clock = _clock?.With(latest) ?? latest;
+        }
+    }
+
+    private int? MeasureRoundTrip(ReadOnlySpan<byte> frame)
     {
         long mine = BinaryPrimitives.ReadInt64BigEndian(frame[HeardAt..]);
         int heldMs = BinaryPrimitives.ReadInt32BigEndian(frame[HeldAt..]);
@@ -66,7 +116,7 @@ internal sealed class Pulse(TimeProvider wall)
             (_theirs, _heardMs) = (BinaryPrimitives.ReadInt64BigEndian(frame[1..]), now);
             if (mine <= 0 || mine > now || heldMs < 0 || now - mine < heldMs)
             {
-                return;
+                return null;
             }
 
             if (_samples.Count == SamplesMax)
@@ -74,9 +124,13 @@ internal sealed class Pulse(TimeProvider wall)
                 _samples.Dequeue();
             }
 
-            _samples.Enqueue((int)Math.Min(now - mine - heldMs, int.MaxValue));
+            int tripMs = (int)Math.Min(now - mine - heldMs, int.MaxValue);
+            _samples.Enqueue(tripMs);
+            return tripMs;
         }
     }
 
     private long NowMs() => wall.MonotonicMs();
+
+    private long WallMs() => wall.GetUtcNow().ToUnixTimeMilliseconds();
 }

@@ -40,6 +40,9 @@ internal sealed class PeerStream(
     /// <summary>What the other side says of its program, with its hello.</summary>
     public NodeProgram Program { get; private set; } = NodeProgram.First;
 
+    /// <summary>Whether the other side's hello accepts heartbeats with vitals.</summary>
+    public bool AcceptsVitals { get; private set; }
+
     /// <summary>The number of the other side's process, from its Hello.</summary>
     public long Run { get; private set; }
 
@@ -128,6 +131,7 @@ internal sealed class PeerStream(
         if (message is Hello hello)
         {
             Program = NodeProgram.Of(reader.Current);
+            AcceptsVitals = reader.Current.Program?.AcceptsVitals == true;
             (Run, Claim) = (Fence.RunOf(hello.Nonce.ToArray()), claim);
         }
         else

@@ -64,8 +64,8 @@ internal sealed class NetworkEndpoints(
         new(new StatusAnswer("UP"), ApiJson.NoStore);
 
     /// <summary>
-    /// Ready when a reader is answered. The history is a moment behind every new block, so a node
-    /// that is merely busy is ready too.
+    /// Reports whether the node serves current data. The history is a moment behind every new
+    /// block, so a node that is merely busy is ready too.
     /// </summary>
     public async Task<Answer<StatusAnswer>> ReadinessAsync(HttpContext context)
     {
@@ -76,6 +76,16 @@ internal sealed class NetworkEndpoints(
                 "standstill",
                 "The node has stopped following the ledger because it cannot execute a decided "
                     + "block. Use another member's node."));
+        }
+
+        // Only the codes are public, because the messages describe the company's machine.
+        if (desk.ListOutages() is [_, ..] codes)
+        {
+            throw new ApiProblemException(new ApiProblem(
+                StatusCodes.Status503ServiceUnavailable,
+                "unhealthy",
+                "The node cannot record transactions, and its data may be old. Failed health "
+                    + $"checks: {string.Join(", ", codes)}."));
         }
 
         await chronicle.CurrentAsync(context.RequestAborted);

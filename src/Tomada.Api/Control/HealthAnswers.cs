@@ -1,0 +1,41 @@
+namespace Tomada.Api.Control;
+
+/// <summary>The results of the node's health checks.</summary>
+/// <param name="Company">This node's company.</param>
+/// <param name="Started">Whether the node has entered its network and serves all its APIs. Until
+/// then, only some checks run.</param>
+/// <param name="Ready">Whether the node has started and follows a network that can decide.</param>
+/// <param name="Problems">Every current problem, the critical ones first.</param>
+/// <param name="Checks">Every check with its result.</param>
+/// <param name="Changes">The latest beginnings and ends of problems, oldest first. They are lost
+/// when the node restarts.</param>
+public sealed record HealthAnswer(
+    string Company,
+    bool Started,
+    bool Ready,
+    HealthProblemAnswer[] Problems,
+    HealthCheckAnswer[] Checks,
+    HealthChangeAnswer[] Changes);
+
+/// <summary>A problem that a health check has found.</summary>
+/// <param name="Code">The check's stable code, such as `no-quorum`. The runbook has an entry for
+/// each code.</param>
+/// <param name="Subject">What it concerns, such as a company ID; empty for the whole node.</param>
+/// <param name="Severity">`critical` or `warning`.</param>
+/// <param name="Message">What is wrong and what to do. The wording may change between
+/// releases.</param>
+/// <param name="Since">When it was first reported.</param>
+public sealed record HealthProblemAnswer(
+    string Code, string Subject, string Severity, string Message, string Since);
+
+/// <summary>The result of one health check.</summary>
+/// <param name="Code">The check's stable code.</param>
+/// <param name="Severity">`critical` or `warning`.</param>
+/// <param name="Passed">Whether it finds no problem.</param>
+public sealed record HealthCheckAnswer(string Code, string Severity, bool Passed);
+
+/// <summary>The beginning or the end of a problem.</summary>
+/// <param name="At">When it happened.</param>
+/// <param name="Ended">True for an end, and false for a beginning.</param>
+/// <param name="Problem">The problem.</param>
+public sealed record HealthChangeAnswer(string At, bool Ended, HealthProblemAnswer Problem);

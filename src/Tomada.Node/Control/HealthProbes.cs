@@ -1,0 +1,28 @@
+namespace Tomada.Node.Control;
+
+/// <summary>
+/// Serves <c>/livez</c> and <c>/readyz</c> on the control listener, where public traffic cannot
+/// crowd them out. They need no token, so they return only the codes of the checks.
+/// </summary>
+internal static class HealthProbes
+{
+    public static void UseHealthProbes(this WebApplication app, NodeStatus status) =>
+        app.Use(next => context => context.Request switch
+        {
+            { Method: not ("GET" or "HEAD") } => next(context),
+            { Path.Value: "/livez" } => WriteAsync(context.Response, []),
+            { Path.Value: "/readyz" } =>
+                WriteAsync(context.Response, status.Health.ListNotReady(status)),
+            _ => next(context),
+        });
+
+    private static Task WriteAsync(HttpResponse response, string[] failed)
+    {
+        bool isPassed = failed.Length == 0;
+        response.StatusCode =
+            isPassed ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
+        response.ContentType = "text/plain; charset=utf-8";
+        response.Headers.CacheControl = "no-store";
+        return response.WriteAsync(isPassed ? "ok\n" : $"{string.Join('\n', failed)}\n");
+    }
+}

@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Tomada.Api.Control;
+using Tomada.Node.Common;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>Turns the list of problems into the control API's responses.</summary>
+/// <param name="monitor">Null in a server that has no node behind it.</param>
+internal sealed class HealthReport(HealthMonitor? monitor)
+{
+    private static readonly string[] s_troubles =
+    [
+        HealthCodes.NoQuorum, HealthCodes.ChainStalled, HealthCodes.DuplicateNode,
+        HealthCodes.MemberUnreachable, HealthCodes.MemberNotVoting, HealthCodes.ClockSkew,
+        HealthCodes.PeerMismatch, HealthCodes.NoPeers,
+    ];
+
+    private ImmutableArray<HealthProblem> Problems => monitor?.Problems ?? [];
+
+    public HealthProblemAnswer[] ListProblems() => [.. Problems.Select(Describe)];
+
+    /// <summary>Returns the messages for the network's <c>troubles</c> field.</summary>
+    public string[] ListTroubles() =>
+        [.. Problems.Where(each => s_troubles.Contains(each.Code)).Select(each => each.Message)];
+
+    /// <summary>Returns why the node is not ready; empty if it is.</summary>
+    public string[] ListNotReady(NodeStatus status) =>
+        status.Devices is null ? ["starting"] : monitor?.ListOutages() ?? [];
+
+    public HealthAnswer Describe(NodeStatus status)
+    {
+        ImmutableArray<HealthProblem> problems = Problems;
+        return new HealthAnswer(
+            status.Company.Value,
+            Started: status.Devices is not null,
+            Ready: ListNotReady(status).Length == 0,
+            [.. problems.Select(Describe)],
+            [
+                .. HealthCodes.All.Select(check => new HealthCheckAnswer(
+                    check.Code,
+                    NameOf(check.Severity),
+                    problems.All(each => each.Code != check.Code))),
+            ],
+            [
+                .. (monitor?.Changes ?? []).Select(each => new HealthChangeAnswer(
+                    Format(each.At), each.HasEnded, Describe(each.Problem))),
+            ]);
+    }
+
+    private static HealthProblemAnswer Describe(HealthProblem problem) => new(
+        problem.Code, problem.Subject, NameOf(problem.Severity), problem.Message,
+        Format(problem.Since));
+
+    private static string NameOf(HealthSeverity severity) =>
+        severity == HealthSeverity.Critical ? "critical" : "warning";
+
+    private static string Format(DateTimeOffset time) =>
+        new Timestamp(time.ToUnixTimeMilliseconds()).ToString();
+}

@@ -1,0 +1,29 @@
+namespace Tomada.Node.Peers.Links;
+
+/// <summary>What a node reports about itself in each heartbeat. Only health checks use it.</summary>
+/// <param name="Height">The height of its latest block.</param>
+/// <param name="State">Whether it can vote.</param>
+internal sealed record Vitals(long Height, VoterState State)
+{
+    public static Vitals Starting { get; } = new(0, VoterState.Starting);
+}
+
+/// <summary>Whether a node can vote. The numbers are part of the peer protocol.</summary>
+internal enum VoterState : byte
+{
+    Voting = 0,
+
+    /// <summary>It is still loading its chain.</summary>
+    Starting = 1,
+
+    /// <summary>Its voting key is retired, or is not the one on the ledger.</summary>
+    NoKey = 2,
+
+    DiskHung = 3,
+
+    /// <summary>It cannot execute a decided block, or the edition is too new for it.</summary>
+    Halted = 4,
+
+    /// <summary>Its replication loop has stopped taking input.</summary>
+    Blocked = 5,
+}
