@@ -1,0 +1,59 @@
+using System.Diagnostics;
+using System.Net;
+
+namespace Tomada.Scenario.Tests.Outside;
+
+/// <summary>Waits for the results of a node's health checks.</summary>
+internal static class HealthWaits
+{
+    /// <summary>Waits until a check fails for a subject, and returns its message.</summary>
+    public static async Task<string> FailsAsync(
+        this Company company, string code, string subject, CancellationToken stop)
+    {
+        long began = Stopwatch.GetTimestamp();
+        JsonNode health = await Waiting.UntilAsync(
+            $"{company.Id} to report {code} {subject}",
+            async () => (await company.StatusAsync(stop))["health"]!,
+            seen => Find(seen) is not null,
+            stop);
+        string message = (string)Find(health)!["message"]!;
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{company.Id} {code} after {Stopwatch.GetElapsedTime(began).Seconds} s: {message}");
+        return message;
+
+        JsonNode? Find(JsonNode problems) => problems.AsArray().FirstOrDefault(
+            each => (string?)each!["code"] == code && (string?)each["subject"] == subject);
+    }
+
+    /// <summary>Waits until the node has started and all its checks pass.</summary>
+    public static Task HealthyAsync(this Company company, CancellationToken stop) =>
+        Waiting.UntilAsync(
+            $"all health checks of {company.Id} to pass",
+            async () => (await company.ControlAsync("/control/v1/health", null, stop)).Json,
+            seen => (bool)seen["ready"]! && seen["problems"]!.AsArray().Count == 0,
+            stop);
+
+    /// <summary>Asserts that both listeners report the node as alive, but not ready.</summary>
+    public static async Task AssertNotReadyAsync(
+        this Company company, string code, CancellationToken stop)
+    {
+        foreach ((string listener, string live) in
+            ((string, string)[])[("http", "/healthz"), ("control", "/livez")])
+        {
+            Answer ready =
+                await company.SendAsync(HttpMethod.Get, listener, "/readyz", null, null, stop);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, ready.Status);
+            Assert.Contains(code, ready.Text, StringComparison.Ordinal);
+            Answer alive =
+                await company.SendAsync(HttpMethod.Get, listener, live, null, null, stop);
+            Assert.Equal(HttpStatusCode.OK, alive.Status);
+        }
+    }
+
+    /// <summary>Waits until the node has logged a text.</summary>
+    public static Task LogsAsync(this Company company, string text, CancellationToken stop) =>
+        Waiting.UntilAsync(
+            $"{company.Id} to log '{text}'",
+            () => company.Node.Output.Contains(text, StringComparison.Ordinal),
+            stop);
+}
