@@ -35,6 +35,7 @@ install_test_tools() {
   [ -x /usr/sbin/nginx ] || missing+=(nginx-light)
   command -v caddy > /dev/null || missing+=(caddy)
   command -v curl > /dev/null || missing+=(curl)
+  command -v gcc > /dev/null || missing+=(gcc libc6-dev)
   command -v shellcheck > /dev/null || missing+=(shellcheck)
   command -v ip > /dev/null || missing+=(iproute2)
   command -v go > /dev/null || missing+=(golang-go)

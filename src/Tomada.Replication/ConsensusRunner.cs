@@ -144,7 +144,7 @@ internal sealed class ConsensusRunner
     }
 
     /// <summary>Whether consensus was last notified that work is waiting.</summary>
-    public bool IsWorkWaiting => _saidWork;
+    public bool IsWorkWaiting => _saidWork == true;
 
     /// <summary>Begins to take part.</summary>
     /// <param name="votes">The vote rows of the store.</param>

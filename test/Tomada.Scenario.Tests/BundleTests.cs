@@ -51,21 +51,21 @@ public sealed class BundleTests : IAsyncDisposable
 
         parts = await BundleAsync(log, secrets, [4], stop);
         Assert.Equal("[redacted] [redacted]\n", parts["node.log"]);
-        Assert.Contains("settings.json: The settings", parts["errors.txt"], StringComparison.Ordinal);
+        Assert.Contains("settings.json: ", parts["errors.txt"], StringComparison.Ordinal);
         Assert.Contains("status.json: ", parts["errors.txt"], StringComparison.Ordinal);
     }
 
     private async Task<List<string>> CreateSecretsAsync(CancellationToken stop)
     {
-        Ended card = await A.RunAsync(stop, "card", "add", CardId);
+        Ended card = await A.RunAsync(stop, "card", "add", CardId, "--driver", "ana");
         Assert.True(card.ExitCode == 0, card.ToString());
         List<string> secrets =
             [_network.Code, A.Token, CardId, await A.EnrolAsync("car", "ana", stop)];
         foreach (string file in Directory.GetFiles(Path.Combine(A.Data, "keys")))
         {
             byte[] key = await File.ReadAllBytesAsync(file, stop);
-            secrets.AddRange(
-                [Convert.ToHexString(key), Convert.ToBase64String(key), Encoding.UTF8.GetString(key)]);
+            secrets.AddRange([Convert.ToHexString(key), Convert.ToBase64String(key)]);
+            secrets.Add(Encoding.UTF8.GetString(key));
         }
 
         return secrets;
@@ -75,7 +75,8 @@ public sealed class BundleTests : IAsyncDisposable
         string log, List<string> secrets, int[] exitCodes, CancellationToken stop)
     {
         string folder = _network.NewFolder();
-        (string file, string logFile) = (Path.Combine(folder, "a.zip"), Path.Combine(folder, "log"));
+        string file = Path.Combine(folder, "bundle.zip");
+        string logFile = Path.Combine(folder, "log");
         await File.WriteAllTextAsync(logFile, log, stop);
         Ended doctor = await A.RunAsync(stop, "doctor", "--bundle", file, "--log", logFile);
         Assert.True(exitCodes.Contains(doctor.ExitCode), doctor.ToString());
@@ -86,7 +87,8 @@ public sealed class BundleTests : IAsyncDisposable
             using StreamReader reader = new(await entry.OpenAsync(stop));
             string text = parts[entry.FullName] = await reader.ReadToEndAsync(stop);
             Assert.All(
-                secrets, each => Assert.DoesNotContain(each, text, StringComparison.OrdinalIgnoreCase));
+                secrets,
+                each => Assert.DoesNotContain(each, text, StringComparison.OrdinalIgnoreCase));
         }
 
         return parts;

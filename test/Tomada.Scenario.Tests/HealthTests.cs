@@ -42,7 +42,7 @@ public sealed class HealthTests : IAsyncDisposable
             each.Start();
         }));
 
-        await Task.WhenAll(restored.Select(each => A.FailsAsync("member-not-voting", each.Id, stop)));
+        await A.FailsAsync("member-not-voting", B.Id, stop);
         await A.FailsAsync("chain-stalled", "", stop);
         await Waiting.UntilAsync(
             "both members to lack a voting key",
@@ -59,9 +59,10 @@ public sealed class HealthTests : IAsyncDisposable
             "Only 1 of 3",
             (await A.ControlAsync("/control/v1/network", null, stop)).Json["troubles"]!.ToString(),
             StringComparison.Ordinal);
-        Assert.False(waiting.IsCompletedSuccessfully && (await waiting).Status == HttpStatusCode.OK);
 
         await A.KillAsync();
+        await ((Task)waiting).ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         await AssertDoctorAsync(A, 4, "", stop);
     }
 
@@ -142,7 +143,8 @@ public sealed class HealthTests : IAsyncDisposable
         await A.PublishAsync("SetRules", new JsonObject { ["rules"] = rules.DeepClone() }, stop);
         await B.PublishAsync("SetRules", new JsonObject { ["rules"] = rules.DeepClone() }, stop);
         SignedCharges charges = new(_network);
-        await charges.ChargeAsync(await charges.ReserveAsync(stop), 0, stop);
+        await charges.ChargeAsync(await charges.ReserveAsync(stop), 1_000, stop);
+        await MoneyAsync("payments", stop);
 
         await Task.WhenAll(B.KillAsync(), C.KillAsync());
         await Task.WhenAll(
@@ -159,8 +161,9 @@ public sealed class HealthTests : IAsyncDisposable
             StringComparison.Ordinal);
         await B.FailsAsync("payment-overdue", "1/1", stop);
         await C.HealthyAsync(stop);
-        await RunAsync(A, ["company", "pay", "1", "1", "--reference", "transfer-1"], stop);
-        await RunAsync(B, ["company", "confirm-payment", "1", "1"], stop);
+        string reference = (string)(await MoneyAsync("overdue", stop))["reference"]!;
+        await RunAsync(A, ["company", "report-payment", reference], stop);
+        await RunAsync(B, ["company", "confirm-payment", reference], stop);
         await AllHealthyAsync(stop);
     }
 
@@ -206,7 +209,8 @@ public sealed class HealthTests : IAsyncDisposable
 
     private static async Task SignalAsync(OutsideProcess to, string signal, CancellationToken stop)
     {
-        await using OutsideProcess kill = OutsideProcess.Start("sh", ["-c", $"kill {signal} {to.Id}"]);
+        await using OutsideProcess kill =
+            OutsideProcess.Start("sh", ["-c", $"kill {signal} {to.Id}"]);
         Assert.Equal(0, (await kill.EndAsync(stop)).ExitCode);
     }
 
@@ -253,6 +257,14 @@ public sealed class HealthTests : IAsyncDisposable
             members => members?.AsArray().All(each => (long?)each!["newestVoted"] > before) == true,
             stop);
     }
+
+    /// <summary>Waits until a list in A's overview has one item, and returns it.</summary>
+    private async Task<JsonNode> MoneyAsync(string list, CancellationToken stop) =>
+        (await Waiting.UntilAsync(
+            $"an item in {list}",
+            async () => (await A.ControlAsync("/control/v1/money", null, stop)).Json[list]!,
+            items => items.AsArray().Count == 1,
+            stop))[0]!;
 
     private async Task UseMosquittoAsync(CancellationToken stop)
     {

@@ -33,6 +33,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
         foreach (string path in (string[])
             [
+                "/health",
                 "/status", "/stations", "/chain", "/chain/progress", "/openapi.json", "/published",
                 "/prices", "/sessions", "/cars/ana/trips", $"/trips/{trip}/timeline", "/money",
                 "/cdrs", "/cdrs?before=5", "/statements/1?company=br-bbb", "/statements/2",

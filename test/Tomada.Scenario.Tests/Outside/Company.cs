@@ -73,7 +73,11 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
         Assert.True(ended.ExitCode == 0, $"{order[0]}: {ended.Output} {ended.Errors}");
     }
 
-    public void Start() => _node = OutsideProcess.TomadaOf(Program, "node", "--data", Data);
+    /// <summary>The environment variables that its node starts with.</summary>
+    public (string Name, string Value)[] Variables { get; set; } = [];
+
+    public void Start() =>
+        _node = OutsideProcess.Start("dotnet", [Program, "node", "--data", Data], Variables);
 
     /// <summary>Waits until the node takes part in a network and serves everything.</summary>
     public async Task RunningAsync(CancellationToken stop)

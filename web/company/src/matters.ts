@@ -32,6 +32,14 @@ const stationTexts: Record<Fault, [Tone, Key]> = {
 /** Blocks that a node may lack while they are on their way. */
 const behindMin = 10;
 
+/** Whether this page already lists a failed health check in the reader's language. */
+function isTranslated(
+  { code, subject }: Facts['status']['health'][number], self: string, notVoting: string,
+): boolean {
+  return ['member-unreachable', 'member-faulty', 'node-behind', 'payment-overdue'].includes(code)
+    || (code === 'member-not-voting' && subject === self && notVoting !== '');
+}
+
 function ofNode({ status, network }: Facts): Matter[] {
   const at = '#/network';
   const texts: Matter[] = [];
@@ -53,8 +61,11 @@ function ofNode({ status, network }: Facts): Matter[] {
       { tone: 'bad', text: 'now.unreachable', values: { company }, at })),
     ...status.guilty.map((company): Matter => (
       { tone: 'bad', text: 'now.guilty', values: { company }, at })),
-    ...network.troubles.map((why): Matter => (
-      { tone: 'wait', text: 'now.trouble', values: { why }, at })),
+    ...status.health
+      .filter((each) => !isTranslated(each, network.self, status.notVoting))
+      .map(({ severity, message: why }): Matter => ({
+        tone: severity === 'critical' ? 'bad' : 'wait', text: 'now.trouble', values: { why }, at,
+      })),
   ];
 }
 

@@ -29,7 +29,7 @@ export const calm: Facts = {
     phase: 'RUNNING', height: 9, networkHeight: 9, clockFactor: 1, ledgerNow: '',
     members: ['br-aaa', 'br-bbb', 'br-ccc'], reachable: ['br-bbb', 'br-ccc'], guilty: [],
     notVoting: '', company: 'br-aaa', candidates: [], network: '', tip: '', stateRoot: '',
-    pending: 0, counters: {}, problems: [],
+    pending: 0, counters: {}, problems: [], health: [],
   },
   stations: [{
     id: 'feira', online: true,

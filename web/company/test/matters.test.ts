@@ -31,6 +31,18 @@ describe('what needs somebody', () => {
     expect(texts(calm)).toEqual([]);
   });
 
+  test('is each failed health check, once and by its severity', () => {
+    const failed = (code: string, severity: string) => (
+      { code, severity, subject: '', message: code, since: past });
+    const health = [
+      failed('disk-slow', 'warning'), failed('payment-overdue', 'warning'),
+      failed('no-quorum', 'critical'),
+    ];
+    const matters = mattersOf({ ...calm, status: { ...calm.status, health } }, nowMs);
+    expect(matters.map((each) => [each.tone, each.values.why]))
+      .toEqual([['bad', 'no-quorum'], ['wait', 'disk-slow']]);
+  });
+
   test('is each plug that cannot be used, with why', () => {
     const shown = (status: string, online = true) => texts({
       ...calm,

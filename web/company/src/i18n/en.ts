@@ -112,7 +112,7 @@ export const en = {
   'now.behind': 'This node is {n} blocks behind the others',
   'now.unreachable': '{company} does not answer',
   'now.guilty': '{company} has contradicted itself, and there is proof',
-  'now.trouble': 'Network: {why}',
+  'now.trouble': 'Your node: {why}',
   'now.pay': 'Pay {amount} to {company}, for period {period}',
   'now.payLate': 'Overdue: pay {amount} to {company}, for period {period}. Until then your drivers '
     + 'may get no new reservations at other companies',
@@ -388,9 +388,11 @@ export const en = {
   'node.block': 'Newest block',
   'node.votes': 'Votes',
   'node.yes': 'yes',
-  'node.trouble': 'Troubles',
+  'node.trouble': 'Failed health checks',
+  'node.critical': 'Critical',
+  'node.warning': 'Warning',
   'node.none': 'none',
-  'node.doctor': 'To check all that it has stored:',
+  'node.doctor': 'The runbook in the manual explains each code. On the server, run:',
 
   'devices.admit': 'Admit a device',
   'devices.how': 'A token lets a new station or car in once. With it the device makes its own '

@@ -115,7 +115,7 @@ export const pt: Record<Key, string> = {
   'now.behind': 'Este nó está {n} blocos atrás dos outros',
   'now.unreachable': '{company} não responde',
   'now.guilty': '{company} se contradisse, e há prova',
-  'now.trouble': 'Rede: {why}',
+  'now.trouble': 'Seu nó: {why}',
   'now.pay': 'Pagar {amount} a {company}, do período {period}',
   'now.payLate': 'Vencido: pagar {amount} a {company}, do período {period}. Até lá seus motoristas '
     + 'podem ficar sem novas reservas em outras empresas',
@@ -387,9 +387,11 @@ export const pt: Record<Key, string> = {
   'node.block': 'Bloco mais novo',
   'node.votes': 'Vota',
   'node.yes': 'sim',
-  'node.trouble': 'Problemas',
+  'node.trouble': 'Problemas detectados',
+  'node.critical': 'Crítico',
+  'node.warning': 'Aviso',
   'node.none': 'nenhum',
-  'node.doctor': 'Para verificar tudo o que ele guardou:',
+  'node.doctor': 'O runbook do manual explica cada código. No servidor, execute:',
 
   'devices.admit': 'Admitir um dispositivo',
   'devices.how': 'Um token deixa uma estação ou um carro novo entrar uma vez. Com ele o dispositivo '

@@ -162,10 +162,18 @@
     <dd>{facts.status.notVoting === '' ? $t('node.yes') : visible(facts.status.notVoting)}</dd>
     <dt>{$t('node.trouble')}</dt>
     <dd>
-      {network.troubles.length === 0 ? $t('node.none') : network.troubles.map(visible).join(' ')}
+      {#each facts.status.health as problem (`${problem.code} ${problem.subject}`)}
+        <p class="problem">
+          <strong>{$t(problem.severity === 'critical' ? 'node.critical' : 'node.warning')}</strong>
+          <code>{problem.code}</code><br />
+          <span lang="en">{visible(problem.message)}</span>
+        </p>
+      {:else}
+        {$t('node.none')}
+      {/each}
     </dd>
   </dl>
-  <p class="soft small">{$t('node.doctor')} <code>tomada doctor --data DIR --chain</code></p>
+  <p class="soft small">{$t('node.doctor')} <code>tomada doctor --data DIR</code></p>
 </section>
 
 <style>
@@ -174,6 +182,7 @@
     user-select: all;
   }
 
+  .problem + .problem,
   .invitation,
   dl + p {
     margin-top: 0.6rem;
