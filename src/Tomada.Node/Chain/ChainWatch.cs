@@ -74,6 +74,10 @@ internal sealed class ChainWatch(CompanyId self)
                 missing.Add($"{member} {why}");
                 found.Add(NotVoting(member, why, view));
             }
+            else if (voter.IsMissing)
+            {
+                missing.Add($"{member} is coming back, but does not vote yet");
+            }
             else if (MissesVotes(member, voter, view))
             {
                 found.Add(NotVoting(member, "has not voted on the latest blocks", view));
@@ -138,9 +142,15 @@ internal sealed class ChainWatch(CompanyId self)
                     ? vitals?.State ?? VoterState.Voting
                 : null;
             Voter? known = _voters.GetValueOrDefault(member);
-            _voters[member] = known is not null && known.State == state
+            Voter voter = known is not null && known.State == state
                 ? known with { Lasted = known.Lasted + HealthLimits.Period }
                 : new Voter(state, TimeSpan.Zero, view.Votes.Tallies);
+            _voters[member] = voter with
+            {
+                IsMissing = view.Unreachable.Contains(member)
+                    || voter.WhyUnable() is not null
+                    || (known is { IsMissing: true } && state != VoterState.Voting),
+            };
         }
     }
 
@@ -204,6 +214,9 @@ internal sealed class ChainWatch(CompanyId self)
     /// <param name="TalliesBefore">The number of tallies when it got that state.</param>
     private sealed record Voter(VoterState? State, TimeSpan Lasted, long TalliesBefore)
     {
+        /// <summary>Stays true until it votes again, so that a lost quorum does not flap.</summary>
+        public bool IsMissing { get; init; }
+
         /// <summary>A restart and a key rotation are not reported unless they take long.</summary>
         public string? WhyUnable() => State switch
         {

@@ -46,6 +46,12 @@ public sealed class ChainWatchTests
             "Only 1 of 3 members can vote, and a decision needs 2: br-bbb is unreachable; br-ccc "
             + "is unreachable. Nothing is decided until enough members vote again.",
             Assert.Single(Run(1)).Message);
+
+        _view = _view with { Unreachable = [s_c] };
+        Report(s_b, VoterState.Starting);
+        Assert.Equal(["no-quorum "], Keys(Run(1)));
+        Report(s_b, VoterState.Voting);
+        Assert.Empty(Run(1));
     }
 
     [Fact]
