@@ -34,6 +34,7 @@ install_test_tools() {
   command -v chromium > /dev/null || missing+=(chromium)
   [ -x /usr/sbin/nginx ] || missing+=(nginx-light)
   command -v caddy > /dev/null || missing+=(caddy)
+  command -v promtool > /dev/null || missing+=(prometheus)
   command -v curl > /dev/null || missing+=(curl)
   command -v gcc > /dev/null || missing+=(gcc libc6-dev)
   command -v shellcheck > /dev/null || missing+=(shellcheck)

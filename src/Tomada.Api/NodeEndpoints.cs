@@ -19,6 +19,10 @@ public sealed record NodeEndpoints(string? Peer, string? Control, string? Http, 
     /// <summary>The file's name in the data directory.</summary>
     public const string FileName = "endpoints.json";
 
+    /// <summary>The listener of /metrics; absent unless metrics.listen is set.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Metrics { get; init; }
+
     /// <summary>
     /// Reads the addresses at which this machine reaches the node. Returns null if the file is
     /// missing or incomplete.
@@ -35,6 +39,7 @@ public sealed record NodeEndpoints(string? Peer, string? Control, string? Http, 
                     Control = Local(all.Control),
                     Http = Local(all.Http),
                     Mqtt = Local(all.Mqtt),
+                    Metrics = Local(all.Metrics),
                 }
                 : null;
         }

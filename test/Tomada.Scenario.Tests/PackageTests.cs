@@ -67,6 +67,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
             stop, "mmdebstrap", "--quiet", "--variant=apt", "--include=systemd",
             $"--customize-hook=copy-in {package} /srv",
             $"--customize-hook=chroot \"$1\" apt-get install -y {inside}", "bookworm", root);
+        Assert.True(File.Exists($"{root}/usr/share/tomada/monitoring/alerts.yml"));
         string[] machine = Machine("--bind", root, []);
         await Packages.PassAsync(
             stop, [.. machine, "systemd-analyze", "verify", "tomada.service"]);

@@ -21,7 +21,8 @@ public partial class ModuleTests
         ],
         ["Tomada.Node"] =
         [
-            "Hosting", "Handlers", "PublicApi", "Control", "Backup", "Roaming", "Chain", "Peers",
+            "Hosting", "Telemetry",
+            "Handlers", "PublicApi", "Control", "Backup", "Roaming", "Chain", "Peers",
             "Devices", "Storage", "Keys", "Configuration", "Common",
         ],
     };

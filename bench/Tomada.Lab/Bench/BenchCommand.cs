@@ -14,6 +14,7 @@ internal static class BenchCommand
     {
         Consensus(),
         Trips(),
+        MetricsBench.Create(),
         Sync(),
         Cards(),
         Growth(),

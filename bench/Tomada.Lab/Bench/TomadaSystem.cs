@@ -22,6 +22,9 @@ internal sealed class TomadaSystem : IBenchSystem
     public string Name { get; } =
         $"tomada {typeof(DemoCompany).Assembly.GetName().Version?.ToString(2)}";
 
+    /// <summary>Whether the nodes serve /metrics.</summary>
+    public bool HasMetrics { get; init; }
+
     public int Nodes => _companies.Length;
 
     public IReadOnlyList<DemoCompany> Companies => _companies;
@@ -34,7 +37,7 @@ internal sealed class TomadaSystem : IBenchSystem
             LoopbackNetwork.Draw("bench", Nodes, simulated: false);
         foreach (DemoCompany company in _companies)
         {
-            company.Init(network, multicast);
+            company.Init(network, multicast, HasMetrics);
             company.StartNode();
         }
 

@@ -147,13 +147,21 @@ internal static class InitCommand
     private static readonly Option<IPEndPoint?> s_control =
         Listen("--control", "the control API and the staff app", "127.0.0.1");
 
+    private static readonly Option<IPEndPoint?> s_metrics = new("--metrics")
+    {
+        HelpName = "address",
+        Description = "The IP:port that serves /metrics for Prometheus, such as 127.0.0.1:9464. "
+            + "Port 0 picks a new port at each start. Default: off.",
+        CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
+    };
+
     public static Command Create()
     {
         Command command = new("init", Help)
         {
             s_data, s_company, s_name, s_network, s_code, s_hideCode, s_founders, s_simulated,
             s_admission, s_group, s_port, s_interface, s_seeds, s_advertise, s_peer, s_mqtt, s_http,
-            s_page, s_proxies, s_control,
+            s_page, s_proxies, s_control, s_metrics,
         };
         command.SetAction(parsed => Init(
             parsed.GetRequiredValue(s_data).FullName,
@@ -191,7 +199,8 @@ internal static class InitCommand
             TrustedProxies: parsed.GetValue(s_proxies) is { Length: > 0 } proxies
                 ? [.. proxies]
                 : null,
-            Page: parsed.GetValue(s_page));
+            Page: parsed.GetValue(s_page),
+            Metrics: parsed.GetValue(s_metrics) is { } metrics ? new ListenConfig(metrics) : null);
     }
 
     /// <summary>

@@ -13,7 +13,8 @@ internal static class NodeCommand
 
         The node reads tomada.json from the data directory, logs to standard output and runs until
         you press Ctrl-C or send SIGTERM. It writes the addresses that it listens on to
-        endpoints.json.
+        endpoints.json. Environment variables such as TOMADA_LOG_LEVEL override its settings, and
+        the standard OTEL_* variables turn on OTLP export.
 
         Example: tomada node --data aratu
         """;

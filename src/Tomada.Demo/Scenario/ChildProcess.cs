@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Threading.Channels;
+using Tomada.Node.Configuration;
 
 namespace Tomada.Demo.Scenario;
 
@@ -65,6 +66,13 @@ public sealed class ChildProcess : IAsyncDisposable
         };
         // The runtime's diagnostic pipes would stay in the temporary folder after a kill.
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0");
+        // Overrides for the operator's own node would give all demo nodes its ports and network.
+        foreach (Setting each in EnvironmentSettings.Overridden(EnvironmentSettings.ReadProcess())
+            .Where(each => each.Path[0] != "log"))
+        {
+            start.Environment.Remove(each.Variable);
+        }
+
         foreach (string argument in arguments)
         {
             start.ArgumentList.Add(argument);

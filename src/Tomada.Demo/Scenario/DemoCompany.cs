@@ -47,7 +47,7 @@ public sealed class DemoCompany : IAsyncDisposable
     public ChildProcess Stations => _devices[0];
 
     /// <summary>Writes the configuration, which contains no peer address, and the keys.</summary>
-    public void Init(NetworkConfig network, MulticastConfig multicast)
+    public void Init(NetworkConfig network, MulticastConfig multicast, bool hasMetrics = false)
     {
         IPEndPoint any = new(IPAddress.Loopback, 0);
         NodeConfig config = new(
@@ -58,7 +58,8 @@ public sealed class DemoCompany : IAsyncDisposable
             new ListenConfig(any),
             new MqttConfig(MqttMode.Embedded, any),
             new ListenConfig(any),
-            new ListenConfig(any));
+            new ListenConfig(any),
+            Metrics: hasMetrics ? new ListenConfig(any) : null);
         config.Save(DataDirectory);
         NodeKeys.Create(DataDirectory, Id, TimeProvider.System).Dispose();
     }
@@ -66,7 +67,7 @@ public sealed class DemoCompany : IAsyncDisposable
     private void KeepPorts()
     {
         NodeEndpoints bound = Endpoints;
-        if (!NodeConfig.TryLoad(DataDirectory, out NodeConfig? config, out string? why))
+        if (!NodeConfig.TryLoadFile(DataDirectory, out NodeConfig? config, out string? why))
         {
             throw UserException.Configuration(why);
         }

@@ -55,6 +55,7 @@ internal sealed class DecisionTimes(TimeProvider wall)
     /// <summary>One more has ended.</summary>
     public void Add(TimeSpan took)
     {
+        DurationMetrics.RecordDecision(took);
         int at = LongestMs.BinarySearch(
             (int)Math.Clamp(Math.Ceiling(took.TotalMilliseconds), 1, LongestMs[^1]));
         lock (_gate)

@@ -37,6 +37,9 @@ namespace Tomada.Node.Configuration;
 /// if that is a single IPv4 address that other machines can reach.</param>
 /// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
 /// 500 kWh and 72 hours.</param>
+/// <param name="Metrics">The listener that serves /metrics for Prometheus. It serves plain HTTP
+/// without authentication, so keep it on a private address. Default: off.</param>
+/// <param name="Log">The level and format of the log. Default: text at level info.</param>
 /// <param name="Staff">The URL of the staff app, and its OpenID Connect provider. Default: the
 /// staff app works only at an IP address or localhost.</param>
 /// <param name="Backup">The settings for backups. Default: the node expects a daily backup.</param>
@@ -58,6 +61,8 @@ public sealed record NodeConfig(
     ListenConfig? Ocpp = null,
     PageOrigin? Page = null,
     SessionsConfig? Sessions = null,
+    ListenConfig? Metrics = null,
+    LogConfig? Log = null,
     ImmutableArray<IPNetwork>? TrustedProxies = null,
     StaffConfig? Staff = null,
     BackupConfig? Backup = null)
@@ -85,6 +90,8 @@ public sealed record NodeConfig(
         .Optional(12, "ocpp", x => x.Ocpp, ListenConfig.Codec)
         .Optional(13, "page", x => x.Page, PageOrigin.Codec)
         .Optional(14, "sessions", x => x.Sessions, SessionsConfig.Codec)
+        .Optional(15, "metrics", x => x.Metrics, ListenConfig.Codec)
+        .Optional(16, "log", x => x.Log, LogConfig.Codec)
         .OptionalValue(
             17,
             "trustedProxies",
@@ -109,16 +116,21 @@ public sealed record NodeConfig(
             : Mqtt,
         Http = new ListenConfig(IPEndPoint.Parse(bound.Http!)),
         Control = new ListenConfig(IPEndPoint.Parse(bound.Control!)),
+        Metrics = bound.Metrics is { } metrics
+            ? new ListenConfig(IPEndPoint.Parse(metrics))
+            : Metrics,
     };
 
     /// <summary>Reads the text of a configuration.</summary>
     /// <param name="json">UTF-8.</param>
     /// <param name="config">The configuration, if it is valid.</param>
     /// <param name="why">Otherwise the field and what is allowed there.</param>
+    /// <param name="variables">Environment variables that override it. Default: none.</param>
     public static bool TryParse(
         ReadOnlyMemory<byte> json,
         [NotNullWhen(true)] out NodeConfig? config,
-        [NotNullWhen(false)] out string? why)
+        [NotNullWhen(false)] out string? why,
+        IReadOnlyDictionary<string, string>? variables = null)
     {
         config = null;
         if (json.Length > NodeLimits.ConfigBytesMax)
@@ -129,7 +141,13 @@ public sealed record NodeConfig(
 
         try
         {
+            json = variables is { Count: > 0 } ? EnvironmentSettings.Apply(json, variables) : json;
             return SavedJson.TryRead(json, Codec, out config, out why);
+        }
+        catch (FormatException invalid)
+        {
+            why = invalid.Message;
+            return false;
         }
         catch (JsonException malformed)
         {
@@ -138,9 +156,26 @@ public sealed record NodeConfig(
         }
     }
 
-    /// <summary>Reads <c>tomada.json</c> of a data directory; the reason names the file.</summary>
+    /// <summary>
+    /// Reads <c>tomada.json</c> of a data directory and applies the environment's overrides. The
+    /// reason names the file and the variables.
+    /// </summary>
     public static bool TryLoad(
         string dataDirectory,
+        [NotNullWhen(true)] out NodeConfig? config,
+        [NotNullWhen(false)] out string? why) =>
+        TryLoad(dataDirectory, EnvironmentSettings.ReadProcess(), out config, out why);
+
+    /// <summary>Reads the file without overrides. Use it before <see cref="Save"/>.</summary>
+    public static bool TryLoadFile(
+        string dataDirectory,
+        [NotNullWhen(true)] out NodeConfig? config,
+        [NotNullWhen(false)] out string? why) =>
+        TryLoad(dataDirectory, [], out config, out why);
+
+    private static bool TryLoad(
+        string dataDirectory,
+        Dictionary<string, string> variables,
         [NotNullWhen(true)] out NodeConfig? config,
         [NotNullWhen(false)] out string? why)
     {
@@ -148,9 +183,11 @@ public sealed record NodeConfig(
         string path = Path.Combine(dataDirectory, FileName);
         try
         {
-            if (!TryParse(File.ReadAllBytes(path), out config, out why))
+            if (!TryParse(File.ReadAllBytes(path), out config, out why, variables))
             {
-                why = $"{path}: {why}";
+                string names = string.Join(
+                    ", ", EnvironmentSettings.Overridden(variables).Select(each => each.Variable));
+                why = names.Length == 0 ? $"{path}: {why}" : $"{path} with {names}: {why}";
                 return false;
             }
 

@@ -370,6 +370,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     private void Take(AppliedBlock block, CancellationToken ct)
     {
+        _options.OnBlock?.Invoke(block);
         _own.On(block);
         _drivers?.On(block);
         _trips.Look(block.After);

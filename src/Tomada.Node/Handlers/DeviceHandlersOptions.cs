@@ -71,6 +71,9 @@ public sealed record DeviceHandlersOptions
     /// <summary>Keeps and checks signed meter values. Default: they are ignored.</summary>
     internal SignedValueService? SignedValues { get; init; }
 
+    /// <summary>Receives each block before the handlers do. Default: nothing.</summary>
+    internal Action<Ledger.AppliedBlock>? OnBlock { get; init; }
+
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
 

@@ -11,6 +11,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
+using Tomada.Node.Telemetry;
 
 namespace Tomada.Node.Hosting;
 
@@ -35,11 +36,10 @@ public static class NodeHost
             throw new DataDirectoryException(why);
         }
 
-        using ILoggerFactory logs = LoggerFactory.Create(logging => logging
-            .AddSimpleConsole(console => console.SingleLine = true)
-            .SetMinimumLevel(LogLevel.Information)
-            // The command reports a failed start in one line, without the host's stack trace.
-            .AddFilter("Microsoft.Extensions.Hosting", LogLevel.None));
+        OtlpSignals signals = OtlpSignals.Read(Environment.GetEnvironmentVariable);
+        using ILoggerFactory logs = NodeLogging.Create(config.Log);
+        using OtlpExport? otlp = signals.IsAny ? new(signals, config.Company, logs) : null;
+        NodeLogging.LogEnvironment(logs);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
@@ -81,6 +81,7 @@ public static class NodeHost
         .AddSingleton(_ => OpenStore(settings.DataDirectory))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
+        .AddSingleton<NodeGauges>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
         .AddSingleton(all => new DiskWatch(
@@ -94,6 +95,7 @@ public static class NodeHost
         .AddFeature<RestoreFeature>()
         .AddFeature<PeerFeature>()
         .AddFeature<ControlApiFeature>()
+        .AddFeature<TelemetryFeature>()
         .AddFeature<BootstrapFeature>() // waits until the network exists
         .AddFeature<LedgerFeature>()
         .AddFeature<LedgerHealthFeature>()

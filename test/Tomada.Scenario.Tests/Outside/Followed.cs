@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Tomada.Scenario.Tests.Outside;
 
 /// <summary>
@@ -37,6 +39,33 @@ internal static class Followed
             stop, "audit", "verify-receipt", files[^1], "--policy", Path.Combine(mirror, "policy"));
         Assert.True(last.ExitCode == 0, last.ToString());
         await ClosedBooks.AfterPayingAsync(network, mirror, trip, stop);
+        await LoggedAsync(network, trip, stop);
+    }
+
+    /// <summary>Both parties log each step with its ID, and the third company does not.</summary>
+    private static async Task LoggedAsync(
+        OutsideNetwork network, string trip, CancellationToken stop)
+    {
+        const string Payment = @"Payment \d of period 1, \S+ BRL from br-aaa to br-bbb, is";
+        string[] steps =
+        [
+            $@"Session {trip}/\d/1 started at br-bbb/",
+            $@"Session {trip}/\d/1 at br-bbb/\S+ has a CDR .* Wh for .* owed by br-aaa",
+            $@"The CDR of session {trip}/\d/1 was accepted",
+            $"Trip {trip} of br-aaa is Completed",
+            $"{Payment} Instructed", $"{Payment} Reported", $"{Payment} Confirmed",
+        ];
+        foreach (Company party in (Company[])[network.A, network.B])
+        {
+            await Waiting.UntilAsync(
+                $"{party.Id} to log the payment",
+                () => Task.FromResult(party.Node.Output),
+                log => Regex.IsMatch(log, steps[^1]),
+                stop);
+            Assert.All(steps, step => Assert.Matches(step, party.Node.Output));
+        }
+
+        Assert.DoesNotMatch($"{Payment}|at br-bbb/", network.C.Node.Output);
     }
 
     /// <summary>Closes the period; every debtor pays and every creditor says so.</summary>

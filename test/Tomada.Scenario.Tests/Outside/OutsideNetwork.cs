@@ -32,6 +32,9 @@ public sealed class OutsideNetwork : IAsyncLifetime
     /// <summary>The program that its nodes begin with.</summary>
     internal string Nodes { get; init; } = OutsideProcess.Today;
 
+    /// <summary>Further options of init for each company.</summary>
+    internal string[] MoreOptions { get; init; } = [];
+
     /// <summary>The program of its stations.</summary>
     internal string Stations { get; init; } = OutsideProcess.Today;
 
@@ -76,6 +79,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
         "--network", $"outside-{Code[..6]}", "--code", Code, "--founders", $"{founders}",
         "--group", Multicast.Address.ToString(), "--port", $"{Multicast.Port}", "--interface", "lo",
         .. IsSimulated ? (string[])["--simulated"] : [],
+        .. MoreOptions,
     ];
 
     /// <summary>

@@ -37,6 +37,7 @@ public partial class LimitReferenceTests
         ("Node startup and database", "Node", "NodeLimits"),
         ("Health checks", "Node", "HealthLimits"),
         ("Backup and restore", "Node", "BackupLimits"),
+        ("Log and metrics", "Node", "TelemetryLimits"),
         ("Shipping local events", "Node", "ShippingLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),

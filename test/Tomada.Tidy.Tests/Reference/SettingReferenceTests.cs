@@ -64,10 +64,11 @@ public partial class SettingReferenceTests
         string prefix = path is null ? "" : $"{path}.";
         RecordField[] fields = [.. FieldsOf(type)];
         string table = Markdown.Table(
-            ["Setting", "Required", "Allowed values", "Description"],
+            ["Setting", "Variable", "Required", "Allowed values", "Description"],
             fields.Select(field => new[]
             {
                 $"`{prefix}{field.Name}`",
+                $"`{VariableOf(prefix + field.Name)}`",
                 field.IsRequired ? "yes" : "no",
                 IsObject(field) ? LinkTo(prefix + field.Name) : field.Allowed,
                 DescriptionOf(PropertyOf(type, field)),
@@ -76,6 +77,9 @@ public partial class SettingReferenceTests
             fields.Where(IsObject).Select(field => Section(field.Type, prefix + field.Name));
         return $"## {(path is null ? "Top level" : $"`{path}`")}\n\n{table}{string.Concat(inner)}";
     }
+
+    private static string VariableOf(string path) =>
+        EnvironmentSettings.All.Single(each => string.Join('.', each.Path) == path).Variable;
 
     private static bool IsObject(RecordField field) =>
         field.Type.Name.EndsWith("Config", StringComparison.Ordinal);

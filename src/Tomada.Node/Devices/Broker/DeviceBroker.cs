@@ -22,6 +22,9 @@ public sealed record Received(
     /// <summary>What the topic says that it is, read once at the border.</summary>
     internal object? Body { get; init; }
 
+    /// <summary>When the node read it, as a Stopwatch timestamp.</summary>
+    internal long? ArrivedAt { get; init; }
+
     /// <summary>
     /// Whether the message log stores it. An authorization contains a card id, and a report is
     /// stored with its session before the reply.

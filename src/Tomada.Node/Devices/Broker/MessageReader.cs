@@ -62,6 +62,7 @@ internal static class MessageReader
         received = new Received(
             device, topic!, envelope, why is null ? null : Redact(topic!, why))
         {
+            ArrivedAt = TimeProvider.System.GetTimestamp(),
             Body = body,
             Route = publication.Route,
         };

@@ -35,7 +35,7 @@ internal sealed class TripHandler(
         Received message, ReserveRequest request, CancellationToken ct,
         (TripId Trip, int? Leg)? replaced = null)
     {
-        WaitingRequest asked = WaitingRequest.Of(message) with { Request = request, Stop = ct };
+        WaitingRequest asked = WaitingRequest.Start(message, request, ct);
         LedgerState state = ledger.State();
         if (replaced is { Trip: var old } && RefuseReplacing(asked, old) is { } refusal)
         {
@@ -69,6 +69,7 @@ internal sealed class TripHandler(
             asked.User, asked.Id, ReservationMaking.EncodeCodes(codes, request.UntilFull == true));
         Send(asked, Reply.Pending(asked.Id));
         _proposing[asked.Key] = asked;
+        asked.Trace?.Propose();
         submitter.Submit(asked.Key, proposal, ct);
     }
 
@@ -150,6 +151,7 @@ internal sealed class TripHandler(
             return;
         }
 
+        asked.Trace?.Decide(ended.End);
         TripId trip = new(ended.End.Id.Digest);
         switch (ended.End.Outcome)
         {
@@ -165,7 +167,7 @@ internal sealed class TripHandler(
                     refused.Detail ?? refused.Code.ToString(),
                     new ReserveReply(trip, Outcome: Primitives.Encoding.EnumNames.UpperSnake(
                         refused.Code.ToString())),
-                    Taken(asked),
+                    asked.FindTaken(ledger.State()),
                     asked.Request?.Journey);
                 break;
             default:
@@ -305,6 +307,7 @@ internal sealed class TripHandler(
             return;
         }
 
+        asked.Trace?.Look(trip);
         switch (trip.State)
         {
             case TripState.Refused:
@@ -351,15 +354,6 @@ internal sealed class TripHandler(
             asked.Request?.Journey);
     }
 
-    /// <summary>The legs whose time somebody has, as the calendar stands now.</summary>
-    private IEnumerable<LegBody> Taken(WaitingRequest asked)
-    {
-        LedgerState state = ledger.State();
-        return (asked.Request?.Legs ?? []).Where(leg =>
-            state.Calendar.TryGetValue(leg.Evse, out ImmutableArray<Booking> booked)
-            && booked.Any(each => each.Window.Overlaps(leg.Window)));
-    }
-
     /// <summary>A reservation came to nothing: the reply may say what could be had instead.
     /// </summary>
     private void End(
@@ -367,6 +361,7 @@ internal sealed class TripHandler(
         IEnumerable<LegBody> lost, JourneyBody? journey)
     {
         _replanning[asked.Key] = asked;
+        asked.Trace?.Replan();
         Reply refusal = Reply.Refused(asked.Id, code, why, body);
         if (replans.TryBegin(
             asked.Key, refusal, body, journey, lost, asked.Stop) is { } final)
@@ -392,6 +387,7 @@ internal sealed class TripHandler(
         byte[] bytes = JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json);
         store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, bytes), WallNow);
         Send(asked, reply);
+        asked.Trace?.End(reply);
     }
 
     private void Send(WaitingRequest asked, Reply reply) => broker.TrySend(

@@ -18,8 +18,19 @@ internal sealed record WaitingRequest(
         message.From, message.Envelope.Id, message.Envelope.BodyHash,
         ((UpTopic.Request)message.Topic).Op);
 
+    /// <summary>Takes a new request and starts its trace.</summary>
+    public static WaitingRequest Start(
+        Received message, ReserveRequest request, CancellationToken stop)
+    {
+        WaitingRequest asked = Of(message);
+        return asked with { Request = request, Stop = stop, Trace = new(message, asked.Op) };
+    }
+
     /// <summary>What was asked; null when an earlier process took it.</summary>
     public ReserveRequest? Request { get; init; }
+
+    /// <summary>The request's trace; null when an earlier process took it.</summary>
+    public ReservationTrace? Trace { get; init; }
 
     public CancellationToken Stop { get; init; }
 
@@ -44,6 +55,7 @@ internal sealed record WaitingRequest(
     /// <summary>Looks who has answered, as long as the trip is held.</summary>
     public void Look(Trip? trip)
     {
+        Trace?.Look(trip);
         if (trip is { State: TripState.Held })
         {
             WasHeld = true;
@@ -63,6 +75,11 @@ internal sealed record WaitingRequest(
         _shown = shown;
         return isNews;
     }
+
+    /// <summary>Returns the requested legs whose windows somebody else has reserved.</summary>
+    public IEnumerable<LegBody> FindTaken(LedgerState state) => (Request?.Legs ?? []).Where(leg =>
+        state.Calendar.TryGetValue(leg.Evse, out ImmutableArray<Booking> booked)
+        && booked.Any(each => each.Window.Overlaps(leg.Window)));
 
     /// <summary>Why the trip expired: who was silent, where that was seen.</summary>
     public string WhyExpired => Request?.Wait is not null && !WasHeld

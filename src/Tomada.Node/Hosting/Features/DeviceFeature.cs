@@ -8,6 +8,7 @@ using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
+using Tomada.Node.Telemetry;
 using Tomada.Routing;
 
 namespace Tomada.Node.Hosting.Features;
@@ -24,6 +25,7 @@ internal sealed class DeviceFeature(
     SignedValueFeature signed,
     EmspFeature emsp,
     NodeTasks tasks,
+    ILoggerFactory logs,
     ILogger<DeviceHandlers> logger) : NodeFeature
 {
     /// <summary>The road graph for trip planning.</summary>
@@ -48,6 +50,7 @@ internal sealed class DeviceFeature(
                 ListenWebSocket = mqtt.WebSocket,
                 Names = settings.Config.DeviceNames,
                 Logger = logger,
+                OnBlock = new LedgerLog(settings.Config.Company, logs).Write,
                 Receipts = new TripReceipts(ledger.Client, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = Roads,

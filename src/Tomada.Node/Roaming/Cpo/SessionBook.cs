@@ -175,6 +175,7 @@ internal sealed class SessionBook
         if (before?.State != after.State)
         {
             CpoMetrics.Entered(after.State);
+            CpoMetrics.LogState(_logger, name, after.Report.Evse, after.State, after.Cdr);
         }
 
         if (after.Stop is { } stop && before?.Stop is null && after.Report.Reason is null)

@@ -1,0 +1,75 @@
+using System.Net;
+using OpenTelemetry;
+using OpenTelemetry.Metrics;
+using Tomada.Node.Common;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Telemetry;
+
+/// <summary>Serves <c>/metrics</c> for Prometheus on a listener of its own.</summary>
+internal sealed class MetricsServer : IAsyncDisposable
+{
+    private const string Route = "/metrics";
+
+    private readonly MeterProvider _provider;
+    private readonly WebApplication _app;
+    private readonly IPEndPoint _listen;
+
+    /// <summary>Starts to collect metrics. <see cref="StartAsync"/> opens the listener.</summary>
+    public MetricsServer(IPEndPoint listen, CompanyId company)
+    {
+        _listen = listen;
+        _provider = Sdk.CreateMeterProviderBuilder()
+            .ConfigureResource(resource => OtlpExport.Describe(resource, company))
+            .AddMeter(OtlpExport.Meters)
+            .AddPrometheusExporter(options => options.ScopeInfoEnabled = false)
+            .Build();
+        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.Limits.MaxConcurrentConnections = TelemetryLimits.MetricsConnectionsMax;
+            kestrel.Limits.MaxRequestBodySize = 0;
+        });
+        _app = builder.Build();
+        _app.UseOpenTelemetryPrometheusScrapingEndpoint(
+            _provider,
+            http => http.Request.Path == Route && HttpMethods.IsGet(http.Request.Method),
+            path: null,
+            configureBranchedPipeline: null,
+            optionsName: null);
+        _app.Run(ServeFileAsync);
+    }
+
+    /// <summary>Starts to listen, and returns the bound address.</summary>
+    /// <exception cref="DataDirectoryException">The address cannot be used.</exception>
+    public async Task<IPEndPoint> StartAsync(CancellationToken stop)
+    {
+        await _app.ListenAsync("metrics.listen", stop);
+        return HttpServer.EndPointOf(_app, _listen);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _app.DisposeAsync();
+        _provider.Dispose();
+    }
+
+    /// <summary>Serves the rules and the dashboard, so that every package has them.</summary>
+    private static async Task ServeFileAsync(HttpContext http)
+    {
+        http.Response.ContentType = "text/plain; charset=utf-8";
+        await using Stream? file = HttpMethods.IsGet(http.Request.Method)
+            ? typeof(MetricsServer).Assembly.GetManifestResourceStream(
+                $"monitoring{http.Request.Path}")
+            : null;
+        if (file is null)
+        {
+            http.Response.StatusCode = StatusCodes.Status404NotFound;
+            await http.Response.WriteAsync(
+                $"This listener serves only GET {Route}, /alerts.yml and /dashboard.json.\n");
+            return;
+        }
+
+        await file.CopyToAsync(http.Response.Body, http.RequestAborted);
+    }
+}

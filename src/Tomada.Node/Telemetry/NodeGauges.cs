@@ -1,0 +1,105 @@
+using System.Diagnostics.Metrics;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Node.Control;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Telemetry;
+
+/// <summary>
+/// The node's current state as gauges. An exporter calls them on its own thread. They read only
+/// memory, so they keep working while the disk hangs.
+/// </summary>
+internal sealed class NodeGauges(
+    NodeStatus status, HealthMonitor health, DiskWatch disk, TimeProvider wall) : IDisposable
+{
+    private readonly Meter _meter = new(NodeMetrics.MeterName);
+
+    /// <summary>The program's version, such as 1.1.0.</summary>
+    public static string Version => typeof(NodeGauges).Assembly.GetName().Version!.ToString(3);
+
+    /// <summary>Creates the gauges.</summary>
+    public void Publish()
+    {
+        long startedAt = wall.GetUtcNow().ToUnixTimeSeconds();
+        _meter.CreateObservableGauge(
+            "tomada.node.info",
+            () => new Measurement<long>(
+                1, Tag("company", status.Company.Value), Tag("version", Version)),
+            description: "Always 1. Its labels name the company and the program's version.");
+        _meter.CreateObservableGauge(
+            "tomada.node.start_time", () => startedAt, "s",
+            "When the node's services started, as Unix time.");
+        PublishHealth();
+        PublishLedger();
+        PublishMembers();
+    }
+
+    public void Dispose() => _meter.Dispose();
+
+    private static KeyValuePair<string, object?> Tag(string name, string value) => new(name, value);
+
+    private static IEnumerable<Measurement<long>> OneOrNone(long? value) =>
+        value is { } known ? [new(known)] : [];
+
+    private void PublishHealth()
+    {
+        _meter.CreateObservableGauge(
+            "tomada.health.problems",
+            () => HealthCodes.All.Select(check => new Measurement<long>(
+                health.Problems.Count(each => each.Code == check.Code),
+                Tag("code", check.Code),
+                Tag("severity", check.Severity.ToString().ToLowerInvariant()))),
+            description: "Current problems of each health check; 0 while it passes.");
+        _meter.CreateObservableGauge(
+            "tomada.disk.free", () => OneOrNone(disk.Space?.FreeBytes), "By",
+            "Free space on the disk of the data directory.");
+        _meter.CreateObservableGauge(
+            "tomada.disk.size", () => OneOrNone(disk.Space?.TotalBytes), "By",
+            "Size of the disk of the data directory.");
+        _meter.CreateObservableGauge(
+            "tomada.disk.sync", () => disk.LatestSync.TotalSeconds, "s",
+            "Duration of the latest test write. It keeps growing while the disk hangs.");
+    }
+
+    private void PublishLedger()
+    {
+        Add("tomada.ledger.height", "The newest block that this node has applied.",
+            state => state.Height);
+        Add("tomada.network.height", "The newest block that the other members have proven.",
+            state => Math.Max(state.Height, status.NetworkHeight()));
+        Add("tomada.network.members", "Members of the network.", state => state.Members.Count);
+        Add("tomada.node.voting", "1 if this node is a member and can vote.",
+            state => state.Members.ContainsKey(status.Company) && status.WhyNotVoting() == ""
+                ? 1
+                : 0);
+        Add("tomada.transactions.pending", "Transactions that wait for a block.",
+            _ => status.Snapshot().Pending);
+    }
+
+    private void PublishMembers()
+    {
+        AddForMembers(
+            "tomada.member.reachable", "1 if this node has a connection to the member.",
+            member => member == status.Company || status.Reachable().Contains(member) ? 1 : 0);
+        AddForMembers(
+            "tomada.member.missed_votes",
+            "Blocks among the newest 100 on which this node saw no vote of the member.",
+            member => status.Desk!.Votes.Of(member) is var votes ? votes.Blocks - votes.Voted : 0);
+    }
+
+    /// <summary>Adds a gauge that has no value until the network exists.</summary>
+    private void Add(string name, string description, Func<LedgerState, long> read) =>
+        _meter.CreateObservableGauge(
+            name,
+            () => OneOrNone(status.Desk is { } ledger ? read(ledger.State) : null),
+            description: description);
+
+    private void AddForMembers(string name, string description, Func<CompanyId, long> read) =>
+        _meter.CreateObservableGauge(
+            name,
+            () => (status.Desk?.State.Members.Keys ?? []).Select(
+                member => new Measurement<long>(read(member), Tag("member", member.Value))),
+            description: description);
+}
