@@ -7,6 +7,8 @@ namespace Tomada.Api.Control;
 /// <param name="Devices">The devices that cannot log in until they are confirmed, such as
 /// "car/ana".</param>
 /// <param name="AreCardsSuspended">Whether the company's cards wait for confirmation.</param>
+/// <param name="Staff">The staff accounts and API tokens that wait for confirmation, such as
+/// "staff:ana".</param>
 /// <param name="IsCaughtUp">Whether the node has the newest blocks. Until then, the two lists below
 /// are incomplete.</param>
 /// <param name="LostTrips">The company's trips on the ledger whose car is no longer known.</param>
@@ -18,6 +20,7 @@ public sealed record RestoreAnswer(
     bool IsComplete,
     string[] Devices,
     bool AreCardsSuspended,
+    string[] Staff,
     bool IsCaughtUp,
     string[] LostTrips,
     string[] LostSessions);

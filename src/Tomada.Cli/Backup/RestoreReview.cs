@@ -12,8 +12,8 @@ internal static class RestoreReview
         """
         Show what the latest restore has suspended or lost.
 
-        Lists the devices and cards that wait for your confirmation. It also lists your trips and
-        sessions that are on the ledger but not in the restored data. The node must be running.
+        Lists the devices, cards and staff that wait for your confirmation. It also lists your trips
+        and sessions that are on the ledger but not in the restored data. The node must be running.
 
         Example: tomada restore status --data aratu
         """;
@@ -82,6 +82,7 @@ internal static class RestoreReview
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             RestoreAnswer left = await control.ConfirmRestoreAsync(request, stop);
             Console.WriteLine($"Confirmed. Still suspended: {Suspended(left)}.");
+            WriteStaff(left);
             return ExitCodes.Passed;
         });
         return command;
@@ -89,7 +90,7 @@ internal static class RestoreReview
 
     private static string Suspended(RestoreAnswer status) => status switch
     {
-        { Devices: [], AreCardsSuspended: false } => "nothing",
+        { Devices: [], AreCardsSuspended: false } => "no device and no card",
         { Devices: [] } => "your cards",
         _ => Display.Count(status.Devices.Length, "device")
             + (status.AreCardsSuspended ? " and your cards" : ""),
@@ -108,6 +109,7 @@ internal static class RestoreReview
             + $"{RestoreOutput.Time(dataAt)}.");
         List($"Suspended until you run 'tomada restore confirm': {Suspended(status)}.",
             status.Devices);
+        WriteStaff(status);
         List($"Trips whose car is no longer known: {status.LostTrips.Length}.", status.LostTrips);
         List($"Billed sessions whose driver is no longer known: {status.LostSessions.Length}.",
             status.LostSessions);
@@ -115,11 +117,19 @@ internal static class RestoreReview
         {
             Console.WriteLine("The node is still catching up, so these lists may grow.");
         }
+    }
 
-        static void List(string heading, string[] items)
+    private static void WriteStaff(RestoreAnswer status)
+    {
+        if (status.Staff.Length > 0)
         {
-            Console.WriteLine(heading);
-            Array.ForEach(items, each => Console.WriteLine($"  {each}"));
+            List("Suspended until you run 'tomada staff confirm':", status.Staff);
         }
+    }
+
+    private static void List(string heading, string[] items)
+    {
+        Console.WriteLine(heading);
+        Array.ForEach(items, each => Console.WriteLine($"  {each}"));
     }
 }

@@ -45,6 +45,7 @@ internal static class ControlServer
             _ => new StaffServices(dataDirectory, config?.Staff, wall, logger));
         WebApplication app = builder.Build();
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
+        status.SuspendedStaffAsync = () => StaffRestore.UnconfirmedAsync(staff.Database);
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
         new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
         app.UseHealthProbes(status);

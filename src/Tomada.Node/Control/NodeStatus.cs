@@ -40,6 +40,10 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>What a restore has suspended; null until the database is open.</summary>
     public Storage.RestoreHolds? Holds { get; set; }
 
+    /// <summary>Lists the staff accounts and API tokens that a restore has suspended.</summary>
+    public Func<Task<string[]>> SuspendedStaffAsync { get; set; } =
+        () => Task.FromResult<string[]>([]);
+
     /// <summary>Ships local events; null if that is off, or until the node is in a network.
     /// </summary>
     public Backup.Shipping.EventShipper? Shipper { get; set; }

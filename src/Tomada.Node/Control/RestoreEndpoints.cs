@@ -25,7 +25,7 @@ internal static class RestoreEndpoints
         routes.Get(
             new("/restore", "getRestore", StaffRole.Look,
                 "Get what the latest restore has suspended or lost."),
-            _ => Describe(status));
+            _ => DescribeAsync(status));
         routes.Post(
             new ControlRoute("/restore/confirmed", "confirmRestore", StaffRole.Operate,
                 "Confirm devices or cards that a restore has suspended.")
@@ -33,10 +33,10 @@ internal static class RestoreEndpoints
                 Needs = node => node.Holds,
             },
             (ConfirmRestoreRequest request, HttpContext context) =>
-                Confirm(request, status, context));
+                ConfirmAsync(request, status, context));
     }
 
-    private static RestoreAnswer Confirm(
+    private static Task<RestoreAnswer> ConfirmAsync(
         ConfirmRestoreRequest request, NodeStatus status, HttpContext context)
     {
         RestoreHolds holds = status.Holds!;
@@ -64,20 +64,21 @@ internal static class RestoreEndpoints
         string cards = request.Cards ? " and the cards" : "";
         StaffGuard.SetLogSubject(context, $"{count} of {devices.Count} devices{cards}");
         holds.Release(chosen);
-        return Describe(status);
+        return DescribeAsync(status);
     }
 
-    private static RestoreAnswer Describe(NodeStatus status)
+    private static async Task<RestoreAnswer> DescribeAsync(NodeStatus status)
     {
         if (status.Holds is not { Restore: { } restore } holds)
         {
-            return new RestoreAnswer(null, null, true, [], false, true, [], []);
+            return new RestoreAnswer(null, null, true, [], false, [], true, [], []);
         }
 
         RestoreAnswer answer = new(
             restore.At, restore.DataAt, restore.IsComplete,
             [.. holds.All.Where(each => each.Kind != HoldKind.Cards).Select(NameOf)],
-            holds.IsHeld(HoldKind.Cards), IsCaughtUp: false, [], []);
+            holds.IsHeld(HoldKind.Cards), await status.SuspendedStaffAsync(), IsCaughtUp: false,
+            [], []);
         if (status is not { Desk.State: var state, Registry: { } registry, Emsp: { } emsp })
         {
             return answer;

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices.Rows;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
@@ -54,7 +55,7 @@ public static class LocalRestore
             return new RestoreReport(
                 record, generation?.Folder, generation?.Problem, blocks,
                 hasChain && record.IsComplete, Record(staging, record),
-                []);
+                record.IsComplete ? [] : StaffRestore.Suspend(staging));
         }
         catch (Exception failure) when (Files.IsFailure(failure)
             || failure is SqliteException or StoreFailedException or InvalidDataException)

@@ -1,18 +1,43 @@
 using Tomada.Node.Common;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Http;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Reports the devices and cards that a restore has suspended.</summary>
-internal sealed class RestoreFeature(NodeStore store, NodeStatus status, HealthSources health)
-    : NodeFeature
+/// <summary>Reports the devices, cards and staff that a restore has suspended.</summary>
+internal sealed class RestoreFeature(
+    NodeStore store, NodeStatus status, HealthSources health, NodeTasks tasks) : NodeFeature
 {
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
+
+    private volatile int _staff;
+
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         status.Holds = store.Holds;
         health.Add(Check);
+        tasks.Add(CountStaffAsync);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Reads the database for the health check, until nobody is suspended.</summary>
+    private async Task CountStaffAsync(CancellationToken stop)
+    {
+        for (bool isDone = store.Holds.Restore is null; !isDone; await Task.Delay(s_period, stop))
+        {
+            try
+            {
+                _staff = (await status.SuspendedStaffAsync()).Length;
+                isDone = _staff == 0;
+            }
+            catch (ControlProblemException)
+            {
+                // The routes report a database that cannot be read.
+            }
+        }
+
+        await Task.Delay(Timeout.Infinite, stop);
     }
 
     private IEnumerable<HealthFinding> Check()
@@ -27,6 +52,11 @@ internal sealed class RestoreFeature(NodeStore store, NodeStatus status, HealthS
         if (hasCards)
         {
             yield return Finding("cards", "Your cards are rejected");
+        }
+
+        if (_staff > 0)
+        {
+            yield return Finding("staff", $"Staff accounts and API tokens ({_staff}) are rejected");
         }
 
         static HealthFinding Finding(string subject, string effect) => new(
