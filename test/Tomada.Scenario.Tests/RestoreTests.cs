@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
@@ -43,6 +45,7 @@ public sealed class RestoreTests : IAsyncDisposable
         await RunAsync("card", "add", Blocked);
         await RunAsync("backup", "--out", _backup);
 
+        string token = (await RunAsync("token", "create", "monitor")).Trim();
         await RunAsync("device", "revoke", "car/revoked");
         await RunAsync("card", "block", Blocked);
         await OpenAsync(s_own, A);
@@ -55,6 +58,7 @@ public sealed class RestoreTests : IAsyncDisposable
         Assert.Contains("bad user name", await LoginAsync(revoked), StringComparison.Ordinal);
         Assert.Equal("", await LoginAsync(late));
         Assert.Contains(trip, (await ControlAsync("cars/late/trips")).ToJsonString());
+        Assert.True(await WorksAsync(token));
         Assert.Contains("BLOCKED", await RunAsync("card", "list", "--json"));
         await OnlineAsync(A);
         await _network.OneRootAsync(Stop);
@@ -72,6 +76,7 @@ public sealed class RestoreTests : IAsyncDisposable
         MosquittoCar kept = await CarAsync("kept");
         await RunAsync("card", "add", Blocked);
         await RunAsync("card", "add", Valid);
+        string token = (await RunAsync("token", "create", "monitor")).Trim();
         await RunAsync("backup", "--out", _backup);
 
         await RunAsync("device", "revoke", "car/revoked");
@@ -95,6 +100,8 @@ public sealed class RestoreTests : IAsyncDisposable
         await _network.OneRootAsync(Stop);
         Assert.False(await reader.AuthorizeAsync(Blocked, Stop));
         Assert.False(await reader.AuthorizeAsync(Valid, Stop));
+        Assert.Equal(1, CountBlockedAtB());
+        Assert.False(await WorksAsync(token));
 
         await RunAsync("restore", "confirm", "--stations");
         await OnlineAsync(A);
@@ -102,6 +109,8 @@ public sealed class RestoreTests : IAsyncDisposable
         await RunAsync("card", "block", Blocked);
         Assert.Equal(1, (await A.RunAsync(Stop, "restore", "confirm", "car/revoked")).ExitCode);
         await RunAsync("restore", "confirm", "car/kept", "--cards");
+        await RunAsync("staff", "confirm");
+        Assert.True(await WorksAsync(token));
         await HealthAsync("restore-unconfirmed", isFailing: false);
         Assert.Contains("bad user name", await LoginAsync(revoked), StringComparison.Ordinal);
         Assert.Equal("", await LoginAsync(kept));
@@ -250,8 +259,20 @@ public sealed class RestoreTests : IAsyncDisposable
     {
         Ended ended = await A.RunAsync(Stop, command);
         Assert.True(ended.ExitCode == 0, ended.Output + ended.Errors);
-        TestContext.Current.TestOutputHelper!.WriteLine(ended.Errors + ended.Output);
         return ended.Output;
+    }
+
+    private async Task<bool> WorksAsync(string token) =>
+        (await A.SendAsync(HttpMethod.Get, "control", "/control/v1/status", null, token, Stop))
+        .Status == HttpStatusCode.OK;
+
+    /// <summary>Reads B's copy of A's card list, which decides about offline starts.</summary>
+    private long CountBlockedAtB()
+    {
+        using SqliteConnection cards =
+            new($"Data Source={Path.Combine(B.Data, "cards.db")};Mode=ReadOnly;Pooling=false");
+        cards.Open();
+        return cards.Select("SELECT sum(is_blocked) FROM listed", row => row.GetInt64(0))[0];
     }
 
     private async Task<JsonNode> ControlAsync(string path) =>
