@@ -17,6 +17,7 @@ internal sealed class Intake(
         "a block that this node skipped used its sequence number; look it up on the ledger";
 
     private ImmutableSortedDictionary<CompanyId, MemberRecord>? _signers;
+    private ImmutableSortedDictionary<CompanyId, Party>? _formerSigners;
 
     /// <summary>Whether own transactions wait, which are sent again from time to time.</summary>
     public bool HasOwn => pending.Of(self).Any();
@@ -160,9 +161,10 @@ internal sealed class Intake(
         LedgerState state, Timestamp blockTime, OutputBuilder output, bool isStart = false)
     {
         VerifySignature verify = ReferenceEquals(_signers, state.Members)
-            ? VerifiedSignatures.Before
-            : signatures.Verify;
-        _signers = state.Members;
+            && ReferenceEquals(_formerSigners, state.Parties)
+                ? VerifiedSignatures.Before
+                : signatures.Verify;
+        (_signers, _formerSigners) = (state.Members, state.Parties);
         Timestamp earliest = new(state.Time.UnixMs + 1);
         foreach (SignedTransaction each in pending.All.ToList())
         {

@@ -23,6 +23,7 @@ public class CoverageTests
         nameof(AttemptFailed),
         nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
         nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
+        nameof(MemberChange.ReplaceKeys), nameof(KeyChange.RecoveryKey),
     ];
 
     private static readonly AppliedBlock[] s_blocks =

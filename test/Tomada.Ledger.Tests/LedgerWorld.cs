@@ -100,6 +100,20 @@ internal sealed class LedgerWorld
         return new SignedMember(member, Sign(KeyOf(company), member.SignedMessage()));
     }
 
+    /// <summary>A request for three new keys, which are derived from a name.</summary>
+    public static MemberChange.ReplaceKeys NewKeys(CompanyId company, string name)
+    {
+        MemberRecord keys = new(
+            company,
+            name,
+            Key($"identity {name}"),
+            Key($"voting {name}"),
+            Digest.Tagged("tls", System.Text.Encoding.ASCII.GetBytes(name)));
+        return new(
+            new SignedMember(keys, Sign(keys.IdentityKey, keys.SignedMessage())),
+            Sign(keys.VotingKey, MemberChange.ReplaceKeys.VotingMessage(keys)));
+    }
+
     public static PublicKey VotingKeyOf(CompanyId company) => Key($"voting {company}");
 
     public static PublicKey StationKey(EvseId evse) => Key($"station {evse}");
@@ -295,9 +309,9 @@ internal sealed class LedgerWorld
 
     /// <summary>The identity key that the ledger knows, or the first one.</summary>
     private PublicKey IdentityOf(CompanyId company) =>
-        State.Members.TryGetValue(company, out MemberRecord? member)
-            ? member.IdentityKey
-            : KeyOf(company);
+        State.Members.GetValueOrDefault(company)?.IdentityKey
+        ?? State.Parties.GetValueOrDefault(company)?.Member.IdentityKey
+        ?? KeyOf(company);
 
     private static IEnumerable<EvseId> Evses() =>
         Companies.SelectMany(company => new[] { Evse(company, 1), Evse(company, 2) });

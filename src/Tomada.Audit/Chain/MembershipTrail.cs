@@ -140,6 +140,7 @@ internal sealed class MembershipTrail
         bool isPossible = change switch
         {
             MemberChange.Rotate rotate => Members.ContainsKey(rotate.Company),
+            MemberChange.ReplaceKeys keys => _known.ContainsKey(keys.Company),
             _ => (change.Leaving is not { } leaving || Members.ContainsKey(leaving))
                 && (change.Joining is not { } joining
                     || joining.Member.Company == change.Leaving
@@ -161,6 +162,11 @@ internal sealed class MembershipTrail
 
     private string? Change(ConcludedChange concluded)
     {
+        if (concluded.Change is MemberChange.ReplaceKeys keys)
+        {
+            _known[keys.Company] = keys.Applied(_known[keys.Company]);
+        }
+
         Members = MemberChanges.After(Members, concluded.Change);
         foreach ((CompanyId company, MemberRecord record) in Members)
         {

@@ -65,6 +65,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         VoteMember each => new(
             "withdrew", "withdraw",
             $"its vote for membership change {each.Proposal.ToShortString()}"),
+        RotateKey { Key: KeyChange.IdentityKey or KeyChange.RecoveryKey } each =>
+            new("announced", "announce", $"a new {KeyOf(each.Key)}"),
         RotateKey each => new("changed", "change", $"its {KeyOf(each.Key)}"),
         Leave => new("asked", "ask", "to leave the network"),
         PublishPage each => new(
@@ -274,6 +276,9 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         MemberChange.Recover each => $"recover with {string.Join(", ", each.Plan.Companies())}",
         MemberChange.Depart each => $"let {each.Company} leave",
         MemberChange.Rotate each => $"give {each.Company} a new {KeyOf(each.Key)}",
+        MemberChange.ReplaceKeys { IsOwnWill: true } each =>
+            $"replace all keys of {each.Company} with the approval of its recovery key",
+        MemberChange.ReplaceKeys each => $"replace all keys of {each.Company}",
         _ => change.Kind,
     };
 
@@ -281,6 +286,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
     {
         KeyChange.IdentityKey => "identity key",
         KeyChange.VotingKey => "voting key",
+        KeyChange.RecoveryKey => "recovery key",
         _ => "TLS key",
     };
 

@@ -69,6 +69,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         VoteMember each => new(
             "retirou", "retirar",
             $"seu voto pela mudança {each.Proposal.ToShortString()} dos membros"),
+        RotateKey { Key: KeyChange.IdentityKey or KeyChange.RecoveryKey } each =>
+            new("anunciou", "anunciar", $"uma nova {KeyOf(each.Key)}"),
         RotateKey each => new("trocou", "trocar", $"sua {KeyOf(each.Key)}"),
         Leave => new("pediu", "pedir", "para deixar de ser membro"),
         PublishPage each => new("anunciou", "anunciar", $"que seu endereço web {PlaceOf(each)}"),
@@ -287,6 +289,9 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             $"recuperar a rede com {string.Join(", ", each.Plan.Companies())}",
         MemberChange.Depart each => $"deixar {each.Company} sair",
         MemberChange.Rotate each => $"dar a {each.Company} uma nova {KeyOf(each.Key)}",
+        MemberChange.ReplaceKeys { IsOwnWill: true } each =>
+            $"trocar todas as chaves de {each.Company} com a aprovação da sua chave de recuperação",
+        MemberChange.ReplaceKeys each => $"trocar todas as chaves de {each.Company}",
         _ => change.Kind,
     };
 
@@ -294,6 +299,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
     {
         KeyChange.IdentityKey => "chave de identidade",
         KeyChange.VotingKey => "chave de voto",
+        KeyChange.RecoveryKey => "chave de recuperação",
         _ => "chave TLS",
     };
 

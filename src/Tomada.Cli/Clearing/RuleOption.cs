@@ -44,6 +44,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             "How long after its window a session can still reach the ledger"),
         new("--report-time", "reportMs", "1d to 90d",
             "How long a CPO can report an ad hoc session"),
+        new("--key-delay", "keyDelayMs", "1s to 6d",
+            "How long a new identity key or first recovery key waits"),
         new("--validity", "validityMaxMs", "1m to 1d",
             "The longest time that a transaction can stay valid"),
         new("--clock-factor", "clockFactor", "1 to 7200",
@@ -66,6 +68,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     public string Show(Rules rules) => (long?)JsonOf(rules)[Field] switch
     {
         null when Field == "reportMs" => Typed.Duration(rules.ReportTimeMs),
+        null when Field == "keyDelayMs" => Typed.Duration(rules.KeyDelayTimeMs),
         null => Off,
         { } ms when IsDuration => Typed.Duration(ms),
         { } permille when IsShare =>

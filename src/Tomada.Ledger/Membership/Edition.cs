@@ -162,6 +162,12 @@ public readonly record struct Edition(int Number)
     public bool DescribesEvsesFully => Number >= 3;
 
     /// <summary>
+    /// Whether a company keeps its id when its keys are lost or stolen: a new identity key waits,
+    /// and a vote or a recovery key can replace all keys.
+    /// </summary>
+    public bool ProtectsKeys => Number >= 3;
+
+    /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
     /// the zones is voted in with the edition that knows it.
@@ -181,6 +187,11 @@ public readonly record struct Edition(int Number)
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
         PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,
+        ProposeMember { Change: MemberChange.ReplaceKeys } => ProtectsKeys,
+        ProposeMember { Change: MemberChange.Rotate { Key: KeyChange.RecoveryKey } } =>
+            ProtectsKeys,
+        RotateKey { Key: KeyChange.RecoveryKey } => ProtectsKeys,
+        SetRules { Rules.KeyDelayMs: not null } => ProtectsKeys,
         _ when Number >= 2 => true,
         SetRules { Rules.Edition: { } asked } => asked == Number + 1,
         SetRules { Rules: { PeriodMs: not null } or { PaymentMs: not null } } => false,

@@ -11,6 +11,19 @@ public static class IdentityKeyHistory
     public static ImmutableArray<PublicKey> Of(LedgerState state, CompanyId company) =>
         Of(state.Genesis, state.MemberHistory, company);
 
+    /// <summary>
+    /// Returns whether a key that the company had was revoked: a vote or the recovery key replaced
+    /// all its keys at some later time.
+    /// </summary>
+    public static bool IsRevoked(LedgerState state, CompanyId company, PublicKey key)
+    {
+        MemberChange.ReplaceKeys? last = state.MemberHistory.Values.Select(each => each.Change)
+            .OfType<MemberChange.ReplaceKeys>()
+            .LastOrDefault(each => each.Company == company);
+        return last is not null && Of(state, company)
+            .SkipWhile(each => each != last.Keys.Member.IdentityKey).Skip(1).Contains(key);
+    }
+
     internal static ImmutableArray<PublicKey> Of(Working state, CompanyId company) =>
         Of(state.Genesis, state.MemberHistory.Rows, company);
 
@@ -50,6 +63,12 @@ public static class IdentityKeyHistory
             return rotated.Key;
         }
 
+        // A former member gets no right to issue vouchers from new keys.
+        if (change is MemberChange.ReplaceKeys keys && keys.Company == company)
+        {
+            return before is null ? null : keys.Keys.Member.IdentityKey;
+        }
+
         return change.AllLeaving().Contains(company) ? null : before;
     }
 
@@ -65,7 +84,7 @@ public static class IdentityKeyHistory
         ];
         foreach (ConcludedChange each in history.Values)
         {
-            if (each.Change.Joining is { Member: var joined } && joined.Company == company)
+            if (each.Change.NewKeys is { } joined && joined.Company == company)
             {
                 keys.Add(joined.IdentityKey);
             }

@@ -4,8 +4,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// A replacement for one of a company's three keys. Each key is rotated separately. The numbers of
-/// the kinds are never reused.
+/// A replacement for one of a company's keys. Each key is rotated separately. The numbers of the
+/// kinds are never reused.
 /// </summary>
 public abstract record KeyChange
 {
@@ -14,7 +14,8 @@ public abstract record KeyChange
     private static readonly UnionCodec<KeyChange> s_codec = new UnionCodec<KeyChange>()
         .Case(1, IdentityKey.Codec)
         .Case(2, VotingKey.Codec)
-        .Case(3, TlsKey.Codec);
+        .Case(3, TlsKey.Codec)
+        .Case(4, RecoveryKey.Codec);
 
     private KeyChange()
     {
@@ -64,5 +65,32 @@ public abstract record KeyChange
     {
         public static new Codec<TlsKey> Codec { get; } = RecordCodec<TlsKey>.Part()
             .Field(1, "keyHash", x => x.KeyHash, Digest.Codec);
+    }
+
+    /// <summary>
+    /// A new Ed25519 key that the company keeps offline, and that can replace all its other keys.
+    /// It needs edition 3.
+    /// </summary>
+    /// <param name="Key">The new public key.</param>
+    /// <param name="Proof">The new key's signature.</param>
+    /// <param name="RecoverySignature">The signature of the recovery key that it replaces. Absent
+    /// for the company's first recovery key, which takes effect after the key delay.</param>
+    public sealed record RecoveryKey(PublicKey Key, byte[] Proof, byte[]? RecoverySignature = null)
+        : KeyChange
+    {
+        private const string RecoveryTag = "tomada/v1/next-recovery-key";
+
+        public static new Codec<RecoveryKey> Codec { get; } = RecordCodec<RecoveryKey>.Part()
+            .Field(1, "key", x => x.Key, PublicKey.Codec)
+            .Field(2, "proof", x => x.Proof, Signing.SignatureCodec)
+            .Optional(3, "recoverySignature", x => x.RecoverySignature, Signing.SignatureCodec);
+
+        /// <summary>Returns what the recovery key in force signs to name its successor.</summary>
+        public static byte[] RecoveryMessage(Digest network, CompanyId company, PublicKey next) =>
+            Signing.Message(
+                RecoveryTag,
+                network.ToArray(),
+                System.Text.Encoding.ASCII.GetBytes(company.Value),
+                next.ToArray());
     }
 }

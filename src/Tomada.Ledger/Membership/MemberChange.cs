@@ -18,6 +18,7 @@ public abstract record MemberChange
         .Case(4, Replace.Codec)
         .Case(5, Depart.Codec)
         .Case(6, Rotate.Codec)
+        .Case(7, ReplaceKeys.Codec)
         .Case(20, Recover.Codec);
 
     private MemberChange()
@@ -43,6 +44,9 @@ public abstract record MemberChange
         _ => null,
     };
 
+    /// <summary>The complete set of keys that it puts in force; null if it brings none.</summary>
+    public MemberRecord? NewKeys => this is ReplaceKeys keys ? keys.Keys.Member : Joining?.Member;
+
     /// <summary>Who is no member any more after it; null when everybody stays.</summary>
     public CompanyId? Leaving => this switch
     {
@@ -59,7 +63,8 @@ public abstract record MemberChange
         : [];
 
     /// <summary>Whether the company decides it for itself, without anybody's vote.</summary>
-    public bool IsOwnWill => this is Depart or Rotate;
+    public bool IsOwnWill =>
+        this is Depart or Rotate or ReplaceKeys { RecoverySignature: not null };
 
     /// <summary>A company joins the network.</summary>
     /// <param name="Member">The company's member record, signed with its identity key.</param>
@@ -128,5 +133,44 @@ public abstract record MemberChange
         public static new Codec<Rotate> Codec { get; } = RecordCodec<Rotate>.Part()
             .Field(1, "company", x => x.Company, CompanyId.Codec)
             .Field(2, "key", x => x.Key, KeyChange.Codec);
+    }
+
+    /// <summary>
+    /// A member or former member gets three new keys and keeps its id. The change needs either the
+    /// votes of a quorum or the signature of the company's recovery key. It needs edition 3.
+    /// </summary>
+    /// <param name="Keys">The new keys, signed with the new identity key. The company keeps the
+    /// name that it has on the ledger.</param>
+    /// <param name="VotingProof">The signature of the new voting key.</param>
+    /// <param name="RecoverySignature">The signature of the company's recovery key. If absent, the
+    /// members vote on the change, and it also removes the recovery key.</param>
+    public sealed record ReplaceKeys(
+        SignedMember Keys, byte[] VotingProof, byte[]? RecoverySignature = null) : MemberChange
+    {
+        private const string VotingTag = "tomada/v1/replacement-voting-key";
+        private const string RecoveryTag = "tomada/v1/recover-keys";
+
+        public static new Codec<ReplaceKeys> Codec { get; } = RecordCodec<ReplaceKeys>.Part()
+            .Field(1, "keys", x => x.Keys, SignedMember.Codec)
+            .Field(2, "votingProof", x => x.VotingProof, Signing.SignatureCodec)
+            .Optional(3, "recoverySignature", x => x.RecoverySignature, Signing.SignatureCodec);
+
+        /// <summary>The company that gets the keys.</summary>
+        public CompanyId Company => Keys.Member.Company;
+
+        /// <summary>Returns what the new voting key signs.</summary>
+        public static byte[] VotingMessage(MemberRecord keys) =>
+            Signing.Message(VotingTag, MemberRecord.Codec.Encode(keys));
+
+        /// <summary>Returns what the recovery key signs.</summary>
+        public static byte[] RecoveryMessage(Digest network, MemberRecord keys) =>
+            Signing.Message(RecoveryTag, network.ToArray(), MemberRecord.Codec.Encode(keys));
+
+        /// <summary>Checks the signatures of the new identity key and voting key.</summary>
+        public bool IsProven(VerifySignature verify) => Keys.IsValid(verify)
+            && verify(Keys.Member.VotingKey, VotingMessage(Keys.Member), VotingProof);
+
+        /// <summary>Returns the company's record with the new keys.</summary>
+        public MemberRecord Applied(MemberRecord before) => Keys.Member with { Name = before.Name };
     }
 }

@@ -35,6 +35,13 @@ public static class MemberChanges
             return members.SetItem(rotate.Company, Rotated(members[rotate.Company], rotate.Key));
         }
 
+        if (change is MemberChange.ReplaceKeys keys)
+        {
+            return members.TryGetValue(keys.Company, out MemberRecord? member)
+                ? members.SetItem(keys.Company, keys.Applied(member))
+                : members;
+        }
+
         ImmutableSortedDictionary<CompanyId, MemberRecord> after =
             change.Leaving is { } leaving ? members.Remove(leaving) : members;
         return change.Joining is { } joining
@@ -48,6 +55,7 @@ public static class MemberChanges
         KeyChange.IdentityKey identity => member with { IdentityKey = identity.Key },
         KeyChange.VotingKey voting => member with { VotingKey = voting.Key },
         KeyChange.TlsKey tls => member with { TlsKeyHash = tls.KeyHash },
+        KeyChange.RecoveryKey => member,
         _ => throw new UnreachableException(key.ToString()),
     };
 
@@ -58,7 +66,7 @@ public static class MemberChanges
         MemberChange.Suspend => PartyStatus.Suspended,
         MemberChange.Remove or MemberChange.Recover => PartyStatus.Removed,
         MemberChange.Replace => PartyStatus.Replaced,
-        MemberChange.Admit or MemberChange.Rotate => null,
+        MemberChange.Admit or MemberChange.Rotate or MemberChange.ReplaceKeys => null,
         _ => throw new UnreachableException(change.ToString()),
     };
 
@@ -105,7 +113,7 @@ public static class MemberChanges
     /// </summary>
     internal static int NeededFor(int before, int after, MemberChange change)
     {
-        if (change is MemberChange.Rotate)
+        if (change is MemberChange.Rotate or MemberChange.ReplaceKeys)
         {
             return 0;
         }

@@ -37,6 +37,8 @@ internal static class MemberKeys
         {
             KeyChange.IdentityKey identity =>
                 Records(state).Any(each => each.IdentityKey == identity.Key),
+            KeyChange.RecoveryKey recovery =>
+                Records(state).Any(each => each.IdentityKey == recovery.Key),
             KeyChange.VotingKey voting => WasVotedWith(state, voting.Key),
             KeyChange.TlsKey tls => Records(state).Any(each => each.TlsKeyHash == tls.KeyHash),
             _ => throw new System.Diagnostics.UnreachableException(key.ToString()),
@@ -68,5 +70,5 @@ internal static class MemberKeys
     private static PublicKey? VotingKeyOf(MemberChange change) =>
         change is MemberChange.Rotate { Key: KeyChange.VotingKey rotated }
             ? rotated.Key
-            : change.Joining?.Member.VotingKey;
+            : change.NewKeys?.VotingKey;
 }

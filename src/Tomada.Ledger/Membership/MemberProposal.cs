@@ -19,12 +19,15 @@ public sealed record ReadyMark(CompanyId Company, Timestamp At)
 /// <param name="Votes">Who voted for it, in the order of their ids; only those who are members at
 /// the moment count.</param>
 /// <param name="Ready">Each company's newest word, in the order of their ids.</param>
+/// <param name="NotBefore">The block time from which a delayed key change can take effect. Absent
+/// for all other changes.</param>
 public sealed record MemberProposal(
     MemberChange Change,
     CompanyId ProposedBy,
     Timestamp ProposedAt,
     ImmutableArray<CompanyId> Votes,
-    ImmutableArray<ReadyMark> Ready)
+    ImmutableArray<ReadyMark> Ready,
+    Timestamp? NotBefore = null)
 {
     public static Codec<MemberProposal> Codec { get; } = RecordCodec<MemberProposal>.Versioned(1)
         .Field(1, "change", x => x.Change, MemberChange.Codec)
@@ -39,7 +42,8 @@ public sealed record MemberProposal(
             5,
             "ready",
             x => x.Ready,
-            Codecs.List(ReadyMark.Codec, 0, LedgerLimits.ProposalVotesMax));
+            Codecs.List(ReadyMark.Codec, 0, LedgerLimits.ProposalVotesMax))
+        .OptionalValue(6, "notBefore", x => x.NotBefore, Timestamp.Codec);
 
     /// <summary>The same with a company's vote, given or taken back.</summary>
     public MemberProposal WithVote(CompanyId voter, bool approves) => this with

@@ -7,7 +7,7 @@ namespace Tomada.Ledger;
 /// A member proposes a membership change and votes for it. If the same change is already open, this
 /// counts as a vote for it.
 /// </summary>
-/// <param name="Change">Admit, Suspend, Remove or Replace.</param>
+/// <param name="Change">Admit, Suspend, Remove, Replace or ReplaceKeys.</param>
 public sealed record ProposeMember(MemberChange Change) : Body
 {
     public static new Codec<ProposeMember> Codec { get; } = RecordCodec<ProposeMember>.Versioned(1)
@@ -17,7 +17,7 @@ public sealed record ProposeMember(MemberChange Change) : Body
 /// <summary>A member votes for an open membership change, or withdraws its vote.</summary>
 /// <param name="Proposal">The proposal id.</param>
 /// <param name="Approves">True to vote for the change, false to withdraw an earlier vote. A member
-/// cannot vote against a change.</param>
+/// cannot vote against a change. False also cancels the sender's own delayed key change.</param>
 public sealed record VoteMember(Digest Proposal, bool Approves) : Body
 {
     public static new Codec<VoteMember> Codec { get; } = RecordCodec<VoteMember>.Versioned(1)
@@ -27,7 +27,8 @@ public sealed record VoteMember(Digest Proposal, bool Approves) : Body
 
 /// <summary>
 /// A member replaces one of its keys, from the next block on. No vote is needed. A member that lost
-/// its disk can safely vote again with a new key, which has no earlier votes to contradict.
+/// its disk can safely vote again with a new key, which has no earlier votes to contradict. From
+/// edition 3 on, an identity key or a first recovery key takes effect only after the key delay.
 /// </summary>
 public sealed record RotateKey(KeyChange Key) : Body
 {

@@ -62,7 +62,9 @@ internal static class MembershipConclusion
 
         if (parts.Begin(state, WorkOf(id)))
         {
+            MemberChange change = state.Proposals.Get(id).Change;
             TakeEffect(state, id);
+            KeyReplacementRules.RevokeOpenRequests(state, change);
             foreach ((Digest other, MemberProposal proposal) in state.Proposals.Rows)
             {
                 if (MembershipRules.WhyImpossible(state, proposal.Change) is not null)
@@ -103,6 +105,7 @@ internal static class MembershipConclusion
         foreach ((Digest id, MemberProposal proposal) in state.Proposals.Rows)
         {
             if ((first is null || proposal.ProposedAt < at)
+                && !(proposal.NotBefore > state.Time)
                 && MemberChanges.IsApproved(state.Members.Rows, proposal)
                 && MemberChanges.ReadinessOf(state.Members.Rows, proposal, since).IsEnough
                 && !ParkedWork.Has(state, WorkOf(id)))
@@ -142,6 +145,11 @@ internal static class MembershipConclusion
         {
             state.Members.Put(
                 rotate.Company, MemberChanges.Rotated(before[rotate.Company], rotate.Key));
+        }
+
+        if (change is MemberChange.ReplaceKeys keys)
+        {
+            KeyReplacementRules.TakeEffect(state, keys);
         }
 
         state.MemberHistory.Put(state.Height, concluded);

@@ -27,6 +27,13 @@ internal static class MembershipInvariants
                     members[leaving], MemberChanges.StatusAfter(each.Change)!.Value, each.At));
             }
 
+            if (each.Change is MemberChange.ReplaceKeys keys
+                && parties.TryGetValue(keys.Company, out Party? former))
+            {
+                parties = parties.SetItem(
+                    keys.Company, former with { Member = keys.Applied(former.Member) });
+            }
+
             members = MemberChanges.After(members, each.Change);
             parties = each.Change.Joining is { } joining
                 ? parties.Remove(joining.Member.Company)

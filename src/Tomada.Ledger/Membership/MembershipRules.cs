@@ -4,27 +4,29 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// ProposeMember, VoteMember, RotateKey, Leave and Ready: they open proposals, and add votes and
-/// words of being ready to them. <see cref="MembershipConclusion"/> lets one take effect.
+/// ProposeMember, VoteMember, Leave and Ready: they open proposals, and add votes and readiness
+/// reports to them. <see cref="MembershipConclusion"/> lets one take effect.
 /// </summary>
 internal static class MembershipRules
 {
     public static Outcome Apply(Working state, TransactionContext context, ProposeMember body)
     {
-        if (body.Change.IsOwnWill)
+        MemberChange change = body.Change;
+        if (change is MemberChange.ReplaceKeys keys
+            && (keys.IsOwnWill || !state.Proposals.Contains(keys.Id)))
         {
-            return Outcome.Refused(ReasonCode.NotVotedOn, "change", body.Change.Kind);
+            return KeyReplacementRules.Open(state, context, keys);
         }
 
-        Digest id = body.Change.Id;
-        if (state.Proposals.Contains(id))
+        if (change.IsOwnWill)
         {
-            Vote(state, id, context.Sender, approves: true);
-            return Outcome.Applied;
+            return Outcome.Refused(ReasonCode.NotVotedOn, "change", change.Kind);
         }
 
-        return Refuse(state, context, body.Change)
-            ?? Open(state, context.Sender, id, body.Change, [context.Sender]);
+        return state.Proposals.Contains(change.Id)
+            ? Apply(state, context, new VoteMember(change.Id, Approves: true))
+            : Refuse(state, context, change)
+                ?? Open(state, context.Sender, change, [context.Sender]);
     }
 
     public static Outcome Apply(Working state, TransactionContext context, VoteMember body)
@@ -34,27 +36,24 @@ internal static class MembershipRules
             return NoProposal;
         }
 
+        if (KeyRotationRules.Cancels(proposal, context.Sender, body.Approves))
+        {
+            MembershipConclusion.End(state, body.Proposal, ProposalEnd.Withdrawn);
+            return Outcome.Applied;
+        }
+
         if (proposal.Change.IsOwnWill)
         {
             return Outcome.Refused(ReasonCode.NotVotedOn, "proposal", proposal.Change.Kind);
         }
 
-        Vote(state, body.Proposal, context.Sender, body.Approves);
-        return Outcome.Applied;
-    }
-
-    public static Outcome Apply(Working state, TransactionContext context, RotateKey body)
-    {
-        if (state.Proposals.Rows.Values.Any(each =>
-            each.Change is MemberChange.Rotate && each.ProposedBy == context.Sender))
+        if (KeyReplacementRules.RefuseVote(state, context.Sender, proposal.Change) is { } why)
         {
-            return Outcome.Refused(ReasonCode.KeyWaits);
+            return why;
         }
 
-        MemberChange.Rotate change = new(context.Sender, body.Key);
-        return Refuse(state, context, change)
-            ?? RefuseProof(state, context, body.Key)
-            ?? Open(state, context.Sender, change.Id, change, []);
+        Vote(state, body.Proposal, context.Sender, body.Approves);
+        return Outcome.Applied;
     }
 
     public static Outcome Apply(Working state, TransactionContext context, Leave body)
@@ -63,7 +62,7 @@ internal static class MembershipRules
         return state.Proposals.Contains(change.Id)
             ? Outcome.Refused(ReasonCode.LeavesAlready)
             : Refuse(state, context, change)
-                ?? Open(state, context.Sender, change.Id, change, []);
+                ?? Open(state, context.Sender, change, []);
     }
 
     public static Outcome Apply(Working state, TransactionContext context, Ready body)
@@ -102,6 +101,11 @@ internal static class MembershipRules
                 : Outcome.Refused(ReasonCode.NotMember, rotate.Company);
         }
 
+        if (change is MemberChange.ReplaceKeys keys)
+        {
+            return KeyReplacementRules.WhyImpossible(state, keys);
+        }
+
         if (change.Leaving is { } leaving && !state.Members.Contains(leaving))
         {
             return Outcome.Refused(ReasonCode.NotMember, leaving);
@@ -135,7 +139,7 @@ internal static class MembershipRules
                 : MemberKeys.WhyTaken(state, member);
     }
 
-    private static Outcome? Refuse(
+    internal static Outcome? Refuse(
         Working state, TransactionContext context, MemberChange change)
     {
         if (WhyImpossible(state, change) is { } why)
@@ -156,23 +160,6 @@ internal static class MembershipRules
             && open.Length < LedgerLimits.ProposalsMax)
                 ? null
                 : Outcome.Refused(ReasonCode.ProposalsExceeded, own, context.Sender, open.Length);
-    }
-
-    private static Outcome? RefuseProof(Working state, TransactionContext context, KeyChange key)
-    {
-        (PublicKey Key, byte[] Proof)? proven = key switch
-        {
-            KeyChange.IdentityKey identity => (identity.Key, identity.Proof),
-            KeyChange.VotingKey voting => (voting.Key, voting.Proof),
-            KeyChange.TlsKey => null,
-            _ => throw new System.Diagnostics.UnreachableException(key.ToString()),
-        };
-        return proven is not { } each || context.Verify(
-            each.Key,
-            KeyChange.SignedMessage(state.Network, context.Sender, each.Key),
-            each.Proof)
-                ? null
-                : Outcome.Refused(ReasonCode.KeyNotProven);
     }
 
     private static Outcome? RefuseTip(Working state, Ready body)
@@ -197,14 +184,15 @@ internal static class MembershipRules
             : Outcome.Refused(ReasonCode.TipTooOld, age, ageMax);
     }
 
-    private static Outcome Open(
+    internal static Outcome Open(
         Working state,
         CompanyId sender,
-        Digest id,
         MemberChange change,
-        ImmutableArray<CompanyId> votes)
+        ImmutableArray<CompanyId> votes,
+        Timestamp? notBefore = null)
     {
-        MemberProposal proposal = new(change, sender, state.Time, votes, []);
+        Digest id = change.Id;
+        MemberProposal proposal = new(change, sender, state.Time, votes, [], notBefore);
         state.Proposals.Put(id, proposal);
         long lastsMs = LedgerLimits.ProposalLastsMs * state.Clock.Factor;
         Deadlines.Set(
@@ -213,7 +201,11 @@ internal static class MembershipRules
             id.ToString(),
             new Timestamp(state.Time.UnixMs + lastsMs));
         state.Emit(new MemberProposed(id));
-        if (MemberChanges.IsApproved(state.Members.Rows, proposal))
+        if (notBefore is { } due)
+        {
+            Deadlines.Set(state, DeadlineKind.MemberChange, id.ToString(), due);
+        }
+        else if (MemberChanges.IsApproved(state.Members.Rows, proposal))
         {
             state.Emit(new MemberApproved(id));
         }
@@ -221,7 +213,7 @@ internal static class MembershipRules
         return Outcome.Applied;
     }
 
-    private static void Vote(Working state, Digest id, CompanyId voter, bool approves)
+    internal static void Vote(Working state, Digest id, CompanyId voter, bool approves)
     {
         MemberProposal before = state.Proposals.Get(id);
         MemberProposal after = before.WithVote(voter, approves);

@@ -32,6 +32,10 @@ internal static class Quotas
             ReportCharge =>
                 Check(Has().Reports, VoucherLimits.ReportsPerMemberMax, "reported sessions"),
             RotateKey => Check(KeyChanges(state, sender), KeyChangesMax(state), "key changes"),
+            // Counted apart from rotations, which a thief with the identity key can use up.
+            ProposeMember { Change: MemberChange.ReplaceKeys { IsOwnWill: true } each }
+                when Recoveries(state, each.Company) >= KeyChangesMax(state) => Outcome.Refused(
+                    ReasonCode.QuotaExceeded, each.Company, KeyChangesMax(state), "key recoveries"),
             _ => null,
         };
 
@@ -44,6 +48,10 @@ internal static class Quotas
     private static int KeyChanges(Working state, CompanyId company) =>
         state.MemberHistory.Rows.Values.Count(
             each => each.Change is MemberChange.Rotate rotate && rotate.Company == company);
+
+    private static int Recoveries(Working state, CompanyId company) =>
+        state.MemberHistory.Rows.Values.Count(
+            each => KeyReplacementRules.IsSignedFor(each.Change, company));
 
     // The quota grows, so that a stolen key cannot use it up for good.
     private static long KeyChangesMax(Working state) => LedgerLimits.KeyChangesAheadMax

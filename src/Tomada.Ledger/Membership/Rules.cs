@@ -42,6 +42,8 @@ namespace Tomada.Ledger;
 /// After that, an unreported payment is overdue. If absent, the ledger sets no deadline.</param>
 /// <param name="ReportMs">How long a CPO can report an ad hoc session after its voucher was issued.
 /// If absent, it is 30 days. It needs edition 3.</param>
+/// <param name="KeyDelayMs">How long a member's new identity key or first recovery key waits before
+/// it takes effect. If absent, it is one day. It needs edition 3.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -58,7 +60,8 @@ public sealed record Rules(
     int? Edition = null,
     long? PeriodMs = null,
     long? PaymentMs = null,
-    long? ReportMs = null)
+    long? ReportMs = null,
+    long? KeyDelayMs = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
@@ -68,6 +71,9 @@ public sealed record Rules(
 
     /// <summary><see cref="ReportMs"/>, or its default.</summary>
     public long ReportTimeMs => ReportMs ?? (30 * DayMs);
+
+    /// <summary><see cref="KeyDelayMs"/>, or its default.</summary>
+    public long KeyDelayTimeMs => KeyDelayMs ?? KeyLimits.DefaultDelayMs;
 
     /// <summary>The longest reservation window, extensions included.</summary>
     public long WindowMaxMs =>
@@ -93,7 +99,9 @@ public sealed record Rules(
         .OptionalValue(13, "edition", x => x.Edition, Codecs.Int(2, Ledger.Edition.Most))
         .OptionalValue(14, "periodMs", x => x.PeriodMs, Codecs.Long(MinuteMs, 366 * DayMs))
         .OptionalValue(15, "paymentMs", x => x.PaymentMs, Codecs.Long(MinuteMs, 90 * DayMs))
-        .OptionalValue(16, "reportMs", x => x.ReportMs, Codecs.Long(DayMs, ReportMostMs));
+        .OptionalValue(16, "reportMs", x => x.ReportMs, Codecs.Long(DayMs, ReportMostMs))
+        .OptionalValue(
+            17, "keyDelayMs", x => x.KeyDelayMs, Codecs.Long(1_000, KeyLimits.LongestDelayMs));
 
     /// <summary>The rules of a new network.</summary>
     public static Rules Default { get; } = new(

@@ -30,7 +30,7 @@ public static class VotingKeyHistory
                 break;
             }
 
-            if (each.Change.Joining is { Member: var joined } && joined.Company == company)
+            if (each.Change.NewKeys is { } joined && joined.Company == company)
             {
                 key = joined.VotingKey;
             }

@@ -11,7 +11,7 @@ internal static class CompanyMessages
             "A {kind} change is not put to a vote. The company that it concerns must submit it."),
         (ReasonCode.KeyWaits,
             "An earlier key rotation of this company is still pending. Wait until it has "
-            + "finished, then try again."),
+            + "finished, or cancel it with 'tomada keys cancel'."),
         (ReasonCode.LeavesAlready,
             "This company has already asked to leave. Wait until the remaining members are "
             + "ready."),
@@ -40,7 +40,7 @@ internal static class CompanyMessages
             "{company} is already a member. A new company needs an ID of its own."),
         (ReasonCode.MemberWithOtherKey,
             "{company} was a member before, with a different identity key. Join with that key, "
-            + "or use a new company ID."),
+            + "or ask the members to vote for new keys ('tomada keys replace')."),
         (ReasonCode.MemberKeyTaken,
             "{company} already uses this identity key or TLS key. Create new keys for the "
             + "joining company with 'tomada init'."),

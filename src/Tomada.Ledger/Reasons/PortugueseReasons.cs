@@ -32,6 +32,11 @@ internal static class PortugueseReasons
         (ReasonCode.RulesVersion, "version: {asked} não segue {version}"),
         (ReasonCode.ClockOnlySimulated, "clockFactor: só 1 numa rede que não é simulada"),
         (ReasonCode.EditionSkipped, "edition: {asked} não segue {edition}"),
+        (ReasonCode.NewKeysNotSigned, "keys: as novas chaves de {company} não assinaram o pedido"),
+        (ReasonCode.VoteOnOwnKeys, "{company} não pode votar nas suas próprias chaves novas"),
+        (ReasonCode.NoRecoveryKey, "{company} não tem chave de recuperação"),
+        (ReasonCode.NotByRecoveryKey,
+            "recoverySignature: não é da chave de recuperação de {company}"),
     ];
 
     private static readonly (ReasonCode, string)[] s_evidence =

@@ -51,6 +51,14 @@ public enum ReasonCode
     ClockOnlySimulated = 21,
     /// <summary>Editions follow one another.</summary>
     EditionSkipped = 22,
+    /// <summary>A company proves that it holds the keys that it asks for.</summary>
+    NewKeysNotSigned = 23,
+    /// <summary>A thief could cast the company's vote on its own new keys.</summary>
+    VoteOnOwnKeys = 24,
+    /// <summary>A recovery key signs only after it has taken effect.</summary>
+    NoRecoveryKey = 25,
+    /// <summary>The identity key cannot stand in for the recovery key.</summary>
+    NotByRecoveryKey = 26,
 
     // Evidence.
     /// <summary>The two votes may both be honest.</summary>

@@ -73,6 +73,7 @@ public static class ReasonSentences
     internal static ReasonForm FormOf(ReasonCode code) =>
         s_later.GetValueOrDefault(code)
         ?? SafeguardReasons.Forms.GetValueOrDefault(code)
+        ?? KeyReasons.Forms.GetValueOrDefault(code)
         ?? VoucherReasons.Forms.GetValueOrDefault(code)
         ?? ClearingReasons.Forms.GetValueOrDefault(code)
         ?? FirstEdition.Forms[code];

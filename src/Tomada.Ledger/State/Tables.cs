@@ -45,7 +45,7 @@ public static class Tables
 
     /// <summary>
     /// Changes of the members that wait, by the change's id. At most
-    /// <see cref="LedgerLimits.ProposalsMax"/>, and one will of each member.
+    /// <see cref="LedgerLimits.ProposalsMax"/>, and five requests of each company.
     /// </summary>
     public static Table<Digest, MemberProposal> Proposals { get; } =
         Proven("member-proposal", Digest.Codec, MemberProposal.Codec);

@@ -127,6 +127,13 @@ public static class Admission
                 + $"highest is {terms.Lane.Highest}";
         }
 
+        if (terms.Edition.ProtectsKeys
+            && content.Number - terms.Lane.Highest > KeyLimits.NumberStepMax)
+        {
+            return $"number: {content.Number} of lane {content.Lane} is too far ahead; "
+                + $"highest is {terms.Lane.Highest}";
+        }
+
         return transaction.IsSignedBy(terms.Signer.IdentityKey, verify)
             ? null
             : $"signature: not by {content.Company}'s identity key";

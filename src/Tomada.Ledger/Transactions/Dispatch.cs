@@ -9,7 +9,7 @@ internal static class Dispatch
     {
         ProposeMember each => MembershipRules.Apply(state, context, each),
         VoteMember each => MembershipRules.Apply(state, context, each),
-        RotateKey each => MembershipRules.Apply(state, context, each),
+        RotateKey each => KeyRotationRules.Apply(state, context, each),
         Leave each => MembershipRules.Apply(state, context, each),
         Ready each => MembershipRules.Apply(state, context, each),
         SetRules each => RulesVoting.Apply(state, context, each),

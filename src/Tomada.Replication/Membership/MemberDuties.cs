@@ -36,7 +36,7 @@ public static class MemberDuties
         Timestamp fresh = new(since.UnixMs + (RenewMs * state.Clock.Factor));
         foreach ((Digest id, MemberProposal proposal) in state.Proposals)
         {
-            if (proposal.Change is MemberChange.Rotate
+            if (proposal.Change is MemberChange.Rotate or MemberChange.ReplaceKeys
                 || !MemberChanges.IsApproved(state.Members, proposal))
             {
                 continue;

@@ -36,8 +36,13 @@ public class TypedValuesTests
     [Fact]
     public void Every_rule_has_an_option_that_reads_what_it_shows()
     {
-        Rules all =
-            Rules.Default with { PeriodMs = 90_000, PaymentMs = 60_001, ReportMs = 86_400_001 };
+        Rules all = Rules.Default with
+        {
+            PeriodMs = 90_000,
+            PaymentMs = 60_001,
+            ReportMs = 86_400_001,
+            KeyDelayMs = 5_000,
+        };
         Assert.Equal(
             JsonNode.Parse(Rules.Codec.EncodeJson(all))!.AsObject().Select(each => each.Key)
                 .Except(["version", "edition"]).Order(),

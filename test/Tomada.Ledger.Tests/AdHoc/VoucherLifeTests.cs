@@ -228,6 +228,7 @@ public class VoucherLifeTests
         PublicKey key = Key("the next identity key");
         byte[] proof = Sign(key, KeyChange.SignedMessage(_world.State.Network, A, key));
         _world.Apply(A, new RotateKey(new KeyChange.IdentityKey(key, proof)));
+        _world.AppendAt(_world.State.Proposals.Values.Single().NotBefore!.Value);
         Assert.Equal(key, _world.State.Members[A].IdentityKey);
     }
 }

@@ -27,6 +27,8 @@ internal static class MemberMoves
             IdleCapPermille = dice.Mostly(usual.IdleCapPermille, null, 1, 10_000),
             Edition = edition,
             ReportMs = edition >= 3 ? dice.Maybe(4, dice.Of(Day, Rules.ReportMostMs)) : null,
+            KeyDelayMs =
+                edition >= 3 ? dice.Maybe(2, dice.Of(1_000, KeyLimits.LongestDelayMs)) : null,
             PeriodMs = edition is null ? null : dice.Maybe(2, dice.Mostly(Day, Minute, 366 * Day)),
             PaymentMs = edition is null || dice.OneIn(4)
                 ? null
@@ -80,7 +82,8 @@ internal static class MemberMoves
             admit,
             new MemberChange.Suspend(turn.Company, "unpaid"),
             new MemberChange.Remove(turn.Company, "bankrupt"),
-            new MemberChange.Replace(turn.Company, joining, "sold"));
+            new MemberChange.Replace(turn.Company, joining, "sold"),
+            LedgerWorld.NewKeys(turn.Company, turn.Dice.Digest().ToShortString()));
         turn.Send(
             turn.AnyMember,
             new ProposeMember(turn.Or(change, new MemberChange.Depart(turn.Company))));
@@ -115,6 +118,33 @@ internal static class MemberMoves
     public static void Depart(Turn turn) => turn.Send(turn.Company, new Leave());
 
     public static void Rotate(Turn turn) => Rotate(turn, turn.Company);
+
+    /// <summary>Submits new keys with the signature of the company's recovery key, if any.
+    /// </summary>
+    public static void RecoverKeys(Turn turn)
+    {
+        MemberChange.ReplaceKeys change =
+            LedgerWorld.NewKeys(turn.Company, turn.Dice.Digest().ToShortString());
+        byte[] signature = LedgerWorld.Sign(
+            turn.Or(
+                RecoveryKeyHistory.Current(turn.State, turn.Company) ?? LedgerWorld.Key("none"),
+                LedgerWorld.KeyOf(turn.Company)),
+            MemberChange.ReplaceKeys.RecoveryMessage(turn.State.Network, change.Keys.Member));
+        turn.Send(turn.AnyMember, new ProposeMember(change with { RecoverySignature = signature }));
+    }
+
+    /// <summary>Announces a first recovery key, or replaces the one in force.</summary>
+    public static void SetRecoveryKey(Turn turn)
+    {
+        (Digest network, CompanyId company) = (turn.State.Network, turn.Company);
+        PublicKey key = new(turn.Dice.Digest());
+        byte[]? signature = RecoveryKeyHistory.Current(turn.State, company) is { } old
+            ? LedgerWorld.Sign(
+                turn.Or(old, key), KeyChange.RecoveryKey.RecoveryMessage(network, company, key))
+            : null;
+        byte[] proof = LedgerWorld.Sign(key, KeyChange.SignedMessage(network, company, key));
+        turn.Send(company, new RotateKey(new KeyChange.RecoveryKey(key, proof, signature)));
+    }
 
     /// <summary>Makes changes queue up, because only one takes effect in a block.</summary>
     public static void RotateAll(Turn turn)

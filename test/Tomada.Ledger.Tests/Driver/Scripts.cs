@@ -32,7 +32,7 @@ internal static class Scripts
         OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
-        FailAttempt,
+        FailAttempt, RecoverKeys,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -153,7 +153,10 @@ internal static class Scripts
     }
 
     private static Move[] Govern(Dice dice) =>
-        [dice.Of<Move>(Rotate, RotateAll), .. Some(dice, ToDeadline, Accuse, SetPage, LimitCredit)];
+    [
+        dice.Of<Move>(Rotate, RotateAll, SetRecoveryKey),
+        .. Some(dice, ToDeadline, SetRecoveryKey, RecoverKeys, Accuse, SetPage, LimitCredit),
+    ];
 
     private static Move[] Idle(Dice dice) => [ToDeadline, .. Some(dice, ToDeadline, FarAhead)];
 

@@ -200,24 +200,6 @@ public class MembershipTests
         _world.Submit(LedgerWorld.A, Voting(LedgerWorld.B, "new a")).Outcome.Code);
 
     [Fact]
-    public void A_rotated_identity_signs_from_the_next_block_on_and_the_old_one_no_more()
-    {
-        PublicKey fresh = LedgerWorld.Key("new identity");
-        SignedTransaction late = _world.Transaction(LedgerWorld.A, LedgerWorld.Site(LedgerWorld.A));
-        _world.Submit(LedgerWorld.A, new RotateKey(new KeyChange.IdentityKey(
-            fresh,
-            LedgerWorld.Sign(
-                fresh,
-                KeyChange.SignedMessage(_world.State.Network, LedgerWorld.A, fresh)))));
-        Assert.Equal(fresh, _world.State.Members[LedgerWorld.A].IdentityKey);
-        Assert.NotNull(Admission.Refuse(
-            _world.State, late, _world.State.Time.Plus(TimeSpan.FromSeconds(1)),
-            LedgerWorld.Verify));
-        Assert.True(
-            _world.Submit(LedgerWorld.A, LedgerWorld.Site(LedgerWorld.A)).Outcome.IsApplied);
-    }
-
-    [Fact]
     public void A_tls_key_rotates_alone()
     {
         Digest hash = Digest.Of([9]);
@@ -304,6 +286,7 @@ public class MembershipTests
             new MemberChange.Rotate(LedgerWorld.A, Voting(LedgerWorld.A, "v").Key),
             new MemberChange.Rotate(
                 LedgerWorld.A, new KeyChange.IdentityKey(LedgerWorld.Key("i"), new byte[64])),
+            LedgerWorld.NewKeys(LedgerWorld.A, "new"),
         ];
         Assert.Equal(MemberChange.Kinds.Count(), all.DistinctBy(each => each.Kind).Count());
         foreach (MemberChange each in all)

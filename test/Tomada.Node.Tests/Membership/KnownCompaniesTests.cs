@@ -47,10 +47,31 @@ public sealed class KnownCompaniesTests : IDisposable
         byte[] message = KeyChange.SignedMessage(
             _state.Network, _a.Member.Company, _second.Public);
         Apply(new RotateKey(new KeyChange.IdentityKey(_second.Public, _second.Sign(message))));
+        PassKeyDelay();
         Assert.Equal(Acquaintance.Earlier, KnownCompanies.Of(_state, _a.Member));
         Assert.Equal(
             Acquaintance.Known,
             KnownCompanies.Of(_state, _a.Member with { IdentityKey = _second.Public }));
+    }
+
+    [Fact]
+    public void A_key_that_the_recovery_key_replaced_is_not_known_any_more()
+    {
+        using Ed25519Key recovery = new(Digest.Of([5]).ToArray());
+        using Ed25519Key voting = new(Digest.Of(_second.Public.ToArray()).ToArray());
+        Apply(new RotateKey(new KeyChange.RecoveryKey(
+            recovery.Public,
+            recovery.Sign(
+                KeyChange.SignedMessage(_state.Network, _a.Member.Company, recovery.Public)))));
+        PassKeyDelay();
+        SignedMember next = Signed("br-aaa", _second);
+        Apply(new ProposeMember(new MemberChange.ReplaceKeys(
+            next,
+            voting.Sign(MemberChange.ReplaceKeys.VotingMessage(next.Member)),
+            recovery.Sign(MemberChange.ReplaceKeys.RecoveryMessage(_state.Network, next.Member)))));
+
+        Assert.Equal(Acquaintance.Contradicted, KnownCompanies.Of(_state, _a.Member));
+        Assert.Equal(Acquaintance.Known, KnownCompanies.Of(_state, next.Member));
     }
 
     [Fact]
@@ -80,6 +101,9 @@ public sealed class KnownCompaniesTests : IDisposable
             Digest.Of(voting.Public.ToArray()));
         return new SignedMember(member, identity.Sign(member.SignedMessage()));
     }
+
+    private void PassKeyDelay() => _state = BlockExecution.Build(
+        _state, [], _state.NextDeadline!.Value, _a.Member.Company, [1], Ed25519.Verify).After;
 
     private void Apply(Body body)
     {

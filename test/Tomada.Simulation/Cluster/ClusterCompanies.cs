@@ -25,6 +25,7 @@ internal static class ClusterCompanies
         GridMs = 60_000,
         SessionGraceMs = simulated ? 3_600_000 : 60_000,
         AcceptanceMs = 60_000,
+        KeyDelayMs = 2_000,
     };
 
     public static CompanyId Company(int number) =>

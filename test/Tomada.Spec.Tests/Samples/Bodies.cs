@@ -134,7 +134,30 @@ internal static class Bodies
         (Sample.C, new VoteWriteOff(1, 1, true)),
         (Sample.B, AdHoc.Report),
         (Sample.B, new RevokeCharge(AdHoc.Report.Session)),
+        (Sample.C, new RotateKey(NextRecoveryKey())),
+        (Sample.A, new ProposeMember(RecoveredKeys())),
     ];
+
+    private static KeyChange.RecoveryKey NextRecoveryKey()
+    {
+        Signer next = Signer.Recovery(Sample.C, 2);
+        return new(
+            next.Public,
+            next.Sign(KeyChange.SignedMessage(Sample.Network, Sample.C, next.Public)),
+            Signer.Recovery(Sample.C, 1).Sign(
+                KeyChange.RecoveryKey.RecoveryMessage(Sample.Network, Sample.C, next.Public)));
+    }
+
+    private static MemberChange.ReplaceKeys RecoveredKeys()
+    {
+        MemberRecord keys = Sample.Newcomer.Member with { Company = Sample.C };
+        CompanyId holder = Sample.Newcomer.Member.Company;
+        return new(
+            new SignedMember(keys, Signer.Identity(holder).Sign(keys.SignedMessage())),
+            Signer.Voting(holder).Sign(MemberChange.ReplaceKeys.VotingMessage(keys)),
+            Signer.Recovery(Sample.C, 2).Sign(
+                MemberChange.ReplaceKeys.RecoveryMessage(Sample.Network, keys)));
+    }
 
     private static IEnumerable<(CompanyId Sender, Body Body)> Membership()
     {

@@ -32,6 +32,9 @@ internal sealed class Signer : IDisposable
 
     public static Signer Voting(CompanyId company) => Of($"voting {company}");
 
+    public static Signer Recovery(CompanyId company, int number) =>
+        Of($"recovery {number} {company}");
+
     public static Signer Station(EvseId evse) => Of($"station {evse}");
 
     public byte[] Sign(ReadOnlySpan<byte> message) => _key.Sign(message);

@@ -48,10 +48,12 @@ internal static class Format
         Of("Replace", MemberChange.Replace.Codec),
         Of("Depart", MemberChange.Depart.Codec),
         Of("Rotate", MemberChange.Rotate.Codec),
+        Of("ReplaceKeys", MemberChange.ReplaceKeys.Codec),
         Of("KeyChange", KeyChange.Codec),
         Of("IdentityKey", KeyChange.IdentityKey.Codec),
         Of("VotingKey", KeyChange.VotingKey.Codec),
         Of("TlsKey", KeyChange.TlsKey.Codec),
+        Of("RecoveryKey", KeyChange.RecoveryKey.Codec),
         Of("ConcludedChange", ConcludedChange.Codec),
     ];
 

@@ -19,6 +19,7 @@ public partial class LimitReferenceTests
         ("Staff accounts and the audit log", "Node", "StaffLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
+        ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),

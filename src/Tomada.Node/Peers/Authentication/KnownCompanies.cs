@@ -38,6 +38,7 @@ internal static class KnownCompanies
             ? Acquaintance.Known
             : known is null ? Acquaintance.Stranger
             : IdentityKeyHistory.Of(state, shown.Company).Contains(shown.IdentityKey)
+                && !IdentityKeyHistory.IsRevoked(state, shown.Company, shown.IdentityKey)
                 ? Acquaintance.Earlier
             : Acquaintance.Contradicted;
     }
