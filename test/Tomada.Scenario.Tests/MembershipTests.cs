@@ -36,6 +36,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
+        await KeyDelay.ShortenAsync([A, B], stop);
         Submitter trips = new(_network, A, charger: 1);
 
         Company d = await AtTheDoorAsync("br-ddd", stop);
@@ -69,6 +70,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
+        await KeyDelay.ShortenAsync([A, B], stop);
         await C.KillAsync();
         await RotateAsync(A, "identity", "identityKey", others: 1, stop);
         await RotateAsync(B, "identity", "identityKey", others: 1, stop);

@@ -122,6 +122,9 @@ public sealed record NetworkAnswer(
 
     /// <summary>The edition of the ledger rules; null before the network is formed.</summary>
     public UpgradeAnswer? Upgrade { get; init; }
+
+    /// <summary>The public part of this company's recovery key; null if none is in force.</summary>
+    public string? RecoveryKey { get; init; }
 }
 
 /// <summary>A company that no longer votes.</summary>
@@ -140,7 +143,7 @@ public sealed record CandidateAnswer(string Company, string Name, string Identit
 
 /// <summary>An open membership change.</summary>
 /// <param name="Id">The proposal ID.</param>
-/// <param name="Kind">Admit, Suspend, Remove, Replace, Depart or Rotate.</param>
+/// <param name="Kind">Admit, Suspend, Remove, Replace, Depart, Rotate or ReplaceKeys.</param>
 /// <param name="Leaving">The company that leaves, if any.</param>
 /// <param name="Joining">The company that joins, if any.</param>
 /// <param name="JoiningIdentity">The identity key of the company that joins.</param>
@@ -165,7 +168,20 @@ public sealed record ProposalAnswer(
     bool Approved,
     string[] Ready,
     int ReadyNeeded,
-    string[] Awaited);
+    string[] Awaited)
+{
+    /// <summary>The company whose keys change; null for other changes.</summary>
+    public string? KeysOf { get; init; }
+
+    /// <summary>The key that changes: identity, voting, tls, recovery or all.</summary>
+    public string? KeyKind { get; init; }
+
+    /// <summary>The new public key. If all keys change, it is the identity key.</summary>
+    public string? NewKey { get; init; }
+
+    /// <summary>When an announced key takes effect; null for changes without a delay.</summary>
+    public string? NotBefore { get; init; }
+}
 
 /// <summary>A response that consists of one text.</summary>
 /// <param name="Text">The text.</param>

@@ -37,6 +37,8 @@ public enum CompanyStatus
 /// <param name="Conduct">Its reliability in the last 30 days of ledger time.</param>
 /// <param name="Page">The public address of its web apps and of this API, such as
 /// https://aratu.example. Absent if it has not published one.</param>
+/// <param name="RecoveryKey">The public key that can replace its other keys without a vote. Absent
+/// if it has none.</param>
 public sealed record CompanyAnswer(
     CompanyId Id,
     string Name,
@@ -53,7 +55,8 @@ public sealed record CompanyAnswer(
     long LegsRefused,
     long? LegsCountedFrom,
     ConductAnswer Conduct,
-    string? Page);
+    string? Page,
+    PublicKey? RecoveryKey = null);
 
 /// <summary>A company's reliability, as counted by the ledger.</summary>
 /// <param name="Accepted">Legs that it accepted as CPO.</param>
@@ -83,7 +86,7 @@ public sealed record ConductAnswer(
 
 /// <summary>A pending membership change.</summary>
 /// <param name="Id">The proposal id.</param>
-/// <param name="Kind">Admit, Suspend, Remove, Replace, Depart or Rotate.</param>
+/// <param name="Kind">Admit, Suspend, Remove, Replace, Depart, Rotate or ReplaceKeys.</param>
 /// <param name="Leaving">The company that leaves, or null.</param>
 /// <param name="Joining">The company that joins, or null.</param>
 /// <param name="Change">The change, as it appears in the transaction.</param>
@@ -96,6 +99,8 @@ public sealed record ConductAnswer(
 /// ready.</param>
 /// <param name="Ready">The members that are ready.</param>
 /// <param name="Awaited">The members that are not ready yet.</param>
+/// <param name="NotBefore">When an announced identity key or recovery key takes effect. Absent for
+/// other changes.</param>
 public sealed record ProposalAnswer(
     Digest Id,
     string Kind,
@@ -109,4 +114,5 @@ public sealed record ProposalAnswer(
     string[] Votes,
     int ReadyNeeded,
     string[] Ready,
-    string[] Awaited);
+    string[] Awaited,
+    Timestamp? NotBefore = null);

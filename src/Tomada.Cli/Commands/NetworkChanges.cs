@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Node.Keys;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 
@@ -17,33 +16,14 @@ internal static class NetworkChanges
         Join(),
         Proposals(),
         Approve(),
+        KeyReplacementCommands.Approve(),
         Exclude("suspend", NetworkHelp.Suspend),
         Exclude("remove", NetworkHelp.Remove),
         Replace(),
         Change("leave", NetworkHelp.Leave),
-        RotateKey("network", "rotate-key"),
+        KeysCommand.Rotate("network", "rotate-key"),
         Abandon(),
     ];
-
-    /// <summary>Creates the key rotation command, also used as <c>tomada keys rotate</c>.</summary>
-    public static Command RotateKey(string group, string name)
-    {
-        Option<DirectoryInfo> data = Options.Data();
-        Argument<KeyKind> key = new("key")
-        {
-            Description = "The key to replace: identity, voting or tls.",
-        };
-        Command command = new(name, NetworkHelp.RotateKey($"{group} {name}")) { data, key };
-        command.SetAction((parsed, stop) => SubmitAsync(
-            parsed.GetRequiredValue(data),
-            "rotate-key",
-            new JsonObject
-            {
-                ["key"] = parsed.GetRequiredValue(key).ToString().ToLowerInvariant(),
-            },
-            stop));
-        return command;
-    }
 
     /// <summary>Describes an open proposal: the change, its progress and its ID.</summary>
     public static string Describe(ProposalAnswer proposal)
@@ -53,14 +33,22 @@ internal static class NetworkChanges
             ({ } leaving, { } joining) => $"{leaving} with {joining}",
             ({ } leaving, null) => leaving,
             (null, { } joining) => joining,
-            _ => proposal.ProposedBy,
+            _ => proposal.KeysOf ?? proposal.ProposedBy,
         };
-        string key = proposal.JoiningIdentity is { } joins ? $"\n  identity key {joins}" : "";
+        string kind = proposal.KeyKind is null or "all" ? "identity" : proposal.KeyKind;
+        string key = (proposal.JoiningIdentity ?? proposal.NewKey) is { } brought
+            ? $"\n  {kind} key {brought}"
+            : "";
         return $"{proposal.Kind} {whom}: {Progress(proposal)}\n  ID {proposal.Id}{key}";
     }
 
     private static string Progress(ProposalAnswer proposal)
     {
+        if (proposal.NotBefore is { } due)
+        {
+            return $"announced; takes effect at {Display.Time(Timestamp.Parse(due))}";
+        }
+
         if (!proposal.Approved)
         {
             return $"{proposal.Votes.Length} of {proposal.VotesNeeded} votes";

@@ -120,6 +120,11 @@ internal static class NetworkCommand
             Row("edition", NetworkUpgrade.Describe(upgrade));
         }
 
+        if (network.RecoveryKey is { } recoveryKey)
+        {
+            Row("recovery key", recoveryKey);
+        }
+
         string speed = status.ClockFactor == 1 ? "" : $" (clock factor {status.ClockFactor})";
         Row("ledger time", Display.Time(Timestamp.Parse(status.LedgerNow)) + speed);
         Row("pending", Display.Count(status.Pending, "transaction"));

@@ -98,16 +98,4 @@ internal static class NetworkHelp
 
         Example: tomada network abandon --data aratu
         """;
-
-    /// <summary>Returns the help of the key rotation, which has two names.</summary>
-    public static string RotateKey(string command) =>
-        $"""
-        Replace one of the company's keys with a new one.
-
-        The node generates the key and switches to it once the ledger has accepted it. Rotating
-        the identity or TLS key restarts the node's services, which takes about a second. Back up
-        keys/ afterwards.
-
-        Example: tomada {command} --data aratu voting
-        """;
 }

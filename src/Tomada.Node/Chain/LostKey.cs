@@ -139,8 +139,10 @@ internal sealed partial class LostKey
         desk.State.Members.TryGetValue(desk.Self, out MemberRecord? member)
         && IsLost(member.VotingKey);
 
+    // Without the current identity key, the ledger would reject every request.
     private bool IsUnknown(LedgerClient desk) =>
         desk.State.Members.TryGetValue(desk.Self, out MemberRecord? member)
+        && member.IdentityKey == _keys.IdentityKey
         && _keys.SignerOf(member.VotingKey) is null;
 
     private bool IsLost(PublicKey key) =>

@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -9,8 +10,8 @@ namespace Tomada.Node.Chain;
 
 /// <summary>
 /// Performs the node's automatic membership duties: reports readiness for approved changes, votes
-/// for invited companies if so configured, switches to rotated keys, and notifies the peer layer of
-/// membership changes.
+/// for invited companies if so configured, switches to rotated keys, reports key changes, and
+/// notifies the peer layer of membership changes.
 /// </summary>
 internal sealed partial class MembershipService(
     LedgerClient desk,
@@ -32,6 +33,23 @@ internal sealed partial class MembershipService(
 
     private readonly Dictionary<Digest, long> _refused = [];
     private LedgerState? _seen;
+    private volatile bool _hasOutdatedKeys;
+
+    /// <summary>Reports waiting key changes, and keys that the ledger no longer has.</summary>
+    /// <param name="networkHeight">The newest block that an honest member has.</param>
+    public IEnumerable<HealthFinding> Check(long networkHeight)
+    {
+        LedgerState state = desk.State;
+        IEnumerable<HealthFinding> pending = KeyChanges.Pending(state, desk.Self);
+        return _hasOutdatedKeys && state.Height >= networkHeight
+            ? pending.Append(new(
+                HealthCodes.KeysOutdated,
+                "",
+                $"The identity key of {desk.Self} on the ledger is not the one in keys/, so this "
+                + "node cannot act for the company. Restore the newer key from a backup, or "
+                + "request new keys with 'tomada keys replace'."))
+            : pending;
+    }
 
     /// <summary>
     /// Runs until stopped. Returns early only when the services must restart with new keys.
@@ -43,15 +61,19 @@ internal sealed partial class MembershipService(
         do
         {
             LedgerState state = desk.State;
+            LogKeyChanges(state);
             if (IsNews(state))
             {
                 peers.KnownChanged();
-                if (state.Members.TryGetValue(desk.Self, out MemberRecord? own)
-                    && keys.Adopt(own))
+                MemberRecord? own = state.Members.GetValueOrDefault(desk.Self)
+                    ?? state.Parties.GetValueOrDefault(desk.Self)?.Member;
+                if (own is not null && keys.Adopt(own))
                 {
                     LogRestarting();
                     return;
                 }
+
+                _hasOutdatedKeys = own is not null && own.IdentityKey != keys.IdentityKey;
             }
 
             // Submit one at a time, so that each decision sees the result of the previous one.
@@ -61,6 +83,22 @@ internal sealed partial class MembershipService(
             }
         }
         while (await timer.WaitForNextTickAsync(stop));
+    }
+
+    private void LogKeyChanges(LedgerState state)
+    {
+        if (_seen is not { } before || ReferenceEquals(before.MemberHistory, state.MemberHistory))
+        {
+            return;
+        }
+
+        foreach ((long height, ConcludedChange each) in state.MemberHistory)
+        {
+            if (height > before.Height && KeyChanges.Concluded(each) is { } change)
+            {
+                LogKeysChanged(KeyChanges.Of(each.Change)!.Company, height, change);
+            }
+        }
     }
 
     private bool IsNews(LedgerState state)
@@ -136,6 +174,11 @@ internal sealed partial class MembershipService(
         LogDone(kind, how);
         return result;
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The keys of {Company} changed in block {Height}: {Change}.")]
+    private partial void LogKeysChanged(CompanyId company, long height, string change);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Submitted {Kind}: {Result}")]
     private partial void LogDone(string kind, string result);

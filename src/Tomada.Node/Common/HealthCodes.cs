@@ -22,6 +22,7 @@ public static class HealthCodes
     public const string ShippingBehind = "shipping-behind";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
+    public const string KeysOutdated = "keys-outdated";
     public const string NodeBehind = "node-behind";
     public const string RuleFailed = "rule-failed";
     public const string MemberFaulty = "member-faulty";
@@ -39,6 +40,7 @@ public static class HealthCodes
         new(BrokerLost, HealthSeverity.Critical),
         new(DuplicateNode, HealthSeverity.Critical),
         new(KeyChangePending, HealthSeverity.Critical),
+        new(KeysOutdated, HealthSeverity.Critical),
         new(CheckFailed, HealthSeverity.Critical),
         new(MemberUnreachable, HealthSeverity.Warning),
         new(MemberNotVoting, HealthSeverity.Warning),

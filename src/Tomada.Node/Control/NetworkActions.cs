@@ -169,6 +169,9 @@ internal sealed class NetworkActions(
                     "waiting for a member of the network in the invitation to connect",
                 _ => _founding?.Status.Explain() ?? "",
             },
+            RecoveryKey = state is null
+                ? null
+                : RecoveryKeyHistory.Current(state, config.Company)?.ToString(),
             Upgrade = _desk is { } desk ? Upgrade(desk) : null,
         };
     }
@@ -180,6 +183,7 @@ internal sealed class NetworkActions(
         Timestamp since = MemberChanges.ReadySince(
             now > state.Time ? now : state.Time, state.Clock.Factor);
         Readiness readiness = MemberChanges.ReadinessOf(state.Members, proposal, since);
+        ChangedKey? key = KeyChanges.Of(proposal.Change);
         return new ProposalAnswer(
             id.ToString(),
             proposal.Change.Kind,
@@ -193,6 +197,12 @@ internal sealed class NetworkActions(
             MemberChanges.IsApproved(state.Members, proposal),
             [.. readiness.Ready.Select(each => each.Value)],
             readiness.Needed,
-            [.. readiness.Awaited.Select(each => each.Value)]);
+            [.. readiness.Awaited.Select(each => each.Value)])
+        {
+            KeysOf = key?.Company.Value,
+            KeyKind = key?.Kind,
+            NewKey = key?.Key,
+            NotBefore = proposal.NotBefore?.ToString(),
+        };
     }
 }

@@ -17,8 +17,9 @@ namespace Tomada.Node.Keys;
 /// </summary>
 public sealed class NodeKeys : IDisposable
 {
+    internal const string IdentityFile = "identity.seed";
+
     private const string Folder = "keys";
-    private const string IdentityFile = "identity.seed";
     private const string VotingFile = "voting.seed";
     private const string TlsKeyFile = "tls.p8";
     private const string TlsCertificateFile = "tls.crt";
@@ -61,6 +62,14 @@ public sealed class NodeKeys : IDisposable
     /// <summary>SHA-256 of the TLS key's SubjectPublicKeyInfo: what the ledger pins.</summary>
     public Digest TlsKeyHash { get; }
 
+    /// <summary>The files of a set of keys. The identity key is last, as when they are created.
+    /// </summary>
+    internal static string[] Files => [TlsKeyFile, TlsCertificateFile, VotingFile, IdentityFile];
+
+    /// <summary>The files of pending keys. A certificate must not outlive its key.</summary>
+    internal static string[] NextFiles =>
+        [TlsNextCertificateFile, TlsNextKeyFile, VotingNextFile, IdentityNextFile];
+
     /// <summary>SHA-256 of a certificate's SubjectPublicKeyInfo.</summary>
     public static Digest KeyHash(X509Certificate2 certificate) =>
         Digest.Of(certificate.PublicKey.ExportSubjectPublicKeyInfo());
@@ -81,8 +90,21 @@ public sealed class NodeKeys : IDisposable
                 + "directory.");
         }
 
-        string folder = Path.Combine(dataDirectory, Folder);
-        Directory.CreateDirectory(folder);
+        Generate(FolderOf(dataDirectory), company, wall);
+        return Load(dataDirectory);
+    }
+
+    internal static string FolderOf(string dataDirectory) => Path.Combine(dataDirectory, Folder);
+
+    /// <summary>Creates a folder that only its owner can open.</summary>
+    internal static void CreateFolder(string folder) => _ = OperatingSystem.IsWindows()
+        ? Directory.CreateDirectory(folder)
+        : Directory.CreateDirectory(folder, AtomicFile.OwnerOnly | UnixFileMode.UserExecute);
+
+    /// <summary>Writes a new set of keys into a folder.</summary>
+    internal static void Generate(string folder, CompanyId company, TimeProvider wall)
+    {
+        CreateFolder(folder);
         using ECDsa tls = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using X509Certificate2 certificate = SelfSigned(tls, company, wall.GetUtcNow());
         AtomicFile.Replace(Path.Combine(folder, TlsKeyFile), tls.ExportPkcs8PrivateKey());
@@ -92,7 +114,6 @@ public sealed class NodeKeys : IDisposable
         // Write this last, because its presence means that the set is complete.
         AtomicFile.Replace(
             Path.Combine(folder, IdentityFile), RandomNumberGenerator.GetBytes(SeedSize));
-        return Load(dataDirectory);
     }
 
     /// <summary>Reads the keys.</summary>
@@ -100,7 +121,12 @@ public sealed class NodeKeys : IDisposable
     /// other users.</exception>
     public static NodeKeys Load(string dataDirectory)
     {
-        string folder = Path.Combine(dataDirectory, Folder);
+        ReplacementKeys.FinishSwitch(FolderOf(dataDirectory));
+        return LoadFolder(FolderOf(dataDirectory));
+    }
+
+    internal static NodeKeys LoadFolder(string folder)
+    {
         try
         {
             FinishAdoption(folder);
@@ -125,7 +151,7 @@ public sealed class NodeKeys : IDisposable
         {
             throw new DataDirectoryException(
                 $"Cannot read the keys in {folder}: {malformed.Message} Restore the whole folder "
-                + "from a backup.",
+                + "from a backup. Without one, request new keys with 'tomada keys replace'.",
                 malformed);
         }
     }
@@ -136,15 +162,19 @@ public sealed class NodeKeys : IDisposable
         Exist(dataDirectory) ? Load(dataDirectory) : Create(dataDirectory, company, wall);
 
     /// <summary>
-    /// Decrypts a box sealed for the identity key; null if it is for another key or was modified.
-    /// It only reads, so the node may be running.
+    /// Decrypts a box sealed for the identity key, or for the one that the last replacement
+    /// retired; null if it is for another key or was modified. The node may be running.
     /// </summary>
     /// <exception cref="DataDirectoryException">The key cannot be read.</exception>
     public static byte[]? Unseal(string dataDirectory, byte[] box)
     {
         try
         {
-            return SealedBox.Open(Secret(Path.Combine(dataDirectory, Folder), IdentityFile), box);
+            string previous = Path.Combine(FolderOf(dataDirectory), ReplacementKeys.PreviousFolder);
+            return SealedBox.Open(Secret(FolderOf(dataDirectory), IdentityFile), box)
+                ?? (File.Exists(Path.Combine(previous, IdentityFile))
+                    ? SealedBox.Open(Secret(previous, IdentityFile), box)
+                    : null);
         }
         catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
         {
@@ -210,6 +240,12 @@ public sealed class NodeKeys : IDisposable
     /// so the services must restart.</returns>
     public bool Adopt(MemberRecord known)
     {
+        if (known.IdentityKey != IdentityKey
+            && ReplacementKeys.Adopt(Path.GetDirectoryName(_folder)!, known))
+        {
+            return true;
+        }
+
         if (_nextVoting is { } voting && voting.Public == known.VotingKey)
         {
             Move(VotingNextFile, VotingFile);

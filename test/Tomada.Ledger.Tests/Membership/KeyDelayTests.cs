@@ -1,4 +1,5 @@
 using Tomada.Primitives;
+using Xunit;
 using static Tomada.Ledger.Tests.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Membership;

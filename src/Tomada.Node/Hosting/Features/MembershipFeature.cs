@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 
@@ -11,6 +12,7 @@ internal sealed class MembershipFeature(
     PeerFeature peers,
     LedgerFeature ledger,
     NodeTasks tasks,
+    HealthSources health,
     TimeProvider clock,
     ILogger<MembershipService> logger) : NodeFeature
 {
@@ -19,6 +21,7 @@ internal sealed class MembershipFeature(
         ReplicationLoop loop = ledger.Loop;
         MembershipService membership =
             new(ledger.Client, config, keys, loop.LostKey, peers.Network, clock, logger);
+        health.Add(() => membership.Check(loop.NetworkHeight));
         tasks.Add(membership.RunAsync, restarts: true);
         tasks.Add(
             stop => loop.LostKey.RunAsync(ledger.Client, () => loop.NetworkHeight, clock, stop));

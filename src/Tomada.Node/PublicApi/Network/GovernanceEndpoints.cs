@@ -79,6 +79,7 @@ internal sealed class GovernanceEndpoints(LedgerClient desk, PublicHistory chron
             shown.Votes,
             shown.ReadyNeeded,
             shown.Ready,
-            shown.Awaited);
+            shown.Awaited,
+            proposal.NotBefore);
     }
 }

@@ -34,7 +34,8 @@ internal static class StationAnswers
             answers.Refused,
             history.Index.From(HistoryPart.Entries) is > 1 and var from ? from : null,
             ConductAnswer.Of(ConductRules.Of(state, member.Company)),
-            state.Of(Tables.Pages).GetValueOrDefault(member.Company)?.ToString());
+            state.Of(Tables.Pages).GetValueOrDefault(member.Company)?.ToString(),
+            RecoveryKeyHistory.Current(state, member.Company));
     }
 
     /// <param name="state">The ledger.</param>

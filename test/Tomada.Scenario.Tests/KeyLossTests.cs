@@ -1,0 +1,244 @@
+using System.Net;
+using Tomada.Scenario.Tests.Outside;
+
+namespace Tomada.Scenario.Tests;
+
+/// <summary>
+/// br-bbb keeps its id and its business after its keys are stolen or lost, by the steps in
+/// docs/how-to/replace-keys.md.
+/// </summary>
+public sealed class KeyLossTests : IAsyncLifetime
+{
+    private readonly OutsideNetwork _network = new();
+    private readonly Company _second;
+
+    public KeyLossTests() => _second = new Company("br-bbb", _network.NewFolder());
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private Company A => _network.A;
+
+    private Company B => _network.B;
+
+    private Company C => _network.C;
+
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
+
+    public async ValueTask DisposeAsync()
+    {
+        await _second.DisposeAsync();
+        await _network.DisposeAsync();
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_copy_cannot_take_the_company_unnoticed_and_a_vote_gives_it_back()
+    {
+        await _network.UpAsync();
+        Submitter trips = new(_network, A, charger: 1);
+        await trips.ConfirmAsync(Stop);
+        string original = await IdentityAsync();
+
+        // The copy announces its key. Every member reports it, and the owner cancels it.
+        await B.KillAsync();
+        Company copy = CopyOf(B);
+        await StartAsync(copy);
+        Assert.Contains("takes effect in 1d", await RunAsync(copy, "keys", "rotate", "identity"));
+        await LoggedAsync("key-change-pending failed: br-bbb announced the new identity key", A, C);
+        await copy.KillAsync();
+        await StartAsync(B);
+        await LoggedAsync("If you did not request this, run 'tomada keys cancel'", B);
+        await RunAsync(B, "keys", "cancel");
+        await LoggedAsync("key-change-pending passes again", A, C);
+        Assert.Equal(original, await IdentityAsync());
+
+        // The second time, nobody reacts within the delay.
+        await KeyDelay.ShortenAsync([A, C], Stop);
+        await B.KillAsync();
+        await StartAsync(copy);
+        await RunAsync(copy, "keys", "rotate", "identity");
+        await LoggedAsync("The keys of br-bbb changed in block", A, C);
+
+        (string request, string key) = await ReplaceAsync(B);
+        await RejectedAsync("Anyone could have created", A, "network", "approve-keys", request);
+        await RejectedAsync(
+            "is not the key in this request",
+            A, "network", "approve-keys", request, "--identity-key", original);
+        await A.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        Assert.Contains(
+            "ReplaceKeys br-bbb: 1 of 2 votes", await RunAsync(A, "network", "proposals"));
+        await C.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        Assert.Contains(key, await RunAsync(B, "keys", "switch"));
+
+        // The copy is still running, and loses its place to the owner.
+        await StartAsync(B);
+        Assert.Equal(key, await IdentityAsync());
+        Answer earlier = await B.GetAsync($"/v1/trips/{trips.Answers[0].Id}", Stop);
+        Assert.Equal("CONFIRMED", earlier.Json["state"]!.GetValue<string>());
+        await _network.UpAsync();
+        await C.KillAsync();
+        await trips.ConfirmAsync(Stop);
+        await AuditAsync();
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task The_recovery_key_replaces_the_keys_of_a_running_node_and_of_a_lost_one()
+    {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        await _network.UpAsync();
+        await KeyDelay.ShortenAsync([A, C], Stop);
+        string first = Path.Combine(_network.NewFolder(), "first.recovery");
+        string safe = Path.Combine(_network.NewFolder(), "second.recovery");
+        string[] create = ["keys", "create-recovery-key", "--out"];
+        await RejectedAsync("inside the data directory", B, [.. create, $"{B.Data}/recovery"]);
+        await RunAsync(B, [.. create, first]);
+        await LoggedAsync("the recovery key is now", A, B);
+        await RejectedAsync("never overwritten", B, [.. create, first]);
+        await RejectedAsync("not signed with the current recovery key", B, [.. create, safe]);
+        await RunAsync(B, [.. create, safe, "--recovery-key", first]);
+        await RejectedAsync("br-bbb, not of br-aaa", A, "keys", "replace", "--recovery-key", safe);
+
+        (string outdated, _) = await ReplaceAsync(B, "--recovery-key", first);
+        await RejectedAsync("current recovery key", A, "network", "approve-keys", outdated);
+        await RejectedAsync("Stop the node", B, "keys", "switch");
+        (string request, string key) = await ReplaceAsync(B, "--recovery-key", safe);
+        await A.OrderAsync(Stop, "approve-keys", request);
+        await LoggedAsync("Restarting services to use it", B);
+        Assert.Contains(key, await RunAsync(B, "keys", "show"));
+        await ConnectedAsync(B);
+
+        // The machine is gone, and there is no backup.
+        await B.KillAsync();
+        await _second.InitAsync(Stop, _network.InitOptions(founders: 3));
+        (request, key) = await ReplaceAsync(_second, "--recovery-key", safe);
+        await C.OrderAsync(Stop, "approve-keys", request);
+        await RunAsync(_second, "keys", "switch");
+        _second.Start();
+        await ConnectedAsync(_second);
+        Assert.Equal(key, await IdentityAsync());
+
+        await C.KillAsync();
+        await _second.PublishAsync(
+            "SetEvseAvailability", OutsideNetwork.SiteOf(1).OfferOf(_second, 2), Stop);
+        await AuditAsync();
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_suspended_company_that_lost_its_keys_gets_new_ones_and_returns()
+    {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        await _network.UpAsync();
+        await B.KillAsync();
+        File.Delete(Path.Combine(B.Data, "keys", "identity.seed"));
+        await RejectedAsync("tomada keys replace", B, "node");
+        (string request, string key) = await ReplaceAsync(B);
+        await A.OrderAsync(Stop, "suspend", "br-bbb");
+        await C.OrderAsync(Stop, "suspend", "br-bbb");
+        await StatusAsync("SUSPENDED");
+
+        await A.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        await C.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        await RunAsync(B, "keys", "switch");
+        await StartAsync(B);
+        await A.OrderAsync(Stop, "approve", "br-bbb");
+        await C.OrderAsync(Stop, "approve", "br-bbb");
+        await StatusAsync("MEMBER");
+        await _network.UpAsync();
+        await new Submitter(_network, A, charger: 1).ConfirmAsync(Stop);
+        await AuditAsync();
+    }
+
+    private static async Task<string> RunAsync(Company company, params string[] command)
+    {
+        Ended ended = await company.RunAsync(Stop, command);
+        Assert.True(ended.ExitCode == 0, $"{ended.Output}\n{ended.Errors}");
+        return ended.Output;
+    }
+
+    private static async Task RejectedAsync(string why, Company company, params string[] command)
+    {
+        Ended ended = await company.RunAsync(Stop, command);
+        Assert.NotEqual(0, ended.ExitCode);
+        Assert.Contains(why, (ended.Output + ended.Errors).ReplaceLineEndings(" "));
+    }
+
+    private static async Task<(string Request, string Key)> ReplaceAsync(
+        Company company, params string[] options)
+    {
+        const string Label = "Identity key: ";
+        Ended ended = await company.RunAsync(Stop, ["keys", "replace", .. options]);
+        Assert.True(ended.ExitCode == 0, ended.Errors);
+        return (ended.Output.Trim(), ended.Errors.Split(Label)[1].Split('\n')[0].Trim());
+    }
+
+    /// <summary>Starts a node as the newest copy of its company.</summary>
+    private async Task StartAsync(Company company)
+    {
+        File.Delete(Path.Combine(company.Data, "instance.json"));
+        company.Start();
+        await ConnectedAsync(company);
+    }
+
+    private async Task ConnectedAsync(Company company)
+    {
+        long height = (await A.StatusAsync(Stop))["height"]!.GetValue<long>();
+        await company.RunningAsync(Stop);
+        await Waiting.UntilAsync(
+            $"{company.Id} to connect and catch up",
+            () => company.StatusAsync(Stop),
+            seen => seen["reachable"]!.AsArray().Count == 2
+                && seen["height"]!.GetValue<long>() >= height,
+            Stop);
+    }
+
+    private static Task LoggedAsync(string text, params Company[] companies) => Waiting.UntilAsync(
+        $"the logs to contain '{text}'",
+        () => companies.All(each => each.Node.Output.Contains(text, StringComparison.Ordinal)),
+        Stop);
+
+    private Company CopyOf(Company stopped)
+    {
+        foreach (string file in Directory.GetFiles(stopped.Data, "*", SearchOption.AllDirectories))
+        {
+            string copy = Path.Combine(_second.Data, Path.GetRelativePath(stopped.Data, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+
+        JsonNode configuration = JsonNode.Parse(File.ReadAllText(_second.Configuration))!;
+        foreach (string listener in (string[])["peer", "control", "http", "mqtt"])
+        {
+            configuration[listener]!["listen"] = "127.0.0.1:0";
+        }
+
+        File.WriteAllText(_second.Configuration, configuration.ToJsonString());
+        return _second;
+    }
+
+    private async Task<string> IdentityAsync() =>
+        (await A.GetAsync("/v1/companies/br-bbb", Stop)).Json["identityKey"]!.GetValue<string>();
+
+    private Task<Answer> StatusAsync(string status) => Waiting.UntilAsync(
+        $"br-bbb to be {status}",
+        () => A.GetAsync("/v1/companies/br-bbb", Stop),
+        seen => seen.Json["status"]!.GetValue<string>() == status,
+        Stop);
+
+    /// <summary>Replays the public log, which is signed with old and new keys.</summary>
+    private async Task AuditAsync()
+    {
+        long size = (await A.GetAsync("/v1/network", Stop)).Json["treeSize"]!.GetValue<long>();
+        await Waiting.UntilAsync(
+            "the newest block to be cosigned",
+            () => A.GetAsync("/checkpoint", Stop),
+            seen => seen.Status == HttpStatusCode.OK && seen.Text.Split('\n') is [_, var signed, ..]
+                && long.TryParse(signed, out long covered) && covered >= size,
+            Stop);
+        string mirror = Path.Combine(_network.NewFolder(), "mirror");
+        foreach (string[] command in (string[][])
+            [["mirror", $"http://{A.Endpoints!["http"]}", "--out", mirror], ["replay", mirror]])
+        {
+            Ended ended = await OutsideProcess.RunAsync(Stop, ["audit", .. command]);
+            Assert.True(ended.ExitCode == 0, $"{ended.Output}\n{ended.Errors}");
+        }
+    }
+}
