@@ -51,10 +51,10 @@ public sealed class KeyLossTests : IAsyncLifetime
         await LoggedAsync("key-change-pending passes again", A, C);
         Assert.Equal(original, await IdentityAsync());
 
-        // The second time, nobody reacts within the delay.
+        // The second time, the copy fences the owner off, and nobody reacts within the delay.
         await KeyDelay.ShortenAsync([A, C], Stop);
-        await B.KillAsync();
         await StartAsync(copy);
+        Assert.Equal(3, (await B.Node.EndAsync(Stop)).ExitCode);
         await RunAsync(copy, "keys", "rotate", "identity");
         await LoggedAsync("The keys of br-bbb changed in block", A, C);
 
@@ -70,7 +70,8 @@ public sealed class KeyLossTests : IAsyncLifetime
         Assert.Contains(key, await RunAsync(B, "keys", "switch"));
 
         // The copy is still running, and loses its place to the owner.
-        await StartAsync(B);
+        B.Start();
+        await ConnectedAsync(B);
         Assert.Equal(key, await IdentityAsync());
         Answer earlier = await B.GetAsync($"/v1/trips/{trips.Answers[0].Id}", Stop);
         Assert.Equal("CONFIRMED", earlier.Json["state"]!.GetValue<string>());
@@ -170,14 +171,6 @@ public sealed class KeyLossTests : IAsyncLifetime
         return (ended.Output.Trim(), ended.Errors.Split(Label)[1].Split('\n')[0].Trim());
     }
 
-    /// <summary>Starts a node as the newest copy of its company.</summary>
-    private async Task StartAsync(Company company)
-    {
-        File.Delete(Path.Combine(company.Data, "instance.json"));
-        company.Start();
-        await ConnectedAsync(company);
-    }
-
     private async Task ConnectedAsync(Company company)
     {
         long height = (await A.StatusAsync(Stop))["height"]!.GetValue<long>();
@@ -194,6 +187,14 @@ public sealed class KeyLossTests : IAsyncLifetime
         $"the logs to contain '{text}'",
         () => companies.All(each => each.Node.Output.Contains(text, StringComparison.Ordinal)),
         Stop);
+
+    /// <summary>Starts a node as the newest copy of its company.</summary>
+    private async Task StartAsync(Company company)
+    {
+        File.Delete(Path.Combine(company.Data, "instance.json"));
+        company.Start();
+        await ConnectedAsync(company);
+    }
 
     private Company CopyOf(Company stopped)
     {

@@ -27,6 +27,7 @@ const names: Record<string, [en: string, pt: string]> = {
     'Máximo que custa um carro que fica demais',
   ],
   periodMs: ['Length of a settlement period', 'Duração de um período de compensação'],
+  keyDelayMs: ['Delay of a new identity key', 'Espera de uma nova chave de identidade'],
   paymentMs: ['Time to pay', 'Tempo para pagar'],
 };
 

@@ -4,6 +4,7 @@ using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Storage;
 
 namespace Tomada.Cli.Commands;
@@ -56,9 +57,17 @@ internal static class KeyReplacementCommands
             string directory = parsed.GetRequiredValue(data).FullName;
             _ = ReadConfig(directory);
             using DataLock stopped = DataLock.Take(directory);
-            Console.WriteLine(ReplacementKeys.Switch(directory)
-                ? "Switched to the new keys. Start the node, and then make a backup."
-                : "No new keys are waiting, so nothing has changed.");
+            if (ReplacementKeys.Switch(directory))
+            {
+                // A thief's copy may have fenced this directory off, but it lacks the new keys.
+                File.Delete(Path.Combine(directory, InstanceFile.FileName));
+                Console.WriteLine("Switched to the new keys. Start the node, then make a backup.");
+            }
+            else
+            {
+                Console.WriteLine("No new keys are waiting, so nothing has changed.");
+            }
+
             using NodeKeys keys = NodeKeys.Load(directory);
             Console.WriteLine($"Identity key: {keys.IdentityKey}");
             return ExitCodes.Passed;

@@ -47,7 +47,7 @@ export function askedFor({ members, wishes }: Governance): { rules: Rules; votes
 
 interface ProposalRow {
   change: components['schemas']['LedgerMemberChange'];
-  proposedBy: string; proposedAt: string; votes: string[];
+  proposedBy: string; proposedAt: string; votes: string[]; notBefore?: string;
 }
 
 async function proposalOf(rows: Rows, id: string): Promise<object | null> {
@@ -57,8 +57,9 @@ async function proposalOf(rows: Rows, id: string): Promise<object | null> {
   }
   // Who has left since has no vote any more.
   const members = await Promise.all(row.votes.map((each) => rows('member', each)));
-  const { change, proposedBy, proposedAt } = row;
-  return { id, change, proposedBy, proposedAt, votes: row.votes.filter((_, i) => members[i]) };
+  const { change, proposedBy, proposedAt, notBefore = null } = row;
+  const votes = row.votes.filter((_, i) => members[i]);
+  return { id, change, proposedBy, proposedAt, votes, notBefore };
 }
 
 /** Who is ready depends on the node's clock, and that no proposal is left out has no proof. */
@@ -66,8 +67,8 @@ export const governanceClaim: Claim<Governance> = {
   said: ({ proposals, rules, wishes }) => ({
     rules,
     wishes,
-    proposals: proposals.map(({ id, change, proposedBy, proposedAt, votes }) =>
-      ({ id, change, proposedBy, proposedAt, votes })),
+    proposals: proposals.map(({ id, change, proposedBy, proposedAt, votes, notBefore }) =>
+      ({ id, change, proposedBy, proposedAt, votes, notBefore })),
   }),
   async truth(rows, shown) {
     const [rules, wishes, proposals] = await Promise.all([

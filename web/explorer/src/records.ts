@@ -172,6 +172,7 @@ export const readDispute = record({
 export const readProposal = part<Contract['Proposal']>()({
   id: text, change: any, proposedBy: text, proposedAt: text, approved: truth, votesNeeded: integer,
   votes: list(text), readyNeeded: integer, ready: list(text), awaited: list(text),
+  notBefore: maybe(text),
 });
 
 const payment = part<Contract['Payment']>()({

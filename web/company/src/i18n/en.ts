@@ -346,6 +346,8 @@ export const en = {
   'votes.title': 'Votes that wait',
   'votes.none': 'There is nothing to decide.',
   'votes.for': 'Vote for it',
+  'votes.newKey': 'New key:',
+  'votes.notBefore': 'Takes effect:',
   'votes.key': 'Identity key:',
   'votes.by': 'Asked by {company}',
   'votes.cast': 'Votes',
@@ -366,6 +368,9 @@ export const en = {
     + 'identity key with what its people tell you.',
   'vote.Depart': '{company} leaves',
   'vote.DepartMeans': '{company} leaves of its own will.',
+  'vote.ReplaceKeys': 'Replace all keys of {company}',
+  'vote.ReplaceKeysMeans':
+    'The holder of the new key will control {company}. Call that company to check the key.',
   'vote.Rotate': '{company} changes a key',
   'vote.RotateMeans': '{company} gets another key.',
   'upgrade.title': 'Edition {n} of the rules',

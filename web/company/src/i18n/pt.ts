@@ -346,6 +346,8 @@ export const pt: Record<Key, string> = {
   'votes.title': 'Votos que esperam',
   'votes.none': 'Não há nada a decidir.',
   'votes.for': 'Votar a favor',
+  'votes.newKey': 'Nova chave:',
+  'votes.notBefore': 'Entra em vigor:',
   'votes.key': 'Chave de identidade:',
   'votes.by': 'Pedido por {company}',
   'votes.cast': 'Votos',
@@ -366,6 +368,9 @@ export const pt: Record<Key, string> = {
     + 'identidade com o que as pessoas dela lhe dizem.',
   'vote.Depart': '{company} sai',
   'vote.DepartMeans': '{company} sai por vontade própria.',
+  'vote.ReplaceKeys': 'Trocar todas as chaves de {company}',
+  'vote.ReplaceKeysMeans':
+    'Quem tiver a nova chave controlará {company}. Ligue para a empresa e confira a chave antes.',
   'vote.Rotate': '{company} troca uma chave',
   'vote.RotateMeans': '{company} recebe outra chave.',
   'upgrade.title': 'Edição {n} das regras',

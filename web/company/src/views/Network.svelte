@@ -30,10 +30,11 @@
     Replace: ['vote.Replace', 'vote.ReplaceMeans'],
     Depart: ['vote.Depart', 'vote.DepartMeans'],
     Rotate: ['vote.Rotate', 'vote.RotateMeans'],
+    ReplaceKeys: ['vote.ReplaceKeys', 'vote.ReplaceKeysMeans'],
   };
   const saying = $derived((each: Proposal, which: 0 | 1) => {
     const key = kinds[each.kind]?.[which];
-    const company = $named(each.leaving ?? each.joining ?? '');
+    const company = $named(each.leaving ?? each.joining ?? each.keysOf ?? '');
     return key === undefined
       ? visible(each.kind) : $t(key, { company, joining: $named(each.joining ?? '') });
   });
@@ -53,11 +54,16 @@
         <p><strong>{saying(each, 0)}</strong></p>
         {#if each.joiningIdentity !== null}
           <p class="small">{$t('votes.key')} <code>{each.joiningIdentity}</code></p>
+        {:else if each.newKey}
+          <p class="small">{$t('votes.newKey')} <code>{each.newKey}</code></p>
+        {/if}
+        {#if each.notBefore}
+          <p class="small">{$t('votes.notBefore')} <When at={each.notBefore} /></p>
         {/if}
         <p class="soft small">
           {$t('votes.by', { company: $named(each.proposedBy) })} <When at={each.proposedAt} />.
           {#if each.votesNeeded > 0}{cast(each.votes, each.votesNeeded)}{/if}
-          {#if each.approved && each.awaited.length > 0}
+          {#if each.approved && each.readyNeeded > 0 && each.awaited.length > 0}
             {$t('votes.awaits', { companies: each.awaited.map($named).join(', ') })}
           {/if}
         </p>

@@ -14,6 +14,8 @@ export const governance = {
   'governance.ready': 'Ready for it',
   'governance.awaited': 'Not ready yet',
   'governance.voting': 'waits for votes',
+  'governance.announced': 'announced',
+  'governance.notBefore': 'Takes effect',
   'governance.approved': 'approved',
   'governance.asked': 'Other rules that are asked for',
   'governance.noneAsked': 'Nobody asks for other rules.',

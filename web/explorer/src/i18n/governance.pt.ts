@@ -15,6 +15,8 @@ export const governance: Record<keyof typeof english, string> = {
   'governance.ready': 'Prontas para ela',
   'governance.awaited': 'Ainda não prontas',
   'governance.voting': 'espera votos',
+  'governance.announced': 'anunciada',
+  'governance.notBefore': 'Entra em vigor',
   'governance.approved': 'aprovada',
   'governance.asked': 'Outras regras pedidas',
   'governance.noneAsked': 'Ninguém pede outras regras.',

@@ -16,9 +16,20 @@ const change = part<Contract['LedgerMemberChange']>()({ kind: text, body: any })
 const leaver = part<Contract['LedgerSuspend']>()({ company: text });
 const newcomer = part<Contract['LedgerAdmit']>()({ member });
 const successor = part<Contract['LedgerReplace']>()({ company: text, successor: member });
+const newKeys = part<Contract['LedgerReplaceKeys']>()({
+  keys: member, recoverySignature: maybe(text),
+});
+const rotation = part<Contract['LedgerRotateKey']>()({
+  key: part<Contract['LedgerKeyChange']>()({ kind: text }),
+});
 const session = part<Contract['LedgerAcceptCdr']>()({ session: text });
 const payment = part<Contract['LedgerReportPayment']>()({ period: integer, number: integer });
 const request = part<Contract['LedgerLegRequest']>()({ evse: text });
+
+/** The keys that give control of a company, by their kind. */
+const announcements: Record<string, Phrase> = {
+  IdentityKey: 'announceIdentity', RecoveryKey: 'announceRecovery',
+};
 
 function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): Said {
   switch (proposed.kind) {
@@ -31,6 +42,13 @@ function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): S
       return ['replace', {
         company: tell.name(read.company), successor: tell.name(read.successor.member.company),
       }];
+    }
+    case 'ReplaceKeys': {
+      const { keys, recoverySignature } = newKeys(proposed.body, 'change');
+      return [
+        recoverySignature === null ? 'replaceKeys' : 'recoverKeys',
+        { company: tell.name(keys.member.company) },
+      ];
     }
     case 'Suspend':
     case 'Remove':
@@ -63,7 +81,7 @@ export const deeds: Record<string, Deed> = {
     changeSaid(body.change, tell)),
   VoteMember: deed(part<Contract['LedgerVoteMember']>()({ approves: truth }), (body) =>
     [body.approves ? 'approve' : 'unapprove']),
-  RotateKey: () => ['rotateKey'],
+  RotateKey: deed(rotation, ({ key }) => [announcements[key.kind] ?? 'rotateKey']),
   Leave: () => ['leave'],
   Ready: () => ['ready'],
   PublishPage: deed(part<Contract['LedgerPublishPage']>()({ page: maybe(text) }), ({ page }, tell) =>

@@ -26,9 +26,12 @@
     { follow: true, restMs: Limits.beatMs },
   );
 
-  /** As the transaction that proposes it is told. */
-  const told = $derived(({ proposedBy, change }: Proposal) => sentenceOf({
-    company: proposedBy, kind: 'ProposeMember', body: { change }, effects: [],
+  /** As the transaction that proposes it is told. Only a key rotation has a delay. */
+  const told = $derived(({ proposedBy, change, notBefore }: Proposal) => sentenceOf({
+    company: proposedBy, effects: [],
+    ...notBefore === null
+      ? { kind: 'ProposeMember', body: { change } }
+      : { kind: 'RotateKey', body: (change as { body: unknown }).body },
     outcome: { code: 'APPLIED', reason: null, reasons: null },
   }, $reader));
 
@@ -72,10 +75,14 @@
             <li>
               <div class="row spread">
                 <h3>{told(proposal)}</h3>
-                <Badge
-                  state={proposal.approved ? 'ACCEPTED' : 'WAITING'}
-                  text={$t(proposal.approved ? 'governance.approved' : 'governance.voting')}
-                />
+                {#if proposal.notBefore !== null}
+                  <Badge state="WAITING" text={$t('governance.announced')} />
+                {:else}
+                  <Badge
+                    state={proposal.approved ? 'ACCEPTED' : 'WAITING'}
+                    text={$t(proposal.approved ? 'governance.approved' : 'governance.voting')}
+                  />
+                {/if}
               </div>
               <dl class="facts">
                 {#if reason !== null}<dt>{$t('governance.reason')}</dt>
@@ -85,7 +92,10 @@
                 <dt>{$t('governance.votes')}</dt>
                 {#if proposal.votesNeeded === 0}<dd>{$t('governance.ownWill')}</dd>
                 {:else}{@render counted(proposal.votes, proposal.votesNeeded)}{/if}
-                {#if proposal.approved}
+                {#if proposal.notBefore !== null}
+                  <dt>{$t('governance.notBefore')}</dt>
+                  <dd><Time value={proposal.notBefore} /></dd>
+                {:else if proposal.approved}
                   <dt>{$t('governance.ready')}</dt>
                   {@render counted(proposal.ready, proposal.readyNeeded)}
                   {#if proposal.awaited.length > 0}
