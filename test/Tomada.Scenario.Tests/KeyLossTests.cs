@@ -114,6 +114,10 @@ public sealed class KeyLossTests : IAsyncLifetime
         await C.OrderAsync(Stop, "approve-keys", request);
         await RunAsync(_second, "keys", "switch");
         _second.Start();
+        string invitation = (await RunAsync(A, "network", "invite")).Trim();
+        await Waiting.UntilAsync(
+            "the new node to start", () => _second.Endpoints?["control"] is not null, Stop);
+        await _second.OrderAsync(Stop, "join", invitation);
         await ConnectedAsync(_second);
         Assert.Equal(key, await IdentityAsync());
 
