@@ -31,6 +31,7 @@ install_test_tools() {
     || echo "check: cannot download the ISO 20022 schemas; their tests will be skipped." >&2
   command -v mosquitto_pub > /dev/null || missing+=(mosquitto-clients)
   [ -x /usr/sbin/mosquitto ] || missing+=(mosquitto)
+  command -v age > /dev/null || missing+=(age)
   command -v chromium > /dev/null || missing+=(chromium)
   [ -x /usr/sbin/nginx ] || missing+=(nginx-light)
   command -v caddy > /dev/null || missing+=(caddy)

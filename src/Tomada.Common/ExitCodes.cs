@@ -20,7 +20,10 @@ public static class ExitCodes
     /// </summary>
     public const int Configuration = 3;
 
-    /// <summary>A node or broker did not respond. Check that it is running, then retry.</summary>
+    /// <summary>
+    /// A node or broker did not respond, or a starting node's network address is not up. Check that
+    /// it is running, then retry.
+    /// </summary>
     public const int Unreachable = 4;
 
     /// <summary>

@@ -1,9 +1,20 @@
+using System.Runtime.InteropServices;
+
 namespace Tomada.Common;
 
 /// <summary>Creates files (0600) and directories (0700) that only their owner can use.</summary>
 public static class PrivateFiles
 {
     private const UnixFileMode OwnerOnlyDirectory = AtomicFile.OwnerOnly | UnixFileMode.UserExecute;
+
+    /// <summary>Makes every file and directory that this process creates private.</summary>
+    public static void MakeDefault()
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            _ = SetUmask(0b000_111_111);
+        }
+    }
 
     /// <summary>Creates a file that must not exist yet.</summary>
     public static FileStream Create(string path)
@@ -33,14 +44,15 @@ public static class PrivateFiles
         Directory.CreateDirectory(full, OwnerOnlyDirectory);
     }
 
-    /// <summary>Removes the permissions of other users from a file or directory, if it exists.
+    /// <summary>
+    /// Removes the permissions of other users from a file or directory, if it exists and this user
+    /// owns it.
     /// </summary>
-    /// <returns>False if this user does not own it, so that its mode cannot be changed.</returns>
-    public static bool Restrict(string path)
+    public static void Restrict(string path)
     {
         if (OperatingSystem.IsWindows() || !Path.Exists(path))
         {
-            return true;
+            return;
         }
 
         try
@@ -50,12 +62,10 @@ public static class PrivateFiles
             {
                 File.SetUnixFileMode(path, mode & OwnerOnlyDirectory);
             }
-
-            return true;
         }
         catch (Exception failure) when (Files.IsFailure(failure))
         {
-            return false;
+            // Its owner, such as the provider of a mounted volume, decides its mode.
         }
     }
 
@@ -67,4 +77,8 @@ public static class PrivateFiles
             Directory.Delete(path, recursive: true);
         }
     }
+
+    [DllImport("libc", EntryPoint = "umask")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int SetUmask(int mask);
 }

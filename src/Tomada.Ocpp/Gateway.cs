@@ -23,6 +23,9 @@ public sealed record GatewayOptions
     /// <summary>Where the company's broker is, when the file's word does not count.</summary>
     public string? Broker { get; init; }
 
+    /// <summary>Overrides the file's <c>brokerAuthority</c>. Empty turns TLS off.</summary>
+    public string? BrokerAuthority { get; init; }
+
     /// <summary>Where to listen, when the file's word does not count.</summary>
     public IPEndPoint? Listen { get; init; }
 
@@ -221,7 +224,9 @@ public sealed class Gateway
     {
         CompanyLine company = new(
             config.Company, ParseEndPoint("broker", _options.Broker ?? config.Broker),
-            config.BrokerAuthority is { } pem ? ReadText(pem) : null);
+            (_options.BrokerAuthority ?? config.BrokerAuthority) is [_, ..] pem
+                ? ReadText(pem)
+                : null);
         Dictionary<string, Task> ending = new(StringComparer.OrdinalIgnoreCase);
         ILookup<string, ChargerConfig> wanted = config.Chargers.ToLookup(each => each.Id);
         _powerLimits = config.PowerLimits ?? [];

@@ -91,6 +91,63 @@ public sealed class StoreTests
         }
     }
 
+    [Theory(Timeout = Waiting.TestMs)]
+    [InlineData(36)]
+    [InlineData(0)]
+    [InlineData(72)]
+    [InlineData(104)]
+    public async Task A_start_on_a_nearly_full_disk_deletes_nothing_and_can_be_repeated(int freeKiB)
+    {
+        Assert.SkipUnless(freeKiB == 36 || ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using OutsideNetwork options = new();
+        string folder = options.NewFolder();
+        Assert.SkipUnless(
+            await MountAsync(folder, stop), "a small disk needs root: mount -t tmpfs");
+        try
+        {
+            await using Company company = new("br-aaa", folder);
+            await LiveAsync(company, options, stop);
+            company.Node.Terminate();
+            await company.Node.EndAsync(stop);
+            Dictionary<string, long> sizes = Directory.GetFiles(company.Data, "*.db")
+                .ToDictionary(path => path, path => new FileInfo(path).Length);
+            string filler = Path.Combine(folder, "filler");
+            await File.WriteAllBytesAsync(filler + "-spare", new byte[freeKiB * 1_024], stop);
+            Fill(filler);
+            File.Delete(filler + "-spare");
+            Ended full = await company.RunAsync(stop, "node");
+            File.Delete(filler);
+
+            Assert.True(full.ExitCode == 5, full.ToString());
+            Assert.Contains("Free some space", full.Errors, StringComparison.Ordinal);
+            Assert.All(sizes, each => Assert.True(new FileInfo(each.Key).Length >= each.Value));
+            company.Start();
+            await company.RunningAsync(stop);
+            await company.PublishAsync("PutLocation", Site(), stop);
+        }
+        finally
+        {
+            await using OutsideProcess umount = OutsideProcess.Start("umount", ["-l", folder]);
+            await umount.EndAsync(CancellationToken.None);
+        }
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_node_whose_interface_is_not_up_exits_with_a_code_that_systemd_restarts()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using OutsideNetwork options = new();
+        await options.A.InitAsync(stop, options.InitOptions(founders: 1));
+        JsonNode multicast =
+            JsonNode.Parse(File.ReadAllText(options.A.Configuration))!["multicast"]!.DeepClone();
+        multicast["interface"] = "late0";
+        OcppSite.Configure(options.A, "multicast", multicast);
+        Ended ended = await options.A.RunAsync(stop, "node");
+        Assert.True(ended.ExitCode == 4, ended.ToString());
+        Assert.Contains("'late0'", ended.Errors, StringComparison.Ordinal);
+    }
+
     private static async Task<JsonNode> LiveAsync(
         Company company, OutsideNetwork options, CancellationToken stop)
     {

@@ -3,7 +3,9 @@ using System.Net;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Storage;
 
 namespace Tomada.Cli.Commands;
 
@@ -46,16 +48,22 @@ internal static class BrokerCommand
                 + "mqtt.external.authority to broker/authority.pem on that node. Default: off.",
             CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
         };
+        Option<IPEndPoint?> webSocket = new("--websocket")
+        {
+            Description = "The IP:port for unencrypted MQTT over WebSocket, to which a reverse "
+                + "proxy can route /mqtt. Default: off, and the node relays /mqtt to the broker.",
+            CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
+        };
         Command command = new("mosquitto-conf", MosquittoHelp)
         {
-            data, node, nodeTls, tls, certificates, plain,
+            data, node, nodeTls, tls, certificates, plain, webSocket,
         };
         command.SetAction(parsed => Write(
             parsed.GetRequiredValue(data).FullName,
             new MosquittoListeners(
                 parsed.GetRequiredValue(node), parsed.GetRequiredValue(tls),
                 parsed.GetRequiredValue(certificates), parsed.GetValue(plain),
-                parsed.GetValue(nodeTls))));
+                parsed.GetValue(nodeTls), parsed.GetValue(webSocket))));
         return command;
     }
 
@@ -64,6 +72,15 @@ internal static class BrokerCommand
         if (!NodeConfig.TryLoad(directory, out NodeConfig? config, out string? why))
         {
             throw UserException.Configuration(why);
+        }
+
+        // A new authority here would hide the loss of the old one from the node's check.
+        if (DeviceKeys.Missing(directory) is [{ } missing, ..]
+            && File.Exists(Path.Combine(directory, StoreFile.Name)))
+        {
+            throw UserException.Configuration(
+                $"{missing} is missing or incomplete. Restore it from a backup, or run 'tomada "
+                + "device reset-keys'.");
         }
 
         string folder = MosquittoConf.Write(

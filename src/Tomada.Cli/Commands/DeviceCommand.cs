@@ -3,6 +3,7 @@ using Spectre.Console;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Node.Hosting;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -58,6 +59,16 @@ internal static class DeviceCommand
         Example: tomada device authority --data aratu > authority.pem
         """;
 
+    private const string ResetKeysHelp =
+        """
+        Replace lost device keys, and remove every device's credential.
+
+        A node does not start if keys/devices or keys/device-authority.pem is missing while devices
+        are enrolled. Run this command on the stopped node only if no backup has the missing file.
+
+        Example: tomada device reset-keys --data aratu
+        """;
+
     public static Command Create() => new("device", "Enroll and revoke cars and charging stations.")
     {
         Enrol(),
@@ -65,7 +76,29 @@ internal static class DeviceCommand
         Erase(),
         List(),
         Authority(),
+        ResetKeys(),
     };
+
+    private static Command ResetKeys()
+    {
+        Option<DirectoryInfo> data = Options.Data();
+        Command command = new("reset-keys", ResetKeysHelp) { data };
+        command.SetAction(parsed =>
+        {
+            IReadOnlyCollection<string> devices =
+                DeviceKeyReset.Run(parsed.GetRequiredValue(data).FullName);
+            Console.WriteLine(
+                "Created the missing keys. Start the node, then enroll "
+                + $"{Display.Count(devices.Count, "device")} again:");
+            foreach (string device in devices)
+            {
+                Console.WriteLine($"  {device}");
+            }
+
+            return ExitCodes.Passed;
+        });
+        return command;
+    }
 
     private static Command Enrol()
     {

@@ -6,6 +6,7 @@ using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -222,7 +223,9 @@ internal static class InitCommand
             throw new UserException(ExitCodes.Usage, why);
         }
 
+        PrivateFiles.CreateDirectory(directory);
         (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
+        DeviceKeys.Create(config.Company, directory, TimeProvider.System);
         using NodeKeys keys = NodeKeys.Create(directory, config.Company, TimeProvider.System);
         ControlToken.LoadOrCreate(directory);
         Console.WriteLine($"Created the data directory for {config.Name} ({config.Company}).");

@@ -36,10 +36,15 @@ internal static class NodeCommand
     private static async Task<int> RunAsync(
         string directory, bool takesOver, CancellationToken stop)
     {
+        PrivateFiles.MakeDefault();
         try
         {
             await NodeHost.RunAsync(directory, stop, takesOver);
             return ExitCodes.Passed;
+        }
+        catch (Exception failure) when (StartFailure.AsTemporary(failure, directory) is { } error)
+        {
+            throw error;
         }
         catch (OperationCanceledException fault) when (!stop.IsCancellationRequested)
         {

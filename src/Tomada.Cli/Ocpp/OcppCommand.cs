@@ -63,6 +63,7 @@ internal static class OcppCommand
 
     private static async Task<int> RunAsync(FileInfo config, string? trace, CancellationToken stop)
     {
+        PrivateFiles.MakeDefault();
         Gateway gateway = new(
             new GatewayOptions
             {

@@ -99,13 +99,19 @@ public enum MqttMode
 /// joins the group takes messages away from the node. Default: derived from the password.</param>
 /// <param name="Workers">The number of connections that share the devices' messages. Default:
 /// 2.</param>
+/// <param name="Devices">The broker's listener for devices with a secret. The built-in OCPP gateway
+/// and the driver app connect to it. Default: a listener from broker/mosquitto.conf.</param>
+/// <param name="DevicesAuthority">The path of a PEM file with the certificate authority for the
+/// listener in devices. Default: no TLS.</param>
 public sealed record ExternalMqttConfig(
     HostPort Address,
     string User,
     string PasswordFile,
     string? Authority = null,
     string? Group = null,
-    int? Workers = null)
+    int? Workers = null,
+    IPEndPoint? Devices = null,
+    string? DevicesAuthority = null)
 {
     /// <summary>The default number of workers.</summary>
     public const int UsualWorkers = 2;
@@ -125,7 +131,9 @@ public sealed record ExternalMqttConfig(
                 text => text,
                 IdRules.NameAllowed))
             .OptionalValue(
-                6, "workers", x => x.Workers, Codecs.Int(1, ExternalBrokerOptions.WorkersMax));
+                6, "workers", x => x.Workers, Codecs.Int(1, ExternalBrokerOptions.WorkersMax))
+            .Optional(7, "devices", x => x.Devices, AddressCodec.EndPoint)
+            .Optional(8, "devicesAuthority", x => x.DevicesAuthority, Codecs.Text(1, PathMax));
 
     /// <summary>Reads the password and certificate files.</summary>
     /// <param name="dataDirectory">Where relative paths start.</param>

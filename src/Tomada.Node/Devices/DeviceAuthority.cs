@@ -13,7 +13,8 @@ namespace Tomada.Node.Devices;
 /// </summary>
 public sealed class DeviceAuthority : IDisposable
 {
-    private const string KeyPath = "keys/device-authority.pem";
+    internal const string KeyPath = "keys/device-authority.pem";
+
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const string P256 = "1.2.840.10045.3.1.7";
@@ -45,9 +46,9 @@ public sealed class DeviceAuthority : IDisposable
         CompanyId company, string dataDirectory, TimeProvider wall)
     {
         string path = Path.Combine(dataDirectory, KeyPath);
-        if (!File.Exists(path))
+        if (!File.Exists(path) || !IsValid(File.ReadAllText(path)))
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            PrivateFiles.CreateDirectory(Path.GetDirectoryName(path)!);
             using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
             CertificateRequest request = new(
                 $"CN={company} devices", key, HashAlgorithmName.SHA256);
@@ -64,6 +65,20 @@ public sealed class DeviceAuthority : IDisposable
 
         string text = File.ReadAllText(path);
         return new DeviceAuthority(X509Certificate2.CreateFromPem(text, text));
+    }
+
+    /// <summary>Returns whether a text holds a certificate and its private key.</summary>
+    internal static bool IsValid(string pem)
+    {
+        try
+        {
+            X509Certificate2.CreateFromPem(pem, pem).Dispose();
+            return true;
+        }
+        catch (Exception malformed) when (malformed is CryptographicException or ArgumentException)
+        {
+            return false;
+        }
     }
 
     /// <summary>

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -18,8 +17,6 @@ public sealed class DeviceRegistry : IDisposable
 {
     /// <summary>Length of a secret, a token and of the HMAC's key, in bytes.</summary>
     public const int SecretSize = 32;
-
-    private const string KeyPath = "keys/devices";
 
     private static readonly CredentialKind[] s_best =
         [CredentialKind.Secret, CredentialKind.Certificate, CredentialKind.Token];
@@ -42,14 +39,16 @@ public sealed class DeviceRegistry : IDisposable
         _company = company;
         _store = store;
         _wall = wall;
-        _key = LoadKey(Path.Combine(dataDirectory, KeyPath));
-        Authority = DeviceAuthority.LoadOrCreate(company, dataDirectory, wall);
         IEnumerable<KeptProof> secrets = store.ReadCredentials().Select(
             each => new KeptProof(each.Device, CredentialKind.Secret, each.Hmac, 0));
         foreach (KeptProof each in secrets.Concat(store.ReadProofs()))
         {
             _known[KeyOf(each.Device, each.Kind)] = each;
         }
+
+        int devices = _known.Values.DistinctBy(each => each.Device).Count();
+        _key = DeviceKeys.Load(company, dataDirectory, devices, wall);
+        Authority = DeviceAuthority.LoadOrCreate(company, dataDirectory, wall);
     }
 
     /// <summary>How long a token may be used.</summary>
@@ -303,15 +302,4 @@ public sealed class DeviceRegistry : IDisposable
 
     private byte[] Hmac(string purpose, string user, string secret) =>
         HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes($"{purpose}\0{user}\0{secret}"));
-
-    private static byte[] LoadKey(string path)
-    {
-        if (!File.Exists(path))
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            AtomicFile.Replace(path, RandomNumberGenerator.GetBytes(SecretSize));
-        }
-
-        return File.ReadAllBytes(path);
-    }
 }

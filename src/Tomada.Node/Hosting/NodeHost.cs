@@ -44,7 +44,8 @@ public static class NodeHost
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
         Task gateway = config.Ocpp is { } ocpp
-            ? new EmbeddedGateway(dataDirectory, ocpp.Listen, logs.CreateLogger("Tomada.Node.Ocpp"))
+            ? new EmbeddedGateway(
+                dataDirectory, ocpp.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"))
                 .RunAsync(ending.Token)
             : Task.CompletedTask;
         try

@@ -3,9 +3,9 @@ using Microsoft.Data.Sqlite;
 namespace Tomada.Node.Storage;
 
 /// <summary>
-/// A SQLite file of what can be made again from the chain at any time. Damage costs its content and
-/// nothing else, also in a page that nobody comes to before a peer asks for it: then the file is
-/// replaced by an empty one.
+/// A SQLite file whose content derives from the chain. If it is damaged, it is replaced by an empty
+/// one. A failed write is not damage: a full disk must not cost the content, which a pruned node
+/// cannot rebuild.
 /// </summary>
 internal sealed class DerivedFile : IDisposable
 {
@@ -27,8 +27,10 @@ internal sealed class DerivedFile : IDisposable
         {
             _connection = Open();
         }
-        catch (SqliteException)
+        catch (SqliteException failed) when (
+            IsDamage(failed) || failed.SqliteErrorCode == SQLitePCL.raw.SQLITE_ERROR)
         {
+            // SQLITE_ERROR: the file has other tables than this version expects.
             _connection = OpenEmpty();
         }
     }
@@ -85,13 +87,11 @@ internal sealed class DerivedFile : IDisposable
         }
     }
 
-    /// <summary>
-    /// A malformed page, one that the disk does not give back, or a row that is not as it was
-    /// written.
-    /// </summary>
+    /// <summary>A malformed or unreadable page, or a row with a wrong checksum.</summary>
     private static bool IsDamage(Exception found) => found is StoreCorruptException
         || (found is SqliteException refused && (Salvage.IsMalformed(refused)
-            || refused.SqliteErrorCode == SQLitePCL.raw.SQLITE_IOERR));
+            || refused.SqliteExtendedErrorCode is SQLitePCL.raw.SQLITE_IOERR_READ
+                or SQLitePCL.raw.SQLITE_IOERR_SHORT_READ));
 
     private static void Undo(SqliteConnection connection)
     {

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Primitives;
 
@@ -183,6 +184,11 @@ public sealed class StoreFile : IDisposable
 
     internal static SqliteConnection Connect(string path, SqliteOpenMode mode)
     {
+        if (mode == SqliteOpenMode.ReadWriteCreate)
+        {
+            MakePrivate(path);
+        }
+
         // No pool: a pooled connection would keep the file open after the store is closed.
         SqliteConnection connection = new(new SqliteConnectionStringBuilder
         {
@@ -192,6 +198,20 @@ public sealed class StoreFile : IDisposable
         }.ToString());
         connection.Open();
         return connection;
+    }
+
+    /// <summary>SQLite gives new log files the mode of the database.</summary>
+    private static void MakePrivate(string path)
+    {
+        if (!File.Exists(path))
+        {
+            PrivateFiles.Create(path).Dispose();
+        }
+
+        foreach (string part in (string[])["", "-wal", "-shm"])
+        {
+            PrivateFiles.Restrict(path + part);
+        }
     }
 
     /// <summary>

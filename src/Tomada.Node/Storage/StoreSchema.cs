@@ -71,7 +71,11 @@ internal static class StoreSchema
 #pragma warning disable CA2100 // The text is a constant of this program, never input.
         command.CommandText = sql;
 #pragma warning restore CA2100
-        command.ExecuteNonQuery();
+        // ExecuteNonQuery would hide the failure of any statement after one that returns rows.
+        using SqliteDataReader results = command.ExecuteReader();
+        while (results.NextResult())
+        {
+        }
     }
 
     private static void Apply(SqliteConnection writer, StoreExtension part, int next)

@@ -12,6 +12,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -107,9 +108,13 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
 
         string broker = NodeEndpoints.TryLoad(dataDirectory)?.Mqtt
             ?? throw UserException.Unreachable(ControlProblem.NotReadyText);
+        DeviceListener? external = DeviceListener.Find(dataDirectory, node.Mqtt);
+        string? authority = external?.AuthorityFile is { } pem
+            ? Path.GetRelativePath(Path.GetDirectoryName(path)!, pem)
+            : null;
         return new GatewayConfig(
-            node.Company, (node.Ocpp?.Listen ?? s_defaultListen).ToString(), broker, null, null,
-            []);
+            node.Company, (node.Ocpp?.Listen ?? s_defaultListen).ToString(),
+            external?.Address.ToString() ?? broker, null, authority, []);
     }
 
     private PutEvse RequirePublished(LedgerState state, EvseId id) =>

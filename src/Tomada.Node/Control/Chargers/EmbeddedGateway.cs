@@ -1,5 +1,7 @@
 using System.Net;
 using Tomada.Api;
+using Tomada.Node.Configuration;
+using Tomada.Node.Devices.Broker;
 using Tomada.Ocpp;
 
 namespace Tomada.Node.Control.Chargers;
@@ -9,9 +11,11 @@ namespace Tomada.Node.Control.Chargers;
 /// </summary>
 /// <param name="dataDirectory">The node's data directory.</param>
 /// <param name="listen">The address from <c>ocpp.listen</c> in <c>tomada.json</c>.</param>
+/// <param name="mqtt">The settings of the broker.</param>
 /// <param name="logger">Receives the events that an operator needs.</param>
 internal sealed partial class EmbeddedGateway(
-    string dataDirectory, IPEndPoint listen, ILogger logger) : IProgress<ChargerEvent>
+    string dataDirectory, IPEndPoint listen, MqttConfig mqtt, ILogger logger)
+    : IProgress<ChargerEvent>
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
 
@@ -34,8 +38,15 @@ internal sealed partial class EmbeddedGateway(
 
             try
             {
-                GatewayOptions options =
-                    new() { ConfigFile = file, Listen = listen, Broker = broker };
+                // An external broker may have separate listeners for the node and for devices.
+                DeviceListener? external = DeviceListener.Find(dataDirectory, mqtt);
+                GatewayOptions options = new()
+                {
+                    ConfigFile = file,
+                    Listen = listen,
+                    Broker = external?.Address.ToString() ?? broker,
+                    BrokerAuthority = external is null ? null : external.AuthorityFile ?? "",
+                };
                 await new Gateway(options, this).RunAsync(stop);
             }
             catch (GatewayConfigException invalid)

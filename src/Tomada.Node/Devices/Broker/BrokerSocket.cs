@@ -15,6 +15,19 @@ internal static class BrokerSocket
     /// <param name="wall">The wall clock.</param>
     public static void MapMqtt(
         this IEndpointRouteBuilder routes, MqttConnectionHandler handler, TimeProvider wall) =>
+        routes.MapSocket(connection =>
+        {
+            connection.UseMqttGuard(wall);
+            connection.Run(handler.OnConnectedAsync);
+        });
+
+    /// <summary>Passes each connection on to an external broker.</summary>
+    public static void MapRelay(
+        this IEndpointRouteBuilder routes, DeviceListener broker, TimeProvider wall) =>
+        routes.MapSocket(connection => connection.Run(new BrokerRelay(broker, wall).RunAsync));
+
+    private static void MapSocket(
+        this IEndpointRouteBuilder routes, Action<IConnectionBuilder> configure) =>
         routes.MapConnections(
             Path,
             new HttpConnectionDispatcherOptions
@@ -22,9 +35,5 @@ internal static class BrokerSocket
                 Transports = HttpTransportType.WebSockets,
                 WebSockets = { SubProtocolSelector = _ => "mqtt" },
             },
-            connection =>
-            {
-                connection.UseMqttGuard(wall);
-                connection.Run(handler.OnConnectedAsync);
-            });
+            configure);
 }

@@ -84,6 +84,9 @@ internal sealed class BrokerWorker : IAsyncDisposable
     /// <summary>Completes when the worker is connected.</summary>
     public Task Connected => _connected.Task;
 
+    /// <summary>The name for logs. An ID from version 1.1 contains the secret group name.</summary>
+    private string Name => $"Worker {_clientId[(_clientId.LastIndexOf('-') + 1)..]}";
+
     public void Start()
     {
         _working = Task.WhenAll(StayAsync(_stop.Token), TakeAsync(_stop.Token));
@@ -199,7 +202,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
                 await ConnectAsync(ct).ConfigureAwait(false);
                 pause = BrokerLimits.WorkerRetryMin;
                 await _lost.Task.WaitAsync(ct).ConfigureAwait(false);
-                BrokerLog.Lost(_logger, _clientId, "the connection ended");
+                BrokerLog.Lost(_logger, Name, "the connection ended");
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -207,7 +210,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
             }
             catch (Exception failed) when (IsTransport(failed))
             {
-                BrokerLog.Lost(_logger, _clientId, failed.Message);
+                BrokerLog.Lost(_logger, Name, failed.Message);
             }
 
             BrokerMetrics.Lost();
@@ -280,8 +283,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
         if (subscribed.Items.Any(
             each => each.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2))
         {
-            throw new MqttCommunicationException("the broker rejected the subscription to "
-                + $"{_filter}");
+            throw new MqttCommunicationException(
+                "the broker rejected the shared subscription to the devices' topics");
         }
 
         _connected.TrySetResult();

@@ -24,7 +24,7 @@ public sealed class ExternalBroker : DeviceBroker
 
     private ExternalBroker(
         ExternalBrokerOptions options, DeviceRegistry registry, MosquittoFiles files,
-        DeviceLog log,
+        string idPrefix, DeviceLog log,
         Func<NodeBody> describeNode, TimeProvider wall, ILogger logger)
         : base(describeNode, wall)
     {
@@ -38,8 +38,7 @@ public sealed class ExternalBroker : DeviceBroker
         _workers =
         [
             .. Enumerable.Range(1, options.Workers).Select(number => new BrokerWorker(
-                options, $"tomada-{registry.Company}-{options.Group}-{number}", filter, intake,
-                wall, logger)),
+                options, $"{idPrefix}-{number}", filter, intake, wall, logger)),
         ];
         _workers[0].OnConnected = AnnounceNode;
         registry.TokensReplace = true;
@@ -61,10 +60,12 @@ public sealed class ExternalBroker : DeviceBroker
         DeviceLog log,
         Func<NodeBody> describeNode, TimeProvider wall, ILogger logger)
     {
-        MosquittoFiles files = new(
-            Path.Combine(dataDirectory, MosquittoFiles.FolderName), registry.Authority, wall);
+        string folder = Path.Combine(dataDirectory, MosquittoFiles.FolderName);
+        string idPrefix = WorkerIds.PrefixOf(registry.Company, options.Group, folder);
+        MosquittoFiles files = new(folder, registry.Authority, wall);
         files.Begin(registry.Credentials);
-        ExternalBroker broker = new(options, registry, files, log, describeNode, wall, logger);
+        ExternalBroker broker =
+            new(options, registry, files, idPrefix, log, describeNode, wall, logger);
         foreach (BrokerWorker worker in broker._workers)
         {
             worker.Start();

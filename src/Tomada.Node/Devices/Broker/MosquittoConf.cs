@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -14,9 +15,10 @@ namespace Tomada.Node.Devices.Broker;
 /// <param name="Certificates">For devices with a certificate.</param>
 /// <param name="Plain">For devices on an own wire; null: nowhere.</param>
 /// <param name="NodeTls">For a node on another machine, over TLS; null: nowhere.</param>
+/// <param name="WebSocket">For the driver app behind a reverse proxy; null: nowhere.</param>
 public sealed record MosquittoListeners(
     IPEndPoint Node, IPEndPoint Tls, IPEndPoint Certificates, IPEndPoint? Plain = null,
-    IPEndPoint? NodeTls = null);
+    IPEndPoint? NodeTls = null, IPEndPoint? WebSocket = null);
 
 /// <summary>
 /// Writes everything that Mosquitto 2 needs to serve a company's devices, so that no operator
@@ -33,10 +35,11 @@ public static class MosquittoConf
     /// <summary>The node's password, in a file for the node to read.</summary>
     public const string NodePasswordFile = "node.password";
 
+    internal const string AuthorityFile = "authority.pem";
+
     private const string NodePasswords = "node.passwords";
     private const string NodeRules = "node.acl";
     private const string DeviceRules = "devices.acl";
-    private const string AuthorityFile = "authority.pem";
     private const string CertificateFile = "broker.pem";
     private const string KeyFile = "broker.key";
 
@@ -57,7 +60,7 @@ public static class MosquittoConf
     {
         string folder = Path.GetFullPath(
             Path.Combine(dataDirectory, MosquittoFiles.FolderName));
-        Directory.CreateDirectory(folder);
+        PrivateFiles.CreateDirectory(folder);
         using DeviceAuthority authority =
             DeviceAuthority.LoadOrCreate(company, dataDirectory, wall);
         WriteSecrets(folder);
@@ -182,8 +185,18 @@ public static class MosquittoConf
                     .. devices, .. tls, $"crlfile {File(MosquittoFiles.RevokedList)}",
                     "require_certificate true", "use_identity_as_username true",
                 ])
-            + (listen.Plain is { } plain ? Listener(plain, [.. devices, passwords]) : "");
+            + (listen.Plain is { } plain ? Listener(plain, [.. devices, passwords]) : "")
+            + (listen.WebSocket is { } web
+                ? Listener(web, [.. WebSocketLines(web), .. devices, passwords])
+                : "");
     }
+
+    /// <summary>Without socket_domain, Mosquitto may listen on every interface.</summary>
+    private static string[] WebSocketLines(IPEndPoint at) =>
+    [
+        "protocol websockets",
+        $"socket_domain {(at.AddressFamily == AddressFamily.InterNetwork ? "ipv4" : "ipv6")}",
+    ];
 
     private static void Write(string folder, string name, string text) =>
         AtomicFile.Replace(Path.Combine(folder, name), Encoding.ASCII.GetBytes(text));

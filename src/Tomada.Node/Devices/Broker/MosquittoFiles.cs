@@ -21,7 +21,7 @@ public sealed class MosquittoFiles
 
     internal const string Passwords = "passwords";
     internal const string RevokedList = "revoked.pem";
-    private const string Certificates = "certificates";
+    internal const string Certificates = "certificates";
     private const string Good = "good";
     private const string Revoked = "revoked";
     private const int SaltSize = 12;
@@ -46,7 +46,7 @@ public sealed class MosquittoFiles
         _folder = folder;
         _authority = authority;
         _wall = wall;
-        Directory.CreateDirectory(folder);
+        PrivateFiles.CreateDirectory(folder);
         _passwords = new(
             ReadLines(Passwords).Select(line => line.Split(':', 2))
                 .ToDictionary(parts => parts[0], parts => parts[1]),

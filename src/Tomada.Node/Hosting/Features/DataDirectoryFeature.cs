@@ -1,4 +1,5 @@
 using Tomada.Api;
+using Tomada.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 
@@ -26,6 +27,7 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
     {
         // The database holds the directory's lock, so this file is left from a killed process.
         Unpublish();
+        RestrictEarlierFiles();
         if (_store.Salvaged is { } salvaged)
         {
             LogSalvaged(_logger, salvaged.Why, salvaged.Folder, salvaged.Rows);
@@ -40,6 +42,25 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
     {
         Endpoints = endpoints;
         endpoints.Save(_settings.DataDirectory);
+    }
+
+    /// <summary>Earlier versions left some files with secrets readable by everyone.</summary>
+    private void RestrictEarlierFiles()
+    {
+        foreach (string folder in ((string[])["keys", "ocpp", Salvage.FolderName])
+            .Select(name => Path.Combine(_settings.DataDirectory, name))
+            .Where(Directory.Exists))
+        {
+            EnumerationOptions all = new()
+            {
+                RecurseSubdirectories = true,
+                AttributesToSkip = FileAttributes.ReparsePoint,
+            };
+            foreach (string path in Directory.GetFileSystemEntries(folder, "*", all).Append(folder))
+            {
+                PrivateFiles.Restrict(path);
+            }
+        }
     }
 
     [LoggerMessage(

@@ -12,6 +12,7 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Serves the public API, the explorer and the driver app.</summary>
 internal sealed partial class PublicApiFeature(
+    NodeSettings settings,
     NodeConfig config,
     NodeStore store,
     NodeStatus status,
@@ -31,9 +32,7 @@ internal sealed partial class PublicApiFeature(
         PublicApiHost api = Own(await PublicApiHost.StartAsync(
             config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
             live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock),
-            // The driver app reaches an external broker through the reverse proxy instead.
-            drivers: new DriverSide(
-                devices.Roads, routes => (handlers.Broker as EmbeddedBroker)?.ServeOn(routes)),
+            drivers: new DriverSide(devices.Roads, MapBroker),
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
@@ -55,6 +54,15 @@ internal sealed partial class PublicApiFeature(
             () => loop.NetworkHeight,
             clock,
             logs.CreateLogger<PagePublisher>()).RunAsync);
+    }
+
+    private void MapBroker(IEndpointRouteBuilder routes)
+    {
+        (devices.Handlers.Broker as EmbeddedBroker)?.ServeOn(routes);
+        if (DeviceListener.Find(settings.DataDirectory, config.Mqtt) is { } external)
+        {
+            routes.MapRelay(external, clock);
+        }
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The explorer is at {Address}")]

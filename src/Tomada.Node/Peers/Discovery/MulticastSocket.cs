@@ -95,7 +95,8 @@ internal sealed class MulticastSocket : IDisposable
                 (IPAddress address, int index) = LocalInterface.Find(config.Interface)
                     ?? throw new DataDirectoryException(
                         $"multicast.interface: this machine has no interface '{config.Interface}' "
-                        + $"with an IPv4 address. Choose one of: {LocalInterface.Names}");
+                        + $"with an IPv4 address. Choose one of: {LocalInterface.Names}",
+                        new SocketException((int)SocketError.AddressNotAvailable));
                 // Several nodes of one machine share the port.
                 Receiver.SetSocketOption(
                     SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
