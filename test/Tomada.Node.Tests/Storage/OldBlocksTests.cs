@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Hosting;
 using Tomada.Node.PublicApi;
 using Tomada.Node.Storage;
+using Tomada.Node.Tests.Backup;
 using Tomada.Node.Tests.Recovery;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -42,6 +43,25 @@ public sealed class OldBlocksTests
 
         ChainCheck check = new(node.Desk, node.Store, node.Published);
         Assert.Empty(check.Run(_ => { }, Stop));
+    }
+
+    [Fact]
+    public async Task A_pruned_node_continues_from_its_backup_without_any_peer()
+    {
+        using BackupSite site = new(hasKeys: false);
+        await using LoneNode node = new(site.Data);
+        long kept = await KeepLessAsync(node);
+        (Digest Tip, long Size) before = (node.Desk.State.Tip, node.Desk.State.Size);
+        site.BackUp();
+        await node.StopAsync();
+        Directory.Delete(site.Data, recursive: true);
+        site.Restore();
+        Directory.Move(site.Target, site.Data);
+
+        node.Start(snapshotEntriesMin: 10);
+        Assert.Equal(before, (node.Desk.State.Tip, node.Desk.State.Size));
+        Assert.Equal(kept, node.Store.Chain.KeptHeight);
+        await node.GrowAsync(node.Desk.State.Height + 1);
     }
 
     [Fact]
