@@ -16,6 +16,7 @@ internal static class BenchCommand
         Trips(),
         MetricsBench.Create(),
         Sync(),
+        BackupBench.Create(),
         Cards(),
         Growth(),
         Clearing(),

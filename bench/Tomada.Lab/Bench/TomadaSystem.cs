@@ -82,6 +82,20 @@ internal sealed class TomadaSystem : IBenchSystem
 
     public Task KillAsync(int node) => _companies[node].KillNodeAsync();
 
+    /// <summary>Kills a node, changes its files, and waits until it is connected again.</summary>
+    public async Task RestartAsync(int node, Action change, CancellationToken stop)
+    {
+        DemoCompany company = _companies[node];
+        await company.KillNodeAsync();
+        NodeEndpoints.Remove(company.DataDirectory);
+        change();
+        company.StartNode();
+        await UntilAsync(
+            async () => NodeEndpoints.TryLoad(company.DataDirectory) is { Http: not null }
+                && (await company.Control.StatusAsync(stop)).Reachable.Length == Nodes - 1,
+            stop);
+    }
+
     public async ValueTask DisposeAsync() =>
         await Task.WhenAll(_companies.Select(company => company.DisposeAsync().AsTask()));
 
