@@ -21,7 +21,7 @@ public sealed class BackupTests
         await StartAsync(network, folder);
         using CardReader charger = await OcppSite.AddAsync(cpo, stop);
         await charger.BootAsync(stop);
-        await ChargeAsync(charger, emsp, 1_000, [1_000]);
+        await ChargeAsync(charger, emsp, 101, [101]);
 
         string archive = Path.Combine(folder, "c.backup");
         string[] secret = ["--passphrase-file", Path.Combine(folder, "passphrase")];
@@ -46,7 +46,7 @@ public sealed class BackupTests
         await cpo.RunningAsync(stop);
         AssertEnded(await cpo.RunAsync(stop, "restore", "confirm", "--all"), 0, "");
         await charger.BootAsync(stop);
-        await ChargeAsync(charger, emsp, 2_000, [1_000, 2_000]);
+        await ChargeAsync(charger, emsp, 102, [101, 102]);
         await network.OneRootAsync(stop);
     }
 
