@@ -82,6 +82,7 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
   await page.goto(await site.run('staff', 'invite', ana, '--role', 'admin'));
   await expect(button(page, 'Create a passkey')).toBeVisible();
   await glance(page, 'an invitation');
+  await page.screenshot({ path: '/tmp/w/staff-1.png' }); // SHOT
   await button(page, 'Create a passkey').click();
   await expect(page.getByRole('banner')).toContainText(ana);
   await button(page, 'Sign out').click();
@@ -114,6 +115,7 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
 
   await page.reload();
   await expect(page.getByRole('region', { name: 'Audit log' })).toContainText('revokeDevice');
+  await page.screenshot({ path: '/tmp/w/staff-2.png', fullPage: true }); // SHOT
   await glance(page, 'the access page');
   await page.getByRole('listitem').filter({ hasText: `staff:${bia}` }).getByRole('button').click();
   await page.getByRole('form').getByRole('button', { name: 'End sign-in' }).click();
