@@ -22,7 +22,7 @@ async function act(page: Page, name: string, fill: () => Promise<unknown>): Prom
 
 async function signInAtProvider(page: Page, url: string, user: string): Promise<void> {
   await page.context().clearCookies();
-  await page.goto(`${url}/company`);
+  await page.goto(url);
   await button(page, 'Sign in at 127.0.0.1').click();
   await page.getByLabel('User').fill(user);
   await button(page, 'Continue').click();
@@ -82,7 +82,6 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
   await page.goto(await site.run('staff', 'invite', ana, '--role', 'admin'));
   await expect(button(page, 'Create a passkey')).toBeVisible();
   await glance(page, 'an invitation');
-  await page.screenshot({ path: '/tmp/w/staff-1.png' }); // SHOT
   await button(page, 'Create a passkey').click();
   await expect(page.getByRole('banner')).toContainText(ana);
   await button(page, 'Sign out').click();
@@ -115,7 +114,6 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
 
   await page.reload();
   await expect(page.getByRole('region', { name: 'Audit log' })).toContainText('revokeDevice');
-  await page.screenshot({ path: '/tmp/w/staff-2.png', fullPage: true }); // SHOT
   await glance(page, 'the access page');
   await page.getByRole('listitem').filter({ hasText: `staff:${bia}` }).getByRole('button').click();
   await page.getByRole('form').getByRole('button', { name: 'End sign-in' }).click();
@@ -124,21 +122,26 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
   await expect(other.getByRole('heading', { name: 'You are not signed in' })).toBeVisible();
   await other.close();
 
+  // Saved roles stay checked, and a change applies to the current sign-in.
+  await act(page, 'Change roles', () => page.getByRole('checkbox', { name: /^govern/ }).check());
+  await expect(page.getByRole('banner')).toContainText('vote, manage access');
+
   const log = JSON.parse(await site.run('staff', 'log', '--json')) as
     { actor: string; action: string; subject: string | null; status: number }[];
-  expect(log.reverse().map((each) => `${each.actor} ${each.action} ${each.subject} ${each.status}`))
+  expect(log.reverse().map((x) => `${x.actor} ${x.action} ${x.subject ?? '-'} ${x.status}`))
     .toEqual([
       `control.token inviteStaff ${ana} as look, admin 200`,
       `staff:${ana} signIn passkey 204`,
-      `staff:${ana} signOut null 204`,
+      `staff:${ana} signOut - 204`,
       `staff:${ana} signIn passkey 204`,
       `staff:${ana} inviteStaff ${bia} as look, operate 200`,
       `staff:${ana} createApiToken monitor as look 200`,
       `staff:${bia} signIn oidc 204`,
       `staff:${bia} createDeviceToken station/posto 200`,
-      'token:monitor enrollDevice null 403',
+      'token:monitor enrollDevice - 403',
       'control.token revokeDevice station/posto 200',
       expect.stringMatching(/^staff:ana\S+ revokeSignIns [0-9a-f]{8} 200$/),
+      `staff:${ana} setStaffRoles ${ana} as look, govern, admin 200`,
     ]);
   // The browser reports each 401, and each request while the node restarts.
   const expected = /401 \(Unauthorized\)|503 \(Service|net::ERR_(CONNECTION|EMPTY)/;

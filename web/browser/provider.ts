@@ -1,7 +1,7 @@
 // A real OpenID Connect provider on this machine. Any password signs in the user NAME, whose email
 // address is NAME@aratu.example.
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import Provider from 'oidc-provider';
@@ -30,7 +30,7 @@ export async function startProvider(redirectUri: string) {
     }),
   });
   const handle = provider.callback();
-  server.on('request', async (request, response) => {
+  const serve = async (request: IncomingMessage, response: ServerResponse) => {
     if (!request.url?.startsWith('/interaction/')) {
       await handle(request, response);
     } else if (request.method === 'GET') {
@@ -42,7 +42,8 @@ export async function startProvider(redirectUri: string) {
       await provider.interactionFinished(
         request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
     }
-  });
+  };
+  server.on('request', (request, response) => void serve(request, response));
   const end = () => {
     server.closeAllConnections();
     server.close();

@@ -41,8 +41,7 @@ internal static class ControlServer
             kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
         builder.ExpectBusyConnections();
         // The container disposes what its factories create.
-        builder.Services.AddSingleton(
-            _ => new StaffServices(dataDirectory, config?.Staff, wall, logger));
+        builder.Services.AddSingleton(_ => new StaffServices(dataDirectory, config, wall, logger));
         WebApplication app = builder.Build();
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
         status.SuspendedStaffAsync = () => StaffRestore.UnconfirmedAsync(staff.Database);
@@ -50,6 +49,7 @@ internal static class ControlServer
         new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
         app.UseHealthProbes(status);
         app.Use(next => context => guard.PassAsync(context, next));
+        app.Use(StaffSite.RedirectRootAsync);
         app.UsePages(StaffSite.Page);
         ControlRoutes routes = new(app, status);
         routes.MapStatus(status);

@@ -9,9 +9,13 @@ namespace Tomada.Node.Control.Staff;
 internal sealed class ApiTokens(StaffDatabase database, TimeProvider wall)
 {
     /// <summary>Lets secret scanners recognize a token.</summary>
-    public const string Prefix = "tomada_";
+    private const string Prefix = "tomada_";
 
     private const string Scheme = "Bearer ";
+
+    /// <summary>Returns whether a text has the form of a token.</summary>
+    public static bool IsSecret(string text) => text.Length >= Prefix.Length + StaffSecret.Length
+        && text.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase);
 
     /// <exception cref="ControlProblemException">The name is taken, or there are too many tokens.
     /// </exception>

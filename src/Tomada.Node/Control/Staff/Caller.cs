@@ -48,6 +48,9 @@ internal sealed record Caller(
 /// <summary>Creates and hashes the secrets of links, sign-ins and API tokens.</summary>
 internal static class StaffSecret
 {
+    /// <summary>The characters of a secret.</summary>
+    public const int Length = 2 * SecretBytes;
+
     private const int SecretBytes = 32;
     private const int IdBytes = 4;
 

@@ -22,7 +22,7 @@ internal static partial class SignInEndpoints
             context => SignInAsync(context, staff, RedeemLinkAsync(context, staff)));
         routes.Get(
             new("/sign-in", "getSignIn", StaffRole.Look, "Get your roles and when they expire."),
-            context => Describe(status, StaffGuard.CallerOf(context)));
+            context => Describe(context, status, staff));
         routes.Map(
             HttpMethods.Delete,
             new("/sign-in", "signOut", StaffRole.Look, "Sign out."),
@@ -166,12 +166,17 @@ internal static partial class SignInEndpoints
         context.Response.StatusCode = StatusCodes.Status204NoContent;
     }
 
-    private static SignInAnswer Describe(NodeStatus status, Caller caller) => new(
-        status.Company.Value,
-        (caller == Caller.Operator ? StaffRoles.LinkDefault : caller.Roles).Names(),
-        caller.Until,
-        status.Explorer,
-        caller.Account);
+    private static SignInAnswer Describe(
+        HttpContext context, NodeStatus status, StaffServices staff)
+    {
+        Caller caller = StaffGuard.CallerOf(context);
+        return new SignInAnswer(
+            status.Company.Value,
+            (caller == Caller.Operator ? StaffRoles.LinkDefault : caller.Roles).Names(),
+            caller.Until,
+            (staff.Site.IsAtUrl(context.Request) ? staff.PublicPage : null) ?? status.Explorer,
+            caller.Account);
+    }
 
     [LoggerMessage(
         Level = LogLevel.Information,

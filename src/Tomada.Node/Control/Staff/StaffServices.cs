@@ -6,8 +6,10 @@ namespace Tomada.Node.Control.Staff;
 internal sealed class StaffServices : IAsyncDisposable
 {
     public StaffServices(
-        string dataDirectory, StaffConfig? config, TimeProvider wall, ILogger logger)
+        string dataDirectory, NodeConfig? node, TimeProvider wall, ILogger logger)
     {
+        StaffConfig? config = node?.Staff;
+        PublicPage = node?.Page is { } page ? new Uri(page.ToString()) : null;
         Wall = wall;
         Logger = logger;
         Site = new StaffSite(config);
@@ -23,6 +25,9 @@ internal sealed class StaffServices : IAsyncDisposable
                 SignIns, wall)
             : null;
     }
+
+    /// <summary>The explorer's URL behind the reverse proxy; null if there is none.</summary>
+    public Uri? PublicPage { get; }
 
     public TimeProvider Wall { get; }
 

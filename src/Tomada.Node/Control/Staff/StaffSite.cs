@@ -21,6 +21,12 @@ internal sealed class StaffSite(StaffConfig? config)
     public static bool IsRead(HttpRequest request) =>
         HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
 
+    /// <summary>Redirects people who type only the host name to the staff app.</summary>
+    public static Task RedirectRootAsync(HttpContext context, RequestDelegate next) =>
+        context.Request.Path == "/" && IsRead(context.Request)
+            ? TypedResults.Redirect(Page).ExecuteAsync(context)
+            : next(context);
+
     /// <summary>Returns the page's URL at the listener's IP address.</summary>
     public static Uri LocalPage(HttpContext context)
     {

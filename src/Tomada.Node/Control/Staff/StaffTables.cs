@@ -47,11 +47,11 @@ internal static class StaffTables
     public static string ParseName(string name)
     {
         // A token's secret that is pasted in place of its name must not reach a log.
-        if (name.StartsWith(ApiTokens.Prefix, StringComparison.Ordinal))
+        if (ApiTokens.IsSecret(name))
         {
             throw ControlProblem.BadRequest(
-                $"A name cannot start with '{ApiTokens.Prefix}'. Send the token's name from "
-                + "'tomada token list', not its secret.");
+                "The name looks like the secret of an API token. Send the token's name from "
+                + "'tomada token list' instead.");
         }
 
         return TryParseName(name) ?? throw ControlProblem.Invalid(

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import type { Role } from '../answers';
   import { t } from '../world';
 
   interface Props { roles: string[] }
   let { roles = $bindable() }: Props = $props();
 
-  const all: Role[] = ['operate', 'money', 'govern', 'admin'];
+  const all = ['operate', 'money', 'govern', 'admin'] as const;
 </script>
 
 <fieldset>

@@ -12,7 +12,7 @@
 
   let access = $state<Access | null>(null);
   let problem = $state('');
-  let invitations = $state<ReturnType<typeof Grant>>();
+  let invitations = $state<{ show: (name: string, link: string) => void }>();
 
   // The lists reload whenever the rest of the app does, which includes after each change.
   $effect(() => {

@@ -27,7 +27,7 @@
       {$t($refusal.key, { why: visible($refusal.why) })}
     </p>
   {/if}
-  {#if methods?.passkey || methods?.provider}
+  {#if methods && (methods.passkey || methods.provider !== null)}
     <p>{$t($invitation === null ? 'signIn.account' : 'signIn.invitedHow')}</p>
     <div class="deeds">
       {#if methods.passkey}
