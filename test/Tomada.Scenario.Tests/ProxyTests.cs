@@ -23,6 +23,7 @@ public sealed class ProxyTests
         Company company = network.A;
         await company.InitAsync(
             stop, [.. network.InitOptions(founders: 1), "--trusted-proxy", "127.0.0.1"]);
+        StaffHost.Configure(company);
         company.Start();
         await company.RunningAsync(stop);
         string secret = await company.EnrolAsync("car", "ana", stop);
@@ -35,6 +36,7 @@ public sealed class ProxyTests
             using HttpClient other = proxy.Visitor($"127.0.{number + 1}.2");
             await CheckStreamsAsync(greedy, other, stop);
             Assert.Equal(0, await LogInAsync(other, "car/ana", secret, stop));
+            await StaffHost.CheckAsync(company, proxy, $"127.0.{number + 1}.3", stop);
         }
     }
 
