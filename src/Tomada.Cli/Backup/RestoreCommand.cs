@@ -78,7 +78,7 @@ internal static class RestoreCommand
             restoration.Mark = [.. "events"u8];
         }
 
-        restoration.Commit();
+        restoration.Install();
         BackupConsole.Describe(restoration.Manifest);
         RestoreOutput.Write(report, directory);
         if (restoration.Replaced is { } replaced)

@@ -16,8 +16,8 @@ internal static class CommandGroups
         ["tomada"] =
         [
             ("Try Tomada", "demo play"),
-            ("Operate a node", "init node network keys doctor rebuild broker completion"),
-            ("Back up a node", "backup restore"),
+            ("Operate a node",
+                "init node network keys doctor backup restore rebuild broker completion"),
             ("Run a charging business", "company ocpp device card meter session import price"),
             ("Control access", "staff token"),
             ("Drive and simulate", "car cars plan station fleet"),

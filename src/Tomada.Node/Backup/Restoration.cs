@@ -8,7 +8,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Backup;
 
 /// <summary>
-/// Restores a backup in two steps: <see cref="Stage"/> unpacks it, and <see cref="Commit"/> moves
+/// Restores a backup in two steps: <see cref="Stage"/> unpacks it, and <see cref="Install"/> moves
 /// it into place. Disposing it between the two leaves the data directory as it was.
 /// </summary>
 public sealed class Restoration : IDisposable
@@ -24,7 +24,7 @@ public sealed class Restoration : IDisposable
     private readonly bool _hadDirectory;
     private readonly bool _hadLock;
     private readonly DataLock _lock;
-    private bool _isCommitted;
+    private bool _isInstalled;
 
     private Restoration(string directory, BackupManifest manifest)
     {
@@ -41,11 +41,11 @@ public sealed class Restoration : IDisposable
     /// </summary>
     public string Staging => Path.Combine(_directory, StagingName);
 
-    /// <summary>Where <see cref="Commit"/> moved the earlier files; null if there were none.
+    /// <summary>Where <see cref="Install"/> moved the earlier files; null if there were none.
     /// </summary>
     public string? Replaced { get; private set; }
 
-    /// <summary>The value with which <see cref="Commit"/> marks node.db as restored.</summary>
+    /// <summary>The value with which <see cref="Install"/> marks node.db as restored.</summary>
     public byte[] Mark { get; set; } = [.. "backup"u8];
 
     /// <summary>Verifies a backup and unpacks it into <see cref="Staging"/>.</summary>
@@ -90,7 +90,7 @@ public sealed class Restoration : IDisposable
 
     /// <summary>Moves the earlier files aside, and the unpacked ones into place.</summary>
     /// <exception cref="UserException">A file cannot be moved.</exception>
-    public void Commit()
+    public void Install()
     {
         try
         {
@@ -119,7 +119,7 @@ public sealed class Restoration : IDisposable
                 Contents(Staging).OrderBy(name => name == NodeConfig.FileName),
                 Staging,
                 _directory);
-            _isCommitted = true;
+            _isInstalled = true;
         }
         catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)
         {
@@ -131,7 +131,7 @@ public sealed class Restoration : IDisposable
     {
         PrivateFiles.DeleteDirectory(Staging);
         _lock.Dispose();
-        if (_isCommitted || _hadLock)
+        if (_isInstalled || _hadLock)
         {
             return;
         }

@@ -62,7 +62,7 @@ internal sealed class BackupSite : IDisposable
     {
         using Restoration restoration =
             Restoration.Stage(Archive, passphrase, Target, replace, Silent);
-        restoration.Commit();
+        restoration.Install();
         return restoration;
     }
 
