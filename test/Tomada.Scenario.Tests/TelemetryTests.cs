@@ -37,12 +37,16 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         await LoggedAsync(network, receiver, trip, stop);
         await CountedAsync(a, prometheus, stop);
         await DashboardFitsAsync(a, prometheus, stop);
-        string all = string.Concat(
-            receiver.TextOf("traces"), receiver.TextOf("metrics"), receiver.TextOf("logs"),
-            a.Node.Output, await GetAsync(a, "/metrics", stop));
+        string measured = receiver.TextOf("traces") + receiver.TextOf("metrics")
+            + await GetAsync(a, "/metrics", stop);
+        Assert.DoesNotContain(Car, measured, StringComparison.Ordinal);
+
+        // The log names the car when staff enroll it, but never together with its trip.
+        Assert.DoesNotMatch($"{Car}.*{trip}|{trip}.*{Car}", a.Node.Output);
+        string all = measured + receiver.TextOf("logs") + a.Node.Output;
         string[] secrets =
         [
-            ApiKey, Car, a.Token, network.Code,
+            ApiKey, a.Token, network.Code,
             .. reserved["legs"]!.AsArray().SelectMany(
                 leg => (string[])[(string)leg!["plugCode"]!, (string)leg["secret"]!]),
         ];
