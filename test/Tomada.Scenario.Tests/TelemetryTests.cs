@@ -181,6 +181,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
                 .All(log => log.Contains(confirmed, StringComparison.Ordinal)),
             stop);
 
+        Assert.Contains("of br-aaa is Held", receiver.TextOf("logs"), StringComparison.Ordinal);
         JsonNode[] json = [.. network.A.Node.Output.Split('\n').Select(x => JsonNode.Parse(x)!)];
         Assert.Equal(
             ["Debug Held", "Information Confirmed"],

@@ -82,6 +82,9 @@ internal sealed partial class OtlpExport : IDisposable
             .WithLogging(null, options => options.IncludeFormattedMessage = true)
             .UseOtlpExporter();
 
+        // The node's own filters have already applied.
+        builder.Services.Configure<LoggerFilterOptions>(all => all.MinLevel = LogLevel.Trace);
+
         // Only UseOtlpExporter reads the variables of each signal, and it always adds all three.
         // Unused traces and logs send nothing, but unused metrics would send empty requests.
         if (!signals.Metrics)

@@ -31,11 +31,12 @@ internal static partial class CpoMetrics
         Message = "Session {Session} at {Evse} needs review with 'tomada session show': {Why}")]
     public static partial void LogReview(ILogger logger, string session, EvseId evse, string why);
 
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Ad hoc session {Session} at {Evse} is {State}, CDR: {Cdr}")]
+    [LoggerMessage(LogLevel.Information, "Ad hoc session {Session} at {Evse} is {State}")]
     public static partial void LogState(
-        ILogger logger, string session, EvseId evse, CpoState state, SessionId? cdr);
+        ILogger logger, string session, EvseId evse, CpoState state);
+
+    [LoggerMessage(LogLevel.Information, "Ad hoc session {Session} has the CDR {Cdr}")]
+    public static partial void LogCdr(ILogger logger, string session, SessionId cdr);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Stopping session {Session}: {Why}")]
     public static partial void LogStop(ILogger logger, string session, string why);

@@ -175,7 +175,12 @@ internal sealed class SessionBook
         if (before?.State != after.State)
         {
             CpoMetrics.Entered(after.State);
-            CpoMetrics.LogState(_logger, name, after.Report.Evse, after.State, after.Cdr);
+            CpoMetrics.LogState(_logger, name, after.Report.Evse, after.State);
+        }
+
+        if (after.Cdr is { } cdr && before?.Cdr != cdr)
+        {
+            CpoMetrics.LogCdr(_logger, name, cdr);
         }
 
         if (after.Stop is { } stop && before?.Stop is null && after.Report.Reason is null)
