@@ -46,12 +46,14 @@ public sealed class FailingRuleTests : IAsyncDisposable
         Answer failed = await B.SubmitAsync("SetCreditLimit", CreditLimit(), stop);
         Assert.Contains("a ledger rule failed", failed.Text, StringComparison.Ordinal);
         await ProblemAsync(B, "SetCreditLimit", stop);
+        await B.FailsAsync("rule-failed", "", stop, "SetCreditLimit");
         Assert.True(await B.CountAsync("tomada.rule_faults kind=Transaction", stop) > 0);
 
         string trip = await ProposeUnansweredTripAsync(stop);
         foreach (Company company in _network.All)
         {
             await ProblemAsync(company, $"deadline TripDecision {trip}", stop);
+            await company.LogsAsync("Health check rule-parked failed: Parked since block", stop);
             Assert.Equal(HttpStatusCode.OK, (await company.GetAsync("/readyz", stop)).Status);
         }
 

@@ -42,13 +42,10 @@ public sealed class HealthTests : IAsyncDisposable
             each.Start();
         }));
 
-        await A.FailsAsync("member-not-voting", B.Id, stop);
+        const string NoKey = "has no usable voting key";
+        await A.FailsAsync("member-not-voting", B.Id, stop, NoKey);
+        await A.FailsAsync("no-quorum", "", stop, $"br-bbb {NoKey}; br-ccc {NoKey}.");
         await A.FailsAsync("chain-stalled", "", stop);
-        await Waiting.UntilAsync(
-            "both members to lack a voting key",
-            () => A.FailsAsync("no-quorum", "", stop),
-            message => message.Split("has no usable voting key").Length == 3,
-            stop);
         await A.AssertNotReadyAsync("no-quorum", stop);
         await A.LogsAsync("Health check no-quorum failed: Only 1 of 3 members can vote", stop);
         string file = Path.Combine(folder, "health.json");
@@ -61,8 +58,7 @@ public sealed class HealthTests : IAsyncDisposable
             StringComparison.Ordinal);
 
         await A.KillAsync();
-        await ((Task)waiting).ConfigureAwait(
-            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        await Task.WhenAny(waiting);
         await AssertDoctorAsync(A, 4, "", stop);
     }
 
@@ -85,7 +81,7 @@ public sealed class HealthTests : IAsyncDisposable
             A.PublishAsync("PutTariff", Site.TariffOf("br-aaa/dc"), stop),
             C.FailsAsync("disk-hung", "", stop),
             C.FailsAsync("chain-stalled", "", stop),
-            A.FailsAsync("member-not-voting", C.Id, stop));
+            A.FailsAsync("member-not-voting", C.Id, stop, "its disk hangs"));
         await C.AssertNotReadyAsync("disk-hung", stop);
         await AssertDoctorAsync(C, 1, "disk-hung", stop);
         JsonNode status = await C.StatusAsync(stop);
@@ -105,31 +101,30 @@ public sealed class HealthTests : IAsyncDisposable
         MachineFaults faults = await MachineFaults.InstallAsync(C, _network.NewFolder(), stop);
         await StartAsync(_network.All, stop);
 
-        foreach ((int aheadS, string text) in
-            ((int, string)[])[(10, "10 s ahead of"), (-20, "20 s behind"), (86_400, "24 h ahead")])
+        await SkewAsync(TimeSpan.FromSeconds(10), "10 s ahead of");
+        Task silent = A.FailsAsync("member-not-voting", C.Id, stop, "has not voted");
+        using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(1_500));
+        while (!silent.IsCompleted && await pace.WaitForNextTickAsync(stop))
         {
-            faults.SetClockAhead(TimeSpan.FromSeconds(aheadS));
-            await Waiting.UntilAsync(
-                $"both nodes to report a clock that is {text}",
-                () => Task.WhenAll(
-                    C.FailsAsync("clock-skew", C.Id, stop), A.FailsAsync("clock-skew", C.Id, stop)),
-                seen => seen.All(each => each.Contains(text, StringComparison.Ordinal)),
-                stop);
-
-            Task<string> silent = A.FailsAsync("member-not-voting", C.Id, stop);
-            using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(500));
-            while (aheadS == 10 && !silent.IsCompleted && await pace.WaitForNextTickAsync(stop))
-            {
-                await A.PublishAsync("PutTariff", Site.TariffOf("br-aaa/dc"), stop);
-            }
-
-            await silent;
+            await A.PublishAsync("PutTariff", Site.TariffOf("br-aaa/dc"), stop);
         }
+
+        await silent;
+        await SkewAsync(TimeSpan.FromSeconds(-20), "20 s behind");
+        await SkewAsync(TimeSpan.FromDays(1), "24 h ahead of");
 
         faults.SetClockAhead(TimeSpan.Zero);
         await A.LogsAsync("Health check clock-skew passes again for br-ccc", stop);
         await AllVoteAsync(stop);
         await AllHealthyAsync(stop);
+
+        Task SkewAsync(TimeSpan ahead, string text)
+        {
+            faults.SetClockAhead(ahead);
+            return Task.WhenAll(
+                C.FailsAsync("clock-skew", C.Id, stop, $"This machine's clock is {text}"),
+                A.FailsAsync("clock-skew", C.Id, stop, $"The clock of br-ccc is {text}"));
+        }
     }
 
     [Fact(Timeout = Waiting.TestMs)]
@@ -155,11 +150,8 @@ public sealed class HealthTests : IAsyncDisposable
         await AllHealthyAsync(stop);
 
         await charges.PublishAsync(new ClosePeriod(1), ClosePeriod.Codec, stop);
-        Assert.EndsWith(
-            "Pay it and report the payment.",
-            await A.FailsAsync("payment-overdue", "1/1", stop),
-            StringComparison.Ordinal);
-        await B.FailsAsync("payment-overdue", "1/1", stop);
+        await A.FailsAsync("payment-overdue", "1/1", stop, "Pay it and report the payment.");
+        await B.FailsAsync("payment-overdue", "1/1", stop, "Contact br-aaa.");
         await C.HealthyAsync(stop);
         string reference = (string)(await MoneyAsync("overdue", stop))["reference"]!;
         await RunAsync(A, ["company", "report-payment", reference], stop);
@@ -183,10 +175,7 @@ public sealed class HealthTests : IAsyncDisposable
             Assert.NotEqual(0, (await car.EndAsync(stop)).ExitCode);
         }
 
-        Assert.Contains(
-            "car/ana (wrong user name or password)",
-            await A.FailsAsync("device-logins-rejected", "", stop),
-            StringComparison.Ordinal);
+        await A.FailsAsync("device-logins-rejected", "", stop, "car/ana (wrong user name or");
 
         await UseMosquittoAsync(stop);
         await A.FailsAsync("broker-lost", "", stop);
@@ -234,14 +223,16 @@ public sealed class HealthTests : IAsyncDisposable
         return listener.LocalEndpoint.ToString()!;
     }
 
-    private async Task StartAsync(IReadOnlyList<Company> companies, CancellationToken stop) =>
+    private async Task StartAsync(IReadOnlyList<Company> companies, CancellationToken stop)
+    {
         await Task.WhenAll(companies.Select(async each =>
         {
             await each.InitAsync(stop, _network.InitOptions(companies.Count));
             each.Start();
             await each.RunningAsync(stop);
-            await each.HealthyAsync(stop);
         }));
+        await Task.WhenAll(companies.Select(each => each.HealthyAsync(stop)));
+    }
 
     private Task AllHealthyAsync(CancellationToken stop) =>
         Task.WhenAll(_network.All.Select(each => each.HealthyAsync(stop)));

@@ -6,9 +6,10 @@ namespace Tomada.Scenario.Tests.Outside;
 /// <summary>Waits for the results of a node's health checks.</summary>
 internal static class HealthWaits
 {
-    /// <summary>Waits until a check fails for a subject, and returns its message.</summary>
+    /// <summary>Waits until a check fails for a subject, with a text in its message.</summary>
     public static async Task<string> FailsAsync(
-        this Company company, string code, string subject, CancellationToken stop)
+        this Company company, string code, string subject, CancellationToken stop,
+        string text = "")
     {
         long began = Stopwatch.GetTimestamp();
         JsonNode health = await Waiting.UntilAsync(
@@ -21,8 +22,10 @@ internal static class HealthWaits
             $"{company.Id} {code} after {Stopwatch.GetElapsedTime(began).Seconds} s: {message}");
         return message;
 
-        JsonNode? Find(JsonNode problems) => problems.AsArray().FirstOrDefault(
-            each => (string?)each!["code"] == code && (string?)each["subject"] == subject);
+        JsonNode? Find(JsonNode problems) => problems.AsArray().FirstOrDefault(each =>
+            (string?)each!["code"] == code
+            && (string?)each["subject"] == subject
+            && ((string)each["message"]!).Contains(text, StringComparison.Ordinal));
     }
 
     /// <summary>Waits until the node has started and all its checks pass.</summary>
