@@ -21,7 +21,7 @@ internal sealed class Redactor
         "peer.listen", "http.listen", "control.listen", "ocpp.listen", "metrics.listen",
         "mqtt.mode", "mqtt.listen", "mqtt.tls", "mqtt.webSocket", "mqtt.names",
         "mqtt.external.address", "seeds", "advertise", "keepBlocksFor", "page", "sessions",
-        "trustedProxies", "log", "backup.maxAge", "staff.url",
+        "trustedProxies", "log", "backup.maxAge", "backup.shipTo", "staff.url",
     ];
 
     /// <summary>The settings whose values are also removed from all other files.</summary>
