@@ -65,7 +65,7 @@ public static class HealthLimits
     /// <summary>Difference between two members' clocks above which a warning is given.</summary>
     public static readonly TimeSpan ClockSkewMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>Interval at which the node writes and syncs a small file to test the disk.</summary>
+    /// <summary>Interval at which the node syncs a small file to test the disk.</summary>
     public static readonly TimeSpan DiskProbePeriod = TimeSpan.FromSeconds(2);
 
     /// <summary>Duration above which a sync is slow.</summary>

@@ -84,7 +84,7 @@ internal sealed partial class HealthMonitor(
     }
 
     /// <summary>Merges the findings of one check by subject, and limits their number.</summary>
-    private static IEnumerable<HealthFinding> Limit(IEnumerable<HealthFinding> findings)
+    private static HealthFinding[] Limit(IEnumerable<HealthFinding> findings)
     {
         const int Max = HealthLimits.ProblemsPerCodeMax;
         HealthFinding[] all =

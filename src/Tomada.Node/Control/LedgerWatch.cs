@@ -14,7 +14,7 @@ internal sealed class LedgerWatch(CompanyId self)
     private ImmutableArray<OpenPayment> _payments = [];
     private Dictionary<CompanyId, Timestamp> _proofs = [];
 
-    /// <summary>Reports the recent failures of the rules and the parked work. Thread-safe.</summary>
+    /// <summary>Reports recent failures of the rules, and parked work. Thread-safe.</summary>
     public static IEnumerable<HealthFinding> CheckRules(
         IEnumerable<string> failures, LedgerState state) =>
         failures.Select(text => new HealthFinding(HealthCodes.RuleFailed, "", text))

@@ -93,7 +93,7 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The newest block that an honest member has.</summary>
     public Func<long> NetworkHeight { get; set; } = () => 0;
 
-    /// <summary>The same from the heartbeats, which also arrive while the loop is blocked.</summary>
+    /// <summary>The same from the heartbeats, which arrive even if the loop is blocked.</summary>
     public Func<long> ReportedHeight { get; set; } = () => 0;
 
     /// <summary>The network is formed, and the loop stands ready.</summary>

@@ -86,7 +86,7 @@ public static class NodeHost
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
         .AddSingleton(all => new DiskWatch(
-            settings.DataDirectory, all.GetRequiredService<NodeStore>().Commits,
+            settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs,
             TimeProvider.System))
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
             all, settings.Config.Company))

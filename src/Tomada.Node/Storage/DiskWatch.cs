@@ -17,7 +17,7 @@ internal sealed record DiskSpace(long FreeBytes, long TotalBytes)
 /// Finds a slow, hung or full disk. It times the database's commits, and also syncs a file of its
 /// own, because an idle node commits nothing. Only <see cref="Probe"/> touches the disk.
 /// </summary>
-internal sealed class DiskWatch(string dataDirectory, SyncTimer commits, TimeProvider wall)
+internal sealed class DiskWatch(string dataDirectory, SyncTimer database, TimeProvider wall)
     : IDisposable
 {
     /// <summary>The probe's file. It is deleted as soon as it is open.</summary>
@@ -36,7 +36,7 @@ internal sealed class DiskWatch(string dataDirectory, SyncTimer commits, TimePro
 
     public bool IsHung => Blocked >= HealthLimits.HungSync;
 
-    private TimeSpan Blocked => ((TimeSpan[])[commits.Unfinished, _probes.Unfinished]).Max();
+    private TimeSpan Blocked => ((TimeSpan[])[database.Unfinished, _probes.Unfinished]).Max();
 
     /// <summary>Measures the free space and one sync. It blocks while the disk hangs.</summary>
     public void Probe()
@@ -64,7 +64,7 @@ internal sealed class DiskWatch(string dataDirectory, SyncTimer commits, TimePro
     public IEnumerable<HealthFinding> Check()
     {
         TimeSpan blocked = Blocked;
-        TimeSpan[] slow = ((TimeSpan[][])[commits.ListSlow(), _probes.ListSlow()]).MaxBy(Sum)!;
+        TimeSpan[] slow = ((TimeSpan[][])[database.ListSlow(), _probes.ListSlow()]).MaxBy(Sum)!;
         if (blocked >= HealthLimits.HungSync)
         {
             yield return new(HealthCodes.DiskHung, "", string.Create(

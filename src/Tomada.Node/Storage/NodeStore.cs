@@ -64,8 +64,8 @@ public sealed class NodeStore : IDisposable
     /// sound.</summary>
     public Salvaged? Salvaged => _file.Salvaged;
 
-    /// <inheritdoc cref="StoreFile.Commits"/>
-    internal SyncTimer Commits => _file.Commits;
+    /// <inheritdoc cref="StoreFile.Syncs"/>
+    internal SyncTimer Syncs => _file.Syncs;
 
     /// <summary>Takes the data directory and opens its store, creating what is missing.</summary>
     /// <param name="dataDirectory">The node's directory.</param>

@@ -53,7 +53,7 @@ public sealed class StoreFile : IDisposable
     public Task Failed => _failed.Task;
 
     /// <summary>The durations of the commits, each of which waits for the disk.</summary>
-    internal SyncTimer Commits { get; } = new(TimeProvider.System);
+    internal SyncTimer Syncs { get; } = new(TimeProvider.System);
 
     /// <summary>Opens the file, creating what is missing.</summary>
     /// <param name="dataDirectory">Held by this process.</param>
@@ -228,7 +228,7 @@ public sealed class StoreFile : IDisposable
         try
         {
             T result = work(_writer);
-            Commit();
+            FinishWrite();
             return result;
         }
         catch
@@ -238,16 +238,16 @@ public sealed class StoreFile : IDisposable
         }
     }
 
-    private void Commit()
+    private void FinishWrite()
     {
-        Commits.Begin();
+        Syncs.Begin();
         try
         {
             _writer.Execute("COMMIT");
         }
         finally
         {
-            Commits.End();
+            Syncs.End();
         }
     }
 

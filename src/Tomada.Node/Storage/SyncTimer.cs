@@ -2,7 +2,7 @@ using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
 
-/// <summary>Times the syncs of one writer. Any thread can read it, also while a sync hangs.</summary>
+/// <summary>Times the syncs of one writer. Any thread can read it, even during a sync.</summary>
 internal sealed class SyncTimer(TimeProvider wall)
 {
     private readonly Lock _gate = new();
@@ -10,7 +10,7 @@ internal sealed class SyncTimer(TimeProvider wall)
     private long? _began;
     private TimeSpan _latest;
 
-    /// <summary>The duration of the latest sync, or of the unfinished one if it is longer.</summary>
+    /// <summary>The duration of the latest sync, or of a longer unfinished one.</summary>
     public TimeSpan Latest
     {
         get

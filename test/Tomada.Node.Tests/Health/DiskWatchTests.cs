@@ -8,13 +8,13 @@ public sealed class DiskWatchTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tomada-disk-");
     private readonly FakeTimeProvider _wall = new();
-    private readonly SyncTimer _commits;
+    private readonly SyncTimer _database;
     private readonly DiskWatch _watch;
 
     public DiskWatchTests()
     {
-        _commits = new SyncTimer(_wall);
-        _watch = new DiskWatch(_folder.FullName, _commits, _wall);
+        _database = new SyncTimer(_wall);
+        _watch = new DiskWatch(_folder.FullName, _database, _wall);
     }
 
     private string[] Codes => [.. _watch.Check().Select(each => each.Code)];
@@ -40,11 +40,11 @@ public sealed class DiskWatchTests : IDisposable
     [Fact]
     public void A_sync_is_reported_while_it_hangs()
     {
-        _commits.Begin();
+        _database.Begin();
         _wall.Advance(HealthLimits.HungSync);
         Assert.Equal(["disk-hung"], Codes);
 
-        _commits.End();
+        _database.End();
         Assert.Equal(["disk-slow"], Codes);
     }
 
@@ -86,8 +86,8 @@ public sealed class DiskWatchTests : IDisposable
 
     private void Sync(int ms)
     {
-        _commits.Begin();
+        _database.Begin();
         _wall.Advance(TimeSpan.FromMilliseconds(ms));
-        _commits.End();
+        _database.End();
     }
 }

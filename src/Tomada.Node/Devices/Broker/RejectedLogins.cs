@@ -5,7 +5,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Broker;
 
-/// <summary>Remembers the latest rejected device logins for the health check. Thread-safe.</summary>
+/// <summary>Keeps the latest rejected device logins for the health check. Thread-safe.</summary>
 internal sealed class RejectedLogins(CompanyId company, TimeProvider wall)
 {
     private readonly Lock _gate = new();

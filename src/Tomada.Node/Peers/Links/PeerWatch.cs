@@ -25,7 +25,7 @@ internal sealed class PeerWatch(NodeConfig config, PeerLinks links, TimeProvider
     private readonly SortedDictionary<CompanyId, Heard<TimeSpan>> _clocks = [];
     private readonly long _started = wall.GetTimestamp();
 
-    /// <summary>The members that have had no connection for longer than a reconnect takes.</summary>
+    /// <summary>The members that have been disconnected for longer than a reconnect.</summary>
     public IEnumerable<(CompanyId Company, DateTimeOffset? Since)> Unreachable => links.Silent
         .Where(each => each.Since is not { } at || wall.GetUtcNow() - at > PeerLimits.SilenceMax);
 
