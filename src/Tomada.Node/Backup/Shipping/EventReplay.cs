@@ -54,7 +54,7 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
         }
     }
 
-    public void Commit()
+    public void Finish()
     {
         if (_databases.TryGetValue(CardDatabase.FileName, out SqliteConnection? cards))
         {

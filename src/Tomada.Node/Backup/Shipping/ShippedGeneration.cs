@@ -83,7 +83,7 @@ internal sealed record ShippedGeneration(string Folder, SegmentHeader Last, stri
             });
         }
 
-        replay.Commit();
+        replay.Finish();
         progress("Replaying the events", total, total);
     }
 
