@@ -21,6 +21,7 @@ export async function startProvider(redirectUri: string) {
     clients: [{ client_id: clientId, client_secret: clientSecret, redirect_uris: [redirectUri] }],
     claims: { email: ['email', 'email_verified'] },
     pkce: { required: () => true },
+    cookies: { keys: ['only for tests'] },
     ttl: { Interaction: 600, Grant: 600, Session: 600, AccessToken: 600, IdToken: 600 },
     // The built-in login page loads a font from the internet.
     features: { devInteractions: { enabled: false } },
