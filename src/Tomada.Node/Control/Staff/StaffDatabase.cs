@@ -170,12 +170,12 @@ internal sealed class StaffDatabase : IAsyncDisposable
                 batch.Add(write);
             }
 
-            Commit(batch);
+            WriteBatch(batch);
             batch.ForEach(each => each.Done.SetResult());
         }
     }
 
-    private void Commit(List<PendingWrite> batch)
+    private void WriteBatch(List<PendingWrite> batch)
     {
         try
         {
