@@ -33,9 +33,10 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_copy_cannot_take_the_company_unnoticed_and_a_vote_gives_it_back()
     {
+        CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         Submitter trips = new(_network, A, charger: 1);
-        await trips.ConfirmAsync(Stop);
+        await trips.ConfirmAsync(stop);
         string original = await IdentityAsync();
 
         // The copy announces its key. Every member reports it, and the owner cancels it.
@@ -52,9 +53,9 @@ public sealed class KeyLossTests : IAsyncLifetime
         Assert.Equal(original, await IdentityAsync());
 
         // The second time, the copy fences the owner off, and nobody reacts within the delay.
-        await KeyDelay.ShortenAsync([A, C], Stop);
+        await KeyDelay.ShortenAsync([A, C], stop);
         await StartAsync(copy);
-        Assert.Equal(3, (await B.Node.EndAsync(Stop)).ExitCode);
+        Assert.Equal(3, (await B.Node.EndAsync(stop)).ExitCode);
         await RunAsync(copy, "keys", "rotate", "identity");
         await LoggedAsync("The keys of br-bbb changed in block", A, C);
 
@@ -63,21 +64,21 @@ public sealed class KeyLossTests : IAsyncLifetime
         await RejectedAsync(
             "is not the key in this request",
             A, "network", "approve-keys", request, "--identity-key", original);
-        await A.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        await A.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
         Assert.Contains(
             "ReplaceKeys br-bbb: 1 of 2 votes", await RunAsync(A, "network", "proposals"));
-        await C.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        await C.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
         Assert.Contains(key, await RunAsync(B, "keys", "switch"));
 
         // The copy is still running, and loses its place to the owner.
         B.Start();
         await ConnectedAsync(B);
         Assert.Equal(key, await IdentityAsync());
-        Answer earlier = await B.GetAsync($"/v1/trips/{trips.Answers[0].Id}", Stop);
+        Answer earlier = await B.GetAsync($"/v1/trips/{trips.Answers[0].Id}", stop);
         Assert.Equal("CONFIRMED", earlier.Json["state"]!.GetValue<string>());
         await _network.UpAsync();
         await C.KillAsync();
-        await trips.ConfirmAsync(Stop);
+        await trips.ConfirmAsync(stop);
         await AuditAsync();
     }
 
@@ -85,8 +86,9 @@ public sealed class KeyLossTests : IAsyncLifetime
     public async Task The_recovery_key_replaces_the_keys_of_a_running_node_and_of_a_lost_one()
     {
         Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
-        await KeyDelay.ShortenAsync([A, C], Stop);
+        await KeyDelay.ShortenAsync([A, C], stop);
         string first = Path.Combine(_network.NewFolder(), "first.recovery");
         string safe = Path.Combine(_network.NewFolder(), "second.recovery");
         string[] create = ["keys", "create-recovery-key", "--out"];
@@ -102,28 +104,28 @@ public sealed class KeyLossTests : IAsyncLifetime
         await RejectedAsync("current recovery key", A, "network", "approve-keys", outdated);
         await RejectedAsync("Stop the node", B, "keys", "switch");
         (string request, string key) = await ReplaceAsync(B, "--recovery-key", safe);
-        await A.OrderAsync(Stop, "approve-keys", request);
+        await A.OrderAsync(stop, "approve-keys", request);
         await LoggedAsync("Restarting services to use it", B);
         Assert.Contains(key, await RunAsync(B, "keys", "show"));
         await ConnectedAsync(B);
 
         // The machine is gone, and there is no backup.
         await B.KillAsync();
-        await _second.InitAsync(Stop, _network.InitOptions(founders: 3));
+        await _second.InitAsync(stop, _network.InitOptions(founders: 3));
         (request, key) = await ReplaceAsync(_second, "--recovery-key", safe);
-        await C.OrderAsync(Stop, "approve-keys", request);
+        await C.OrderAsync(stop, "approve-keys", request);
         await RunAsync(_second, "keys", "switch");
         _second.Start();
         string invitation = (await RunAsync(A, "network", "invite")).Trim();
         await Waiting.UntilAsync(
-            "the new node to start", () => _second.Endpoints?["control"] is not null, Stop);
-        await _second.OrderAsync(Stop, "join", invitation);
+            "the new node to start", () => _second.Endpoints?["control"] is not null, stop);
+        await _second.OrderAsync(stop, "join", invitation);
         await ConnectedAsync(_second);
         Assert.Equal(key, await IdentityAsync());
 
         await C.KillAsync();
         await _second.PublishAsync(
-            "SetEvseAvailability", OutsideNetwork.SiteOf(1).OfferOf(_second, 2), Stop);
+            "SetEvseAvailability", OutsideNetwork.SiteOf(1).OfferOf(_second, 2), stop);
         await AuditAsync();
     }
 
@@ -131,24 +133,25 @@ public sealed class KeyLossTests : IAsyncLifetime
     public async Task A_suspended_company_that_lost_its_keys_gets_new_ones_and_returns()
     {
         Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await B.KillAsync();
         File.Delete(Path.Combine(B.Data, "keys", "identity.seed"));
         await RejectedAsync("tomada keys replace", B, "node");
         (string request, string key) = await ReplaceAsync(B);
-        await A.OrderAsync(Stop, "suspend", "br-bbb");
-        await C.OrderAsync(Stop, "suspend", "br-bbb");
+        await A.OrderAsync(stop, "suspend", "br-bbb");
+        await C.OrderAsync(stop, "suspend", "br-bbb");
         await StatusAsync("SUSPENDED");
 
-        await A.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
-        await C.OrderAsync(Stop, "approve-keys", request, "--identity-key", key);
+        await A.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
+        await C.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
         await RunAsync(B, "keys", "switch");
         await StartAsync(B);
-        await A.OrderAsync(Stop, "approve", "br-bbb");
-        await C.OrderAsync(Stop, "approve", "br-bbb");
+        await A.OrderAsync(stop, "approve", "br-bbb");
+        await C.OrderAsync(stop, "approve", "br-bbb");
         await StatusAsync("MEMBER");
         await _network.UpAsync();
-        await new Submitter(_network, A, charger: 1).ConfirmAsync(Stop);
+        await new Submitter(_network, A, charger: 1).ConfirmAsync(stop);
         await AuditAsync();
     }
 

@@ -49,11 +49,10 @@ internal static class KeyChanges
         where proposal.NotBefore is not null
             || proposal.Change is MemberChange.ReplaceKeys { IsOwnWill: false }
         let key = Of(proposal.Change)!
-        group Describe(proposal, key) by key.Company into changes
+        group $"{Describe(proposal, key)} {Advice(proposal, key.Company, self)}"
+            by key.Company into changes
         select new HealthFinding(
-            HealthCodes.KeyChangePending,
-            changes.Key.Value,
-            $"{string.Join(" ", changes)} {Advice(changes.Key, self)}");
+            HealthCodes.KeyChangePending, changes.Key.Value, string.Join(" ", changes));
 
     private static string Describe(MemberProposal proposal, ChangedKey key) =>
         proposal.NotBefore is { } due
@@ -62,7 +61,15 @@ internal static class KeyChanges
             : $"{proposal.ProposedBy} proposed to replace all keys of {key.Company}, with the "
                 + $"identity key {key.Key}.";
 
-    private static string Advice(CompanyId company, CompanyId self) => company == self
-        ? "If you did not request this, run 'tomada keys cancel' and warn the other members."
-        : $"Ask {company}, outside Tomada, whether it requested this.";
+    private static string Advice(MemberProposal proposal, CompanyId company, CompanyId self)
+    {
+        if (company != self)
+        {
+            return $"Ask {company}, outside Tomada, whether it requested this.";
+        }
+
+        return proposal.NotBefore is null
+            ? "If you did not request this, warn the other members not to vote for it."
+            : "If you did not request this, run 'tomada keys cancel' and warn the other members.";
+    }
 }

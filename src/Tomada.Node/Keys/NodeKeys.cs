@@ -96,15 +96,10 @@ public sealed class NodeKeys : IDisposable
 
     internal static string FolderOf(string dataDirectory) => Path.Combine(dataDirectory, Folder);
 
-    /// <summary>Creates a folder that only its owner can open.</summary>
-    internal static void CreateFolder(string folder) => _ = OperatingSystem.IsWindows()
-        ? Directory.CreateDirectory(folder)
-        : Directory.CreateDirectory(folder, AtomicFile.OwnerOnly | UnixFileMode.UserExecute);
-
     /// <summary>Writes a new set of keys into a folder.</summary>
     internal static void Generate(string folder, CompanyId company, TimeProvider wall)
     {
-        CreateFolder(folder);
+        PrivateFiles.CreateDirectory(folder);
         using ECDsa tls = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using X509Certificate2 certificate = SelfSigned(tls, company, wall.GetUtcNow());
         AtomicFile.Replace(Path.Combine(folder, TlsKeyFile), tls.ExportPkcs8PrivateKey());

@@ -34,8 +34,8 @@ public static class ReplacementKeys
         {
             Write(folder, () =>
             {
-                NodeKeys.CreateFolder(Path.GetDirectoryName(folder)!);
                 NodeKeys.Generate(folder, company, wall);
+                AtomicFile.SyncFolder(NodeKeys.FolderOf(dataDirectory));
             });
         }
 
@@ -65,7 +65,7 @@ public static class ReplacementKeys
         NodeKeys.LoadFolder(folder).Dispose();
         Write(keys, () =>
         {
-            NodeKeys.CreateFolder(Path.Combine(keys, PreviousFolder));
+            PrivateFiles.CreateDirectory(Path.Combine(keys, PreviousFolder));
             Copy(keys, Path.Combine(keys, PreviousFolder));
             AtomicFile.Replace(Path.Combine(folder, SwitchingFile), []);
         });
@@ -104,6 +104,7 @@ public static class ReplacementKeys
 
             Copy(folder, keys);
             File.Delete(Path.Combine(folder, SwitchingFile));
+            AtomicFile.SyncFolder(folder);
             Directory.Delete(folder, recursive: true);
         });
         return true;
