@@ -31,16 +31,6 @@ internal sealed class ConsensusRunner
     private Replica? _replica;
     private bool? _saidWork;
 
-    /// <param name="options">Who it is.</param>
-    /// <param name="genesis">The network's beginning.</param>
-    /// <param name="clock">The time of the step.</param>
-    /// <param name="signatures">Those that were checked before.</param>
-    /// <param name="budget">Credit of those who bring what turns out forged.</param>
-    /// <param name="pending">What waits to be decided.</param>
-    /// <param name="intake">Lets go of what is.</param>
-    /// <param name="catchUp">Learns who is ahead.</param>
-    /// <param name="faults">Takes the failures of the rules.</param>
-    /// <param name="quarantine">Takes the transactions that cause them.</param>
     public ConsensusRunner(
         ReplicatorOptions options,
         Genesis genesis,

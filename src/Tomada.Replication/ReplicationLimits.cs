@@ -233,6 +233,15 @@ public static class ReplicationLimits
     /// </summary>
     public const int RecoveryRoundsAheadMax = 16;
 
+    /// <summary>
+    /// Recovery blocks that a node sends to its peers, so that a member on another chain notices.
+    /// A further one replaces the oldest.
+    /// </summary>
+    public const int AnnouncedRecoveriesMax = 8;
+
+    /// <summary>Interval at which a node sends those blocks again.</summary>
+    public const long RecoveryAnnounceMs = 60_000;
+
     /// <summary>Accepted breaks that a node remembers. A further one replaces the oldest.</summary>
     public const int AcceptedBreaksMax = 256;
 

@@ -232,6 +232,7 @@ public sealed class Replicator
         _faults.OnTick();
         _consensus.OnTick(_output);
         _recovery.OnTick(_output);
+        _follower.OnTick(_output);
         if (_clock.NowMs >= _regossipAtMs)
         {
             _regossipAtMs = _clock.NowMs + ReplicationLimits.RegossipMs;

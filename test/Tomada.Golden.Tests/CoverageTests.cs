@@ -20,7 +20,7 @@ public class CoverageTests
         "DeadlineKind.UndatedCdrs",
         nameof(DeadlineRan), "DeadlineKind.WaitingOffer",
         "DeadlineKind.FormerMemberTrips", "DeadlineKind.FormerMemberEvses",
-        nameof(AttemptFailed),
+        nameof(AttemptFailed), nameof(MemberChange.Recover),
         nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
         nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
         nameof(MemberChange.ReplaceKeys), nameof(KeyChange.RecoveryKey),

@@ -259,6 +259,32 @@ internal sealed class LedgerWorld
         Assert.DoesNotContain(company, State.Members.Keys);
     }
 
+    /// <summary>A recovery plan with a new voting key for each participant.</summary>
+    public RecoveryPlan PlanOf(RecoveryKind kind, params CompanyId[] participants) => new(
+        kind,
+        [
+            .. from company in participants
+               let key = Key($"voting {company} after {State.Height}")
+               select new RecoveryParticipant(company, new KeyChange.VotingKey(
+                   key, Sign(key, KeyChange.SignedMessage(State.Network, company, key)))),
+        ],
+        RecoveryPlan.RemovedBy(participants, State.Members));
+
+    /// <summary>Makes a recovery block after an outage, repeats it, and appends it.</summary>
+    public RecoveryPlan Recover(TimeSpan outage, RecoveryKind kind, params CompanyId[] participants)
+    {
+        RecoveryPlan plan = PlanOf(kind, participants);
+        Assert.True(
+            RecoveryBlocks.TryBuild(
+                State, plan, State.Time.Plus(outage), Verify, out var made, out string? why),
+            why);
+        Assert.True(BlockExecution.TryApply(State, made.Block, Verify, out var repeated, out _));
+        Invariants.Check(repeated!.After);
+        State = repeated.After;
+        Blocks.Add(repeated);
+        return plan;
+    }
+
     /// <summary>Appends blocks until no timer work is due; returns how many it took.</summary>
     public int Drain()
     {

@@ -73,6 +73,7 @@ internal sealed class SmallNetwork
             new ReplicatorOptions(
                 company, ClusterCompanies.VoterOf(company), StandInSignatures.Verify)
             {
+                IdentitySignerOf = StandInSignatures.SignerOf,
                 SignerOf = key => Held.GetValueOrDefault(company, []).Contains(key)
                     ? StandInSignatures.SignerOf(key)
                     : !Lost.Contains(company) && key == ClusterCompanies.Member(

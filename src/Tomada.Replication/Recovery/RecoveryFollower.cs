@@ -18,6 +18,7 @@ internal sealed class RecoveryFollower
     private readonly VoteVerifier _verifier;
     private readonly SortedDictionary<CompanyId, long> _nextCheckMs = [];
     private ImmutableSortedSet<CompanyId> _reachable = [];
+    private long _announceAtMs;
 
     // Accepted since the newest signature. An older acceptance must not override a signature.
     private Digest? _chosen;
@@ -65,22 +66,32 @@ internal sealed class RecoveryFollower
     public void Accept(Digest digest, OutputBuilder output)
     {
         _chosen = digest;
-        Save(Record.Accepting(digest), output);
+        Save(digest == Record.Rival ? Record : Record.Accepting(digest), output);
         output.Send.Add(new OutgoingMessage(null, new PeerMessage.BlockRequest(State.Height + 1)));
     }
 
-    /// <summary>Sends the newest recovery block to each peer that connects.</summary>
+    /// <summary>Sends the newest recovery blocks to each peer that connects.</summary>
     public void Reach(ImmutableSortedSet<CompanyId> peers, OutputBuilder output)
     {
         Announce(peers.Except(_reachable), output);
         _reachable = peers;
     }
 
+    /// <summary>Repeats the recovery blocks, for a peer that was still behind them.</summary>
+    public void OnTick(OutputBuilder output)
+    {
+        if (_clock.NowMs >= _announceAtMs)
+        {
+            _announceAtMs = _clock.NowMs + ReplicationLimits.RecoveryAnnounceMs;
+            Announce(_reachable, output);
+        }
+    }
+
     /// <summary>Returns whether this class, and not consensus, must handle the block.</summary>
     public bool Handles(ConsensusMessage.Decided block) =>
         block.Certificate.Recovery is not null || block.Height == Signed?.Proposal.Height;
 
-    /// <summary>Appends the block if its certificate is valid and this node may follow it.</summary>
+    /// <summary>Appends the block if it is certified and this node may follow it.</summary>
     public void Take(CompanyId from, ConsensusMessage.Decided decided, OutputBuilder output)
     {
         Certificate certificate = decided.Certificate;
@@ -124,8 +135,9 @@ internal sealed class RecoveryFollower
         }
 
         ImmutableArray<CompanyId> signers = [.. conflict.Signers.Where(State.Members.ContainsKey)];
-        Conflict = signers.IsEmpty ? null : Foreign(conflict.Height, conflict.Digest, conflict.Kind,
-            signers);
+        Conflict = signers.IsEmpty
+            ? null
+            : Foreign(conflict.Height, conflict.Digest, conflict.Kind, signers);
     }
 
     private static void Refuse(
@@ -143,7 +155,7 @@ internal sealed class RecoveryFollower
 
         if (_chosen == certificate.Digest)
         {
-            return true;
+            return !isBreak || _chosen != Record.Rival;
         }
 
         // Other participants may follow the signed block already, so this node cannot leave it.
@@ -173,7 +185,7 @@ internal sealed class RecoveryFollower
             ? Record
             : Record with { Signed = null, Rival = null };
         bool isRecovery = RecoveryBlocks.PlanOf(block.Block) is not null;
-        record = isRecovery ? record with { Newest = decided } : record;
+        record = isRecovery ? record.Keeping(decided) : record;
         Save(
             decided.Certificate.Recovery == RecoveryKind.Break
                 ? record.Accepting(block.Digest)
@@ -224,8 +236,8 @@ internal sealed class RecoveryFollower
             return;
         }
 
-        ConcludedChange? own = State.MemberHistory.GetValueOrDefault(block.Seal.Height);
-        if (own?.Proposal == new MemberChange.Recover(plan).Id && own.At == block.Seal.Time)
+        if (State.MemberHistory.TryGetValue(block.Seal.Height, out ConcludedChange? own)
+            && own.Proposal == new MemberChange.Recover(plan).Id && own.At == block.Seal.Time)
         {
             return;
         }
@@ -277,10 +289,10 @@ internal sealed class RecoveryFollower
 
     private void Announce(IEnumerable<CompanyId> peers, OutputBuilder output)
     {
-        if (Record.Newest is { } newest)
+        foreach (ConsensusMessage.Decided block in Record.Blocks)
         {
             output.Send.AddRange(
-                peers.Select(each => new OutgoingMessage(each, new PeerMessage.Voting(newest))));
+                peers.Select(each => new OutgoingMessage(each, new PeerMessage.Voting(block))));
         }
     }
 

@@ -344,7 +344,7 @@ internal sealed class RecoveryRunner(
         }
 
         Certificate certificate = own.Proposal.Certify(own.Digest, [
-            .. own.Proposal.Participants.Select(each => new VoteSeal(each, SignatureOf(each, own)!)),
+            .. own.Proposal.Participants.Select(x => new VoteSeal(x, SignatureOf(x, own)!)),
         ]);
         follower.Take(
             options.Self, new ConsensusMessage.Decided(own.Proposal.Value, certificate, null),
@@ -382,5 +382,6 @@ internal sealed class RecoveryRunner(
 
     private RecoveryDraft DraftOf(RecoveryProposal proposal, Digest digest) => new(
         proposal.Kind, proposal.Height, digest, State.Tip, proposal.Participants,
-        RecoveryPlan.RemovedBy(proposal.Participants, State.Members), proposal.Endorsed is not null);
+        RecoveryPlan.RemovedBy(proposal.Participants, State.Members),
+        proposal.Endorsed is not null);
 }

@@ -143,6 +143,12 @@ public sealed class SnapshotFetch(
         }
 
         Head = head;
+        if (block.Certificate.Recovery == RecoveryKind.Break
+            && acceptedBreaks?.Contains(head.Tip) != true)
+        {
+            return GiveUp("its block is a break that this node has not accepted", nowMs);
+        }
+
         _loader = new SnapshotLoader(state.Genesis, head, block, verify);
 
         // What another peer has proven holds; only a snapshot below it begins anew.

@@ -54,7 +54,7 @@ public sealed class SnapshotLoader(
         {
             why = "the block is not the one that the snapshot names";
         }
-        else if (!proof.Proves(
+        else if (!RecoveryProof.Fits(block.Certificate, tip.Block) || !proof.Proves(
             head.Tip, head.Height, MemberSets.Of(head.Deciders), verifier, [head.Tip]))
         {
             why = "the block is not certified by the snapshot's members";

@@ -282,6 +282,7 @@ public class MembershipTests
             new MemberChange.Remove(LedgerWorld.A, "x"),
             new MemberChange.Replace(LedgerWorld.A, LedgerWorld.Newcomer(s_d), "x"),
             new MemberChange.Depart(LedgerWorld.A),
+            new MemberChange.Recover(LedgerWorld.Empty().PlanOf(RecoveryKind.Break, LedgerWorld.A)),
             new MemberChange.Rotate(LedgerWorld.A, new KeyChange.TlsKey(Digest.Zero)),
             new MemberChange.Rotate(LedgerWorld.A, Voting(LedgerWorld.A, "v").Key),
             new MemberChange.Rotate(
@@ -291,7 +292,7 @@ public class MembershipTests
         Assert.Equal(MemberChange.Kinds.Count(), all.DistinctBy(each => each.Kind).Count());
         foreach (MemberChange each in all)
         {
-            Assert.Equal(each.Leaving is not null, MemberChanges.StatusAfter(each) is not null);
+            Assert.Equal(each.AllLeaving().Any(), MemberChanges.StatusAfter(each) is not null);
             Assert.NotEqual(
                 _world.State.Members.Values.AsEnumerable(),
                 MemberChanges.After(_world.State.Members, each).Values);

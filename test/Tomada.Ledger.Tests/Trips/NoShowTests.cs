@@ -28,6 +28,21 @@ public class NoShowTests
 
     private static readonly OcpiTariff s_unbounded = s_tariff with { MinPrice = null };
 
+    [Theory]
+    [InlineData(10 * 24 * 60, false)]
+    [InlineData(1, true)]
+    public void Cost_nothing_if_the_window_began_during_an_outage(int outageMinutes, bool isCharged)
+    {
+        (LedgerWorld world, LegId leg) = Reserved(LedgerWorld.A, s_tariff);
+
+        world.Recover(
+            TimeSpan.FromMinutes(outageMinutes), RecoveryKind.Resume, LedgerWorld.A, LedgerWorld.B);
+        world.AppendAt(world.State.Time.Plus(TimeSpan.FromDays(2)));
+
+        Assert.Equal(LegState.Unused, world.State.Trips[leg.Trip].Legs[0].State);
+        Assert.Equal(isCharged, world.State.Of(Tables.BrokenLegs).ContainsKey(leg));
+    }
+
     [Fact]
     public void Cost_what_the_price_list_asks_and_are_netted_with_all_else()
     {

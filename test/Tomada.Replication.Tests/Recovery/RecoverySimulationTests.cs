@@ -14,6 +14,12 @@ public class RecoverySimulationTests
             ?? (Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? $"{Usual}" : "2000"),
         null);
 
+    /// <summary>Each defect is compiled, which is slow, so only a long check plants all.</summary>
+    public static TheoryData<string> Defects =>
+        Environment.GetEnvironmentVariable("TOMADA_LONG") is null
+            ? ["FollowAnyBreak", "RecoveryDropsLock"]
+            : [.. Mutants.RecoveryNames];
+
     private static ulong First { get; } =
         ulong.Parse(Environment.GetEnvironmentVariable("SEED") ?? "1", null);
 
@@ -37,7 +43,13 @@ public class RecoverySimulationTests
         Assert.True(missing.Length == 0, $"no history met: {string.Join(", ", missing)}");
     }
 
+    [Theory]
+    [MemberData(nameof(Defects))]
+    public void The_simulation_catches(string defect) =>
+        Assert.NotNull(Mutants.Run(defect).CaughtBy);
+
     [Fact]
     public void A_seed_determines_its_history() => Assert.Equal<string>(
-        RecoverySimulation.Run(7, keepsLog: true).Log, RecoverySimulation.Run(7, keepsLog: true).Log);
+        RecoverySimulation.Run(7, keepsLog: true).Log,
+        RecoverySimulation.Run(7, keepsLog: true).Log);
 }

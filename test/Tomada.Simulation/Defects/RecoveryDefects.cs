@@ -9,16 +9,19 @@ internal static class RecoveryDefects
 
     public static IReadOnlyList<PlantedDefect> All { get; } =
     [
-        Of("FollowAnyBreak", Follower, "return !isBreak || Record.Accepted.", "return true || Record.Accepted."),
+        Of("FollowAnyBreak", Follower,
+            "return !isBreak || Record.Accepted.", "return true || Record.Accepted."),
         new("MinorityResumes", "Tomada.Consensus",
             [new("Votes/Certificate", "Seals.Length < members.Q", "Seals.IsEmpty")]),
         Of("SignWithoutCatchUp", Runner, "unheard.IsEmpty && consensus", "consensus"),
-        Of("RecoveryDropsLock", Drafts, "if (own.Lock is { } locked &&", "if (own.Lock is { } locked && false &&"),
+        Of("RecoveryDropsLock", Drafts,
+            "if (own.Lock is { } locked &&", "if (own.Lock is { } locked && false &&"),
         Of("VoteAfterSigning", "ConsensusRunner", "&& SignedHeight != State.Height + 1", ""),
-        Of("ForgetSignature", Follower, "Record = options.Recovery;", "Record = options.Recovery with { Signed = null };"),
+        Of("ForgetSignature", Follower,
+            "Record = options.Recovery;", "Record = options.Recovery with { Signed = null };"),
         Of("ResumeTwice", Runner, "? signed.Proposal.Round + 1", "? 0"),
-        Of("LeaveSignedBlock", Follower, "if (Signed is not { } signed)", "if (Signed is not { } signed || !isBreak)"),
-        Of("TrustOfferedTime", Drafts, "if (time.UnixMs > now +", "if (false && time.UnixMs > now +"),
+        Of("TrustOfferedTime", Drafts,
+            "if (time.UnixMs > now +", "if (false && time.UnixMs > now +"),
         Of("HideOtherChain", Follower, "if (!signers.IsEmpty)", "if (signers.IsEmpty)"),
     ];
 

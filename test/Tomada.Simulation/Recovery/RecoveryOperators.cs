@@ -26,8 +26,9 @@ internal sealed class RecoveryOperators(RecoveryWorld world)
     /// <summary>Returns an honest participant once all of them decide blocks again.</summary>
     public RecoveryNode? Act()
     {
-        long patienceMs = PatienceMs
-            + (world.Script.Lie == RecoveryLie.ClaimsBlocks ? ReplicationLimits.RecoveryCatchUpMs : 0);
+        long patienceMs = world.Script.Lie == RecoveryLie.ClaimsBlocks
+            ? PatienceMs + ReplicationLimits.RecoveryCatchUpMs
+            : PatienceMs;
         if (!_isSecondTry && world.NowMs - _startMs > patienceMs)
         {
             _isSecondTry = true;

@@ -146,7 +146,8 @@ internal sealed class RecoveryOracles(RecoveryWorld world)
         bool isRecovery = RecoveryBlocks.PlanOf(block.Applied.Block) is not null;
         bool isAllowed = kind == RecoveryKind.Resume
             ? certificate.Seals.Length >= Quorum.Votes(after.Members.Count)
-            : node.Signed.Contains(certificate.Digest) || node.Accepted.Contains(certificate.Digest);
+            : node.Signed.Contains(certificate.Digest)
+                || node.Accepted.Contains(certificate.Digest);
         ViolationException.Unless(
             isAllowed, $"R1 {node.Company} follows a minority's block {certificate.Height}");
         world.Faults.Met(!isRecovery ? RecoverySimulation.LockKept

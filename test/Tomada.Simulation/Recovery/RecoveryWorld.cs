@@ -19,8 +19,8 @@ internal sealed class RecoveryWorld
     /// <summary>How long the operators may need after the outage.</summary>
     private const int RecoveryMaxMs = 150_000;
 
-    private readonly PriorityQueue<(int From, int To, byte[] Bytes), (long AtMs, long Order)> _wire =
-        new();
+    private readonly PriorityQueue<(int From, int To, byte[] Bytes), (long AtMs, long Order)>
+        _wire = new();
 
     private readonly RecoveryLiar? _liar;
     private readonly int[] _groups;
@@ -209,12 +209,13 @@ internal sealed class RecoveryWorld
         if (IsFailing && Script.Participants.Contains(node.Number) && Random.Below(40) == 0)
         {
             Note(() => $"{node.Company} restarts");
-            Faults.Met(RecoverySimulation.RestartedSigned, node.Replicator!.Recovery.IsSigned ? 1 : 0);
+            bool isSigned = node.Replicator!.Recovery.IsSigned;
+            Faults.Met(RecoverySimulation.RestartedSigned, isSigned ? 1 : 0);
             node.Start();
         }
     }
 
-    /// <summary>Brings the absent members back. Each follows the chain or reports why not.</summary>
+    /// <summary>Brings the absent members back. Each follows or reports a conflict.</summary>
     private void Return(RecoveryOperators operators, RecoveryNode recovered)
     {
         // All links are new, as after the restart that follows a repair.

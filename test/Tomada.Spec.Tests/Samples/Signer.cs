@@ -35,6 +35,9 @@ internal sealed class Signer : IDisposable
     public static Signer Recovery(CompanyId company, int number) =>
         Of($"recovery {number} {company}");
 
+    /// <summary>The voting key that a company gets in a recovery.</summary>
+    public static Signer Recovered(CompanyId company) => Of($"recovered {company}");
+
     public static Signer Station(EvseId evse) => Of($"station {evse}");
 
     public byte[] Sign(ReadOnlySpan<byte> message) => _key.Sign(message);

@@ -29,6 +29,7 @@ internal static class AllVectors
             ChainVectors.Notes(chain),
             StateVectors.File(chain),
             PeerVectors.File(chain),
+            RecoveryVectors.File(chain),
             SignatureVectors.File(),
 
             // Last: by now every key has been used.

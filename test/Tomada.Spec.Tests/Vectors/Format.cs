@@ -49,6 +49,9 @@ internal static class Format
         Of("Depart", MemberChange.Depart.Codec),
         Of("Rotate", MemberChange.Rotate.Codec),
         Of("ReplaceKeys", MemberChange.ReplaceKeys.Codec),
+        Of("Recover", MemberChange.Recover.Codec),
+        Of("RecoveryPlan", RecoveryPlan.Codec),
+        Of("RecoveryParticipant", RecoveryParticipant.Codec),
         Of("KeyChange", KeyChange.Codec),
         Of("IdentityKey", KeyChange.IdentityKey.Codec),
         Of("VotingKey", KeyChange.VotingKey.Codec),
@@ -309,6 +312,12 @@ internal static class Format
         Of("SignedOutlook", SignedOutlook.Codec),
         Of("OutlookContent", OutlookContent.Codec),
         Of("EvseOutlook", EvseOutlook.Codec),
+        Of("Recovering", PeerMessage.Recovering.Codec),
+        Of("RecoveryMessage", RecoveryMessage.Codec),
+        Of("Offer", RecoveryMessage.Offer.Codec),
+        Of("Approval", RecoveryMessage.Approval.Codec),
+        Of("Position", RecoveryMessage.Position.Codec),
+        Of("RecoveryProposal", RecoveryProposal.Codec),
     ];
 
     /// <summary>The enums that stand in records.</summary>
@@ -326,7 +335,7 @@ internal static class Format
         typeof(TimerKind),
         typeof(PriceDimension), typeof(TaxIncluded), typeof(ReservationKind), typeof(Weekday),
         typeof(MetLimit), typeof(EvseCondition),
-        typeof(DisputeReason), typeof(DisputeState), typeof(PenaltyState),
+        typeof(DisputeReason), typeof(DisputeState), typeof(PenaltyState), typeof(RecoveryKind),
     ];
 
     public static IEnumerable<KnownType> All =>
