@@ -142,7 +142,10 @@ internal sealed class ChainWatch(CompanyId self)
                     ? vitals?.State ?? VoterState.Voting
                 : null;
             Voter? known = _voters.GetValueOrDefault(member);
-            Voter voter = known is not null && known.State == state
+
+            // A slow start is a problem only for the others. Here the node is simply not ready.
+            bool isOwnStart = member == self && state == VoterState.Starting;
+            Voter voter = known is not null && known.State == state && !isOwnStart
                 ? known with { Lasted = known.Lasted + HealthLimits.Period }
                 : new Voter(state, TimeSpan.Zero, view.Votes.Tallies);
             _voters[member] = voter with

@@ -76,6 +76,16 @@ public sealed class ChainWatchTests
     }
 
     [Fact]
+    public void A_slow_start_of_a_sole_member_is_not_a_lost_quorum()
+    {
+        _view = new ChainView(5, [s_a]);
+        _isLoopRunning = false;
+
+        AssertQuiet(rounds: 60);
+        Assert.Equal(VoterState.Starting, _watch.Own.State);
+    }
+
+    [Fact]
     public void Work_that_waits_without_a_block_is_a_stall()
     {
         Run(3);

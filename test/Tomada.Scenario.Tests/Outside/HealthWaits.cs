@@ -19,7 +19,7 @@ internal static class HealthWaits
             stop);
         string message = (string)Find(health)!["message"]!;
         TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{company.Id} {code} after {Stopwatch.GetElapsedTime(began).Seconds} s: {message}");
+            $"{company.Id} {code} after {Stopwatch.GetElapsedTime(began)}: {message}");
         return message;
 
         JsonNode? Find(JsonNode problems) => problems.AsArray().FirstOrDefault(each =>
