@@ -97,7 +97,7 @@ internal sealed class TestMirror : IDisposable
             {
                 trail.Take(entry, (entry as TransactionEntry) is { } each
                     && SignedTransaction.TryDecode(each.Transaction, out var one, out _)
-                        ? one : null);
+                        ? one : null, isRecovery: true);
             }
         }
 

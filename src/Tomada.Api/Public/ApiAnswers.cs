@@ -24,6 +24,7 @@ namespace Tomada.Api.Public;
         typeof(OpenEnumConverter<SessionState>), typeof(OpenEnumConverter<CdrState>),
         typeof(OpenEnumConverter<PeriodState>), typeof(OpenEnumConverter<PaymentState>),
         typeof(OpenEnumConverter<PriorityClass>), typeof(OpenEnumConverter<EvidenceKind>),
+        typeof(OpenEnumConverter<RecoveryKind>),
     ])]
 [JsonSerializable(typeof(NetworkAnswer))]
 [JsonSerializable(typeof(ConsensusAnswer))]

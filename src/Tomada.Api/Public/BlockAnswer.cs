@@ -31,6 +31,8 @@ public enum EntryType
 /// <param name="TransactionRoot">The Merkle root of the block's transactions.</param>
 /// <param name="Previous">The digest of the previous block, or the network id for block 1.</param>
 /// <param name="Signers">The companies that signed this node's certificate for the block.</param>
+/// <param name="Recovery">The kind of recovery, if the signers certified the block with their
+/// identity keys instead of votes. Otherwise absent.</param>
 public record BlockSummaryAnswer(
     long Height,
     Digest Digest,
@@ -43,7 +45,8 @@ public record BlockSummaryAnswer(
     Digest StateRoot,
     Digest TransactionRoot,
     Digest Previous,
-    CompanyId[] Signers);
+    CompanyId[] Signers,
+    RecoveryKind? Recovery = null);
 
 /// <summary>A block with its entries.</summary>
 public sealed record BlockAnswer : BlockSummaryAnswer

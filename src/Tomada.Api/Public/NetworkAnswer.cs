@@ -22,6 +22,8 @@ namespace Tomada.Api.Public;
 /// exists.</param>
 /// <param name="BlocksFrom">The oldest block that this node keeps. 1 if it has not pruned
 /// any.</param>
+/// <param name="Recoveries">The recoveries from a lost quorum, oldest first. Absent if there are
+/// none.</param>
 public sealed record NetworkAnswer(
     Digest Id,
     string Name,
@@ -37,7 +39,23 @@ public sealed record NetworkAnswer(
     ClockAnswer Clock,
     CompanyId Self,
     string? Checkpoint,
-    long BlocksFrom);
+    long BlocksFrom,
+    IEnumerable<RecoveryAnswer>? Recoveries = null);
+
+/// <summary>A recovery block, with which members continued after the quorum was lost.</summary>
+/// <param name="Height">The height of the block.</param>
+/// <param name="Time">Its block time.</param>
+/// <param name="Kind">RESUME if a quorum of the members signed it. BREAK if blocks after the
+/// previous one may be lost, and the log alone cannot prove that the recovery was
+/// legitimate.</param>
+/// <param name="Participants">The members that signed it.</param>
+/// <param name="Removed">The members that became former members.</param>
+public sealed record RecoveryAnswer(
+    long Height,
+    Timestamp Time,
+    RecoveryKind Kind,
+    IEnumerable<CompanyId> Participants,
+    IEnumerable<CompanyId> Removed);
 
 /// <summary>The ledger's clock.</summary>
 /// <param name="Now">The ledger time of this response.</param>

@@ -63,7 +63,7 @@ internal sealed class BlockChecks(
     {
         if (_before is { } tip)
         {
-            queue.Add(() => CheckFile(tip));
+            queue.Add(() => CheckFile(tip, null));
         }
     }
 
@@ -95,7 +95,8 @@ internal sealed class BlockChecks(
     {
         if (block.Seal.Certificate is not { } bytes)
         {
-            return Of(
+            // The participants of a recovery may hold different certificates for its parent.
+            return block.Recovery is not null ? CheckFile(before, block) : Of(
                 before,
                 $"the header of block {block.Seal.Height} has no certificate for this block");
         }
@@ -103,6 +104,11 @@ internal sealed class BlockChecks(
         if (!Certificate.Codec.TryDecode(bytes, out Certificate? certificate, out string? why))
         {
             return Of(before, $"the certificate in the next block header is invalid: {why}");
+        }
+
+        if (certificate.Recovery is not null || before.Recovery is not null)
+        {
+            return CheckRecovery(before, certificate, block);
         }
 
         if (certificate.Height != before.Seal.Height || certificate.Digest != before.Digest
@@ -114,10 +120,30 @@ internal sealed class BlockChecks(
                     + $"{before.Members.Q} of the {before.Members.N} members");
         }
 
-        return certificate.Ballot == 0 ? null : CheckFile(before);
+        return certificate.Ballot == 0 ? null : CheckFile(before, block);
     });
 
-    private Finding? CheckFile(LogBlock block)
+    /// <summary>Checks a certificate that members signed with their identity keys.</summary>
+    private Finding? CheckRecovery(LogBlock block, Certificate certificate, LogBlock? next)
+    {
+        if (!RecoveryProof.Fits(certificate, block.Block)
+            || !new BlockProof(certificate, null)
+                .Proves(block.Digest, block.Seal.Height, block.Members, _votes, [block.Digest]))
+        {
+            return Of(block, "the recovery is not signed by the identity keys that it needs");
+        }
+
+        // The chain reader reports a break's recovery block, whose digest covers its parent too.
+        bool isReported = block.Recovery is not null || next?.Recovery?.Kind == RecoveryKind.Break;
+        return certificate.Recovery != RecoveryKind.Break || isReported
+            || mirror.AcceptedBreaks.Contains(block.Digest)
+            ? null
+            : AuditRecovery.Unaccepted(
+                "The participants of a break kept this block without a quorum's votes.",
+                block.Seal.Height, block.Digest);
+    }
+
+    private Finding? CheckFile(LogBlock block, LogBlock? next)
     {
         string file = mirror.CertificateFile(block.Seal.Height);
         if (MirrorFolder.TryRead(file) is not { } bytes)
@@ -133,6 +159,11 @@ internal sealed class BlockChecks(
         {
             return new Finding(
                 FindingClass.Encoding, $"{file}: {why}", "I13", block.Seal.Height);
+        }
+
+        if (proof.Certificate.Recovery is not null || block.Recovery is not null)
+        {
+            return CheckRecovery(block, proof.Certificate, next);
         }
 
         return proof.Proves(block.Digest, block.Seal.Height, block.Members, _votes)

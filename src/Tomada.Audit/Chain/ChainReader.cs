@@ -11,6 +11,7 @@ namespace Tomada.Audit;
 /// </summary>
 internal sealed class ChainReader
 {
+    private readonly MirrorFolder _mirror;
     private readonly MirrorHead _head;
     private readonly FindingList _findings;
     private readonly LogReader _log;
@@ -29,6 +30,7 @@ internal sealed class ChainReader
         FindingList findings,
         IProgress<AuditProgress>? progress)
     {
+        _mirror = mirror;
         _head = head;
         _findings = findings;
         _progress = progress;
@@ -134,11 +136,25 @@ internal sealed class ChainReader
         Block block = new([.. _entries]);
         Digest digest = block.Digest;
         CheckSeal(seal, digest, first);
+        AuditRecovery? recovery = AuditRecovery.Of(block, seal, _mirror);
+        if (recovery is not null)
+        {
+            _findings.Add(recovery);
+        }
+
+        if (recovery is { IsAccepted: false })
+        {
+            _findings.Add(AuditRecovery.Unaccepted(recovery.Describe(), seal.Height, digest));
+        }
+
         return new LogBlock(
             first, block, digest, entries.ToImmutable(),
             System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(
                 transactions),
-            seal, isWhole, Trail.Deciders);
+            seal, isWhole, Trail.Deciders)
+        {
+            Recovery = recovery,
+        };
     }
 
     private Entry? Decode(long index, byte[] bytes, out SignedTransaction? transaction)
@@ -216,7 +232,8 @@ internal sealed class ChainReader
         {
             SignedTransaction? transaction =
                 block.IsWhole ? block.Transactions[at] : null;
-            if (Trail.Take(block.Entries[i], transaction) is { } wrong)
+            bool isRecovery = i == 0 && block.Recovery is not null;
+            if (Trail.Take(block.Entries[i], transaction, isRecovery) is { } wrong)
             {
                 _findings.Add(new Finding(
                     FindingClass.Membership, wrong, "I12", block.Seal.Height,

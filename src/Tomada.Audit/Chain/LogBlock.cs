@@ -26,4 +26,8 @@ internal sealed record LogBlock(
     ImmutableArray<SignedTransaction?> Transactions,
     Seal Seal,
     bool IsWhole,
-    MemberSet Members);
+    MemberSet Members)
+{
+    /// <summary>The recovery that the block records; null for an ordinary block.</summary>
+    public AuditRecovery? Recovery { get; init; }
+}

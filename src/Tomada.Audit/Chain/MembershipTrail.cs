@@ -67,8 +67,12 @@ internal sealed class MembershipTrail
     }
 
     /// <summary>Takes an entry of the next block.</summary>
+    /// <param name="entry">The entry.</param>
+    /// <param name="transaction">Its transaction, if it has one.</param>
+    /// <param name="isRecovery">Whether it is the entry of a recovery block. That block's
+    /// certificate takes the place of the votes.</param>
     /// <returns>What is wrong with a change of the members; null when nothing is.</returns>
-    public string? Take(Entry entry, SignedTransaction? transaction)
+    public string? Take(Entry entry, SignedTransaction? transaction, bool isRecovery)
     {
         if (entry is TransactionEntry { Outcome.IsApplied: true } && transaction is not null)
         {
@@ -80,6 +84,9 @@ internal sealed class MembershipTrail
         {
             switch (effect)
             {
+                case MembersChanged { Concluded.Change: MemberChange.Recover recover } changed:
+                    wrong ??= WhyNot(recover.Plan, isRecovery) ?? Change(changed.Concluded);
+                    break;
                 case MembersChanged changed:
                     wrong ??= WhyNot(changed.Concluded) ?? Change(changed.Concluded);
                     break;
@@ -133,6 +140,9 @@ internal sealed class MembershipTrail
 
         return votes;
     }
+
+    private string? WhyNot(RecoveryPlan plan, bool isRecovery) =>
+        isRecovery ? plan.WhyNotBy(Members) : "a recovery is recorded outside a recovery block";
 
     private string? WhyNot(ConcludedChange concluded)
     {

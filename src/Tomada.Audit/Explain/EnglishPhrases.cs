@@ -165,6 +165,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         RulesChanged each => $"version {each.Rules.Version} of the rules is now in force",
         MemberProposed => "the change is open for votes",
         MemberApproved => "a quorum approved the change",
+        MembersChanged { Concluded.Change: MemberChange.Recover each } => RecoveryOf(each.Plan),
         MembersChanged each => $"the change to {ChangeOf(each.Concluded.Change)} took effect",
         DeadlineRan => "a scheduled task ran",
         WorkParked each => $"a scheduled task failed and is suspended: {each.Work}",
@@ -281,6 +282,11 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         MemberChange.ReplaceKeys each => $"replace all keys of {each.Company}",
         _ => change.Kind,
     };
+
+    private static string RecoveryOf(RecoveryPlan plan) =>
+        string.Join(", ", plan.Participants.Select(each => each.Company))
+        + (plan.Kind == RecoveryKind.Resume ? " resumed voting" : " continued after a break")
+        + (plan.Removed.IsEmpty ? "" : $", without {string.Join(", ", plan.Removed)}");
 
     private static string KeyOf(KeyChange key) => key switch
     {

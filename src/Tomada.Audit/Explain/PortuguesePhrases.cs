@@ -169,6 +169,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         RulesChanged each => $"a versão {each.Rules.Version} das regras vale daqui em diante",
         MemberProposed => "a mudança está aberta a votos",
         MemberApproved => "um quórum aprovou a mudança",
+        MembersChanged { Concluded.Change: MemberChange.Recover each } => RecoveryOf(each.Plan),
         MembersChanged each => $"os membros mudaram: {ChangeOf(each.Concluded.Change)}",
         DeadlineRan => "uma tarefa agendada das regras foi executada",
         WorkParked each => $"uma tarefa agendada falhou e foi suspensa: {each.Work}",
@@ -294,6 +295,13 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         MemberChange.ReplaceKeys each => $"trocar todas as chaves de {each.Company}",
         _ => change.Kind,
     };
+
+    private static string RecoveryOf(RecoveryPlan plan) =>
+        (plan.Kind == RecoveryKind.Resume
+            ? "a rede voltou a votar"
+            : "após uma ruptura, a rede segue")
+        + $" com {string.Join(", ", plan.Participants.Select(each => each.Company))}"
+        + (plan.Removed.IsEmpty ? "" : $", sem {string.Join(", ", plan.Removed)}");
 
     private static string KeyOf(KeyChange key) => key switch
     {

@@ -17,6 +17,9 @@ public sealed record AuditCount(string Id, double Measured, string Unit);
 public sealed record AuditReport(
     ImmutableArray<Finding> Findings, long Untold, ImmutableArray<AuditCount> Counts)
 {
+    /// <summary>The recovery blocks that the check passed through, lowest first.</summary>
+    public ImmutableArray<AuditRecovery> Recoveries { get; init; } = [];
+
     /// <summary>Whether nothing is wrong.</summary>
     public bool Passed => Findings.IsEmpty;
 

@@ -57,4 +57,9 @@ public enum FindingClass
 
     /// <summary>The rows, sums or root of an export do not match the log (invariant I15).</summary>
     Export = 23,
+
+    /// <summary>
+    /// Members continued after a break in the log, and the auditor has not accepted that break.
+    /// </summary>
+    Break = 24,
 }

@@ -5,6 +5,7 @@ internal sealed class FindingList
 {
     private readonly List<Finding> _told = [];
     private readonly List<AuditCount> _counts = [];
+    private readonly List<AuditRecovery> _recoveries = [];
 
     public long Untold { get; private set; }
 
@@ -24,8 +25,17 @@ internal sealed class FindingList
 
     public void Add(FindingClass kind, string what) => Add(new Finding(kind, what));
 
+    public void Add(AuditRecovery recovery)
+    {
+        if (_recoveries.Count < AuditLimits.FindingsMax)
+        {
+            _recoveries.Add(recovery);
+        }
+    }
+
     public void Count(string id, double measured, string unit) =>
         _counts.Add(new AuditCount(id, measured, unit));
 
-    public AuditReport ToReport() => new([.. _told], Untold, [.. _counts]);
+    public AuditReport ToReport() =>
+        new([.. _told], Untold, [.. _counts]) { Recoveries = [.. _recoveries] };
 }

@@ -25,6 +25,9 @@ public sealed class MirrorFolder(string path)
     /// <summary>The folder.</summary>
     public string Path { get; } = path;
 
+    /// <summary>The digests of the breaks in this log that the auditor has accepted.</summary>
+    public IReadOnlyCollection<Primitives.Digest> AcceptedBreaks { get; init; } = [];
+
     /// <summary>The file of a tile or bundle.</summary>
     public string FileOf(TileId tile) => System.IO.Path.Combine(Path, tile.Path);
 

@@ -194,7 +194,7 @@ public sealed class MirrorUpdate(
         await Parallel.ForEachAsync(bundles, options, Fetch);
         foreach (TileId bundle in bundles)
         {
-            await CertificatesAsync(bundle, head.Size, stop);
+            await CertificatesAsync(bundle, before, head.Size, stop);
         }
     }
 
@@ -241,9 +241,11 @@ public sealed class MirrorUpdate(
     }
 
     /// <summary>
-    /// Fetches what no seal holds: justifications above ballot 0, and the tip's certificate.
+    /// Fetches what no seal holds: justifications above ballot 0, and the certificates of the tip
+    /// and of a recovery block's parent. Also notes the new recovery blocks.
     /// </summary>
-    private async Task CertificatesAsync(TileId bundle, long size, CancellationToken stop)
+    private async Task CertificatesAsync(
+        TileId bundle, long from, long size, CancellationToken stop)
     {
         byte[] bytes = MirrorFolder.Read(mirror.FileOf(bundle));
         if (!EntryBundle.TryParse(bundle, bytes, out var entries, out _))
@@ -259,9 +261,15 @@ public sealed class MirrorUpdate(
                 continue;
             }
 
+            if (seal.Certificate is null && bundle.Start + i >= from
+                && AuditRecovery.Find(mirror, size, seal, entries[i]) is { } recovery)
+            {
+                _findings.Add(recovery);
+            }
+
             if (seal.Certificate is { } before
-                && Certificate.Codec.TryDecode(before, out Certificate? one, out _)
-                && one.Ballot > 0)
+                ? Certificate.Codec.TryDecode(before, out Certificate? one, out _) && one.Ballot > 0
+                : seal.Height > 1)
             {
                 await CertificateAsync(seal.Height - 1, stop);
             }

@@ -15,6 +15,7 @@ public sealed class MirrorWriter
     private readonly TileBuilder _tiles;
     private readonly List<byte[]> _bundle = new(TileId.WidthMax);
     private long _bundles;
+    private BlockProof? _previous;
 
     /// <summary>Begins a mirror in an empty folder.</summary>
     public MirrorWriter(MirrorFolder mirror, Genesis genesis)
@@ -40,8 +41,8 @@ public sealed class MirrorWriter
     /// <param name="block">Its entries.</param>
     /// <param name="height">Its height.</param>
     /// <param name="proof">
-    /// Of its decision. It is kept where the next seal does not hold all of it: above ballot 0, and
-    /// of the newest block.
+    /// Of its decision. It is kept where the next seal does not hold all of it: above ballot 0, of
+    /// the newest block, and before a recovery block.
     /// </param>
     /// <param name="isTip">Whether no block follows.</param>
     public void Append(Block block, long height, BlockProof? proof, bool isTip)
@@ -51,6 +52,13 @@ public sealed class MirrorWriter
             Append(entry);
         }
 
+        if (_previous is not null && RecoveryBlocks.PlanOf(block) is not null)
+        {
+            MirrorFolder.Write(
+                _mirror.CertificateFile(height - 1), BlockProof.Codec.Encode(_previous));
+        }
+
+        _previous = proof;
         if (proof is not null && (isTip || proof.Certificate.Ballot > 0))
         {
             MirrorFolder.Write(_mirror.CertificateFile(height), BlockProof.Codec.Encode(proof));

@@ -36,10 +36,11 @@ internal sealed partial class Execution(
 
         try
         {
-            SignedTransaction[] transactions =
-                [.. block.Transactions.Where(each => each is not null).Select(each => each!)];
-            TimerWork[] parked = [.. block.Entries.SelectMany(BlockExecution.ParkedBy)];
-            AppliedBlock own = BlockExecution.Repeat(State, transactions, parked, seal, verify);
+            if (Repeat(block) is not { } own)
+            {
+                return;
+            }
+
             if (RuleDifference.Find(own, block, State, verify) is { } finding)
             {
                 findings.Add(finding);
@@ -80,6 +81,25 @@ internal sealed partial class Execution(
 
     private static string? IdIn(string message) =>
         InvariantId().Match(message) is { Success: true } found ? found.Value : null;
+
+    /// <summary>Executes a block; null if it is a recovery whose plan is invalid.</summary>
+    private AppliedBlock? Repeat(LogBlock block)
+    {
+        if (block.Recovery is null || RecoveryBlocks.PlanOf(block.Block) is not { } plan)
+        {
+            SignedTransaction[] transactions = [.. block.Transactions.OfType<SignedTransaction>()];
+            TimerWork[] parked = [.. block.Entries.SelectMany(BlockExecution.ParkedBy)];
+            return BlockExecution.Repeat(State, transactions, parked, block.Seal, verify);
+        }
+
+        if (!RecoveryBlocks.TryBuild(
+            State, plan, block.Seal.Time, verify, out AppliedBlock? built, out string? why))
+        {
+            Stop(block, why);
+        }
+
+        return built;
+    }
 
     private void Stop(LogBlock block, string why)
     {

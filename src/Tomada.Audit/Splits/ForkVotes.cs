@@ -55,7 +55,7 @@ internal static class ForkVotes
     private static HeightVotes Begin(
         MirrorFolder mirror, LogBlock block, ImmutableArray<MemberRecord> records)
     {
-        HeightVotes votes = new(block.Members, records, []);
+        HeightVotes votes = new(block.Members, records, [], block.Recovery is not null);
         if (MirrorFolder.TryRead(mirror.CertificateFile(block.Seal.Height)) is { } file
             && BlockProof.Codec.TryDecode(file, out BlockProof? proof, out _))
         {
@@ -87,5 +87,7 @@ internal static class ForkVotes
 /// <param name="Members">Who decided it, by the log before.</param>
 /// <param name="Records">The same, with all their keys.</param>
 /// <param name="Votes">Unchecked.</param>
+/// <param name="IsRecovery">Whether the block is a recovery block, which has no votes.</param>
 internal sealed record HeightVotes(
-    MemberSet Members, ImmutableArray<MemberRecord> Records, List<SignedVote> Votes);
+    MemberSet Members, ImmutableArray<MemberRecord> Records, List<SignedVote> Votes,
+    bool IsRecovery);

@@ -227,10 +227,14 @@ internal sealed class Comparison(
             ? string.Empty
             : " Evidence against the others is in votes that these mirrors lack. Fetch them within "
                 + $"a day with 'tomada audit mirror URL --out DIR --votes {height}'.";
+        string cause = mine.GetValueOrDefault(height) is { IsRecovery: true }
+            || theirs.GetValueOrDefault(height) is { IsRecovery: true }
+            ? $"A recovery replaced the other block. Proven faulty: {named}."
+            : $"At least {needed} of the members equivocated. Proven faulty: {named}.{missing}";
         findings.Add(new Finding(
             FindingClass.SplitView,
-            $"{one.Mirror.Path} and {other.Mirror.Path} have different blocks at this height. At "
-                + $"least {needed} of the members equivocated. Proven faulty: {named}.{missing}",
+            $"{one.Mirror.Path} and {other.Mirror.Path} have different blocks at this height. "
+                + cause,
             "I14",
             height,
             index));

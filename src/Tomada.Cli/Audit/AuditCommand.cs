@@ -27,6 +27,7 @@ internal static class AuditCommand
           21 split-view    Two mirrors contain conflicting logs.
           22 evidence      An evidence file does not prove equivocation.
           23 export        An export's rows, totals or root differ from the log.
+          24 break         Members continued after a break, and --accept-break does not name it.
         """;
 
     public static Command Create() => new("audit", Help)

@@ -36,6 +36,16 @@ internal static class AuditOptions
         CustomParser = result => OptionValue.Parse<Digest?>(result, text => Digest.Parse(text)),
     };
 
+    public static Option<Digest[]> AcceptBreak() => new("--accept-break")
+    {
+        HelpName = "digest",
+        Description = "Accept the break whose recovery block has this digest. Repeat it for each "
+            + "break. Default: a break fails the check.",
+        Arity = ArgumentArity.OneOrMore,
+        CustomParser = result => OptionValue.Parse<Digest[]>(
+            result, _ => [.. result.Tokens.Select(each => Digest.Parse(each.Value))]),
+    };
+
     public static Option<DirectoryInfo?> Mirror(string what, bool required) => new("--mirror")
     {
         Description = what,
@@ -57,8 +67,8 @@ internal static class AuditOptions
         text == "pt" ? Tomada.Audit.Language.Portuguese : Tomada.Audit.Language.English;
 
     /// <exception cref="UserException">There is no such folder.</exception>
-    public static MirrorFolder Open(DirectoryInfo folder) => folder.Exists
-        ? new MirrorFolder(folder.ToString())
+    public static MirrorFolder Open(DirectoryInfo folder, Digest[]? breaks = null) => folder.Exists
+        ? new MirrorFolder(folder.ToString()) { AcceptedBreaks = breaks ?? [] }
         : throw UserException.Configuration(
             $"The folder {folder} does not exist. Create a mirror with 'tomada audit mirror URL "
                 + $"--out {folder}'.");

@@ -4,6 +4,7 @@ using Spectre.Console;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Demo;
+using Tomada.Primitives;
 using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
@@ -32,6 +33,12 @@ internal static class AuditOutput
     /// <param name="passed">The message to print if there are no findings.</param>
     public static int End(string command, AuditReport report, FileInfo? json, string passed)
     {
+        foreach (AuditRecovery each in report.Recoveries.Where(each => !report.Findings.Any(
+            finding => finding.Class == FindingClass.Break && finding.Height == each.Height)))
+        {
+            TextLayout.WriteLine(Describe(each), hanging: 2);
+        }
+
         foreach (Finding finding in report.Findings)
         {
             TextLayout.WriteLine(finding.ToString(), hanging: 2);
@@ -90,6 +97,14 @@ internal static class AuditOutput
         json.WriteEndObject();
     }
 
+    private static string Describe(AuditRecovery recovery) => recovery switch
+    {
+        { Kind: RecoveryKind.Resume } => $"RECOVERY block {recovery.Height}: {recovery.Describe()}",
+        { IsAccepted: true } => $"ACCEPTED BREAK block {recovery.Height}: {recovery.Describe()}",
+        _ => $"BREAK block {recovery.Height}: {recovery.Describe()} Its digest is "
+            + recovery.Digest,
+    };
+
     private static FileStream Create(FileInfo file)
     {
         try
@@ -133,7 +148,38 @@ internal static class AuditOutput
 
         json.WriteEndArray();
         json.WriteNumber("untold", report.Untold);
+        json.WriteStartArray("recoveries");
+        foreach (AuditRecovery each in report.Recoveries)
+        {
+            WriteRecovery(json, each);
+        }
+
+        json.WriteEndArray();
         json.WriteEndObject();
+    }
+
+    private static void WriteRecovery(Utf8JsonWriter json, AuditRecovery recovery)
+    {
+        json.WriteStartObject();
+        json.WriteNumber("height", recovery.Height);
+        json.WriteString("digest", recovery.Digest.ToString());
+        json.WriteString("kind", recovery.Kind.ToString().ToUpperInvariant());
+        WriteCompanies(json, "participants", recovery.Participants);
+        WriteCompanies(json, "removed", recovery.Removed);
+        json.WriteBoolean("accepted", recovery.IsAccepted);
+        json.WriteEndObject();
+    }
+
+    private static void WriteCompanies(
+        Utf8JsonWriter json, string name, IEnumerable<CompanyId> companies)
+    {
+        json.WriteStartArray(name);
+        foreach (CompanyId each in companies)
+        {
+            json.WriteStringValue(each.Value);
+        }
+
+        json.WriteEndArray();
     }
 
     private static string NameOf(FindingClass kind) =>

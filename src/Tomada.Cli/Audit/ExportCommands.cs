@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Audit;
 using Tomada.Common;
+using Tomada.Primitives;
 
 namespace Tomada.Cli.Audit;
 
@@ -18,6 +19,7 @@ internal static class ExportCommands
             Description = "The manifest for the same range, from /v1/export/transactions/manifest.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
         Command command = new("verify-export", """
             Verify a transaction export against a mirror.
 
@@ -27,7 +29,7 @@ internal static class ExportCommands
             Example: tomada audit verify-export transactions.csv --mirror mirror
             """)
         {
-            file, mirror, manifest, json,
+            file, mirror, manifest, breaks, json,
         };
         command.SetAction(parsed =>
         {
@@ -38,7 +40,7 @@ internal static class ExportCommands
                     parsed.GetValue(manifest) is { } given ? AuditOptions.Read(given) : null;
                 AuditReport report = AuditOutput.WithBar(progress => ExportCheck.Run(
                     rows,
-                    AuditOptions.Open(parsed.GetRequiredValue(mirror)!),
+                    AuditOptions.Open(parsed.GetRequiredValue(mirror)!, parsed.GetValue(breaks)),
                     said,
                     null,
                     progress));

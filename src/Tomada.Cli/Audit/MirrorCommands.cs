@@ -93,10 +93,12 @@ internal static class MirrorCommands
         Option<Digest?> network = AuditOptions.Network();
         Option<FileInfo?> policy = AuditOptions.Policy();
         Option<FileInfo?> json = AuditOptions.Json();
-        Command command = new(name, what) { folder, network, policy, json };
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
+        Command command = new(name, what) { folder, network, policy, breaks, json };
         command.SetAction(parsed =>
         {
-            MirrorFolder mirror = AuditOptions.Open(parsed.GetRequiredValue(folder));
+            MirrorFolder mirror =
+                AuditOptions.Open(parsed.GetRequiredValue(folder), parsed.GetValue(breaks));
             TlogPolicy? wanted = parsed.GetValue(policy) is { } file
                 ? AuditOptions.ReadPolicy(file) : null;
             AuditReport report = AuditOutput.WithBar(progress =>

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Demo;
+using Tomada.Primitives;
 using Tomada.Transparency;
 
 namespace Tomada.Cli.Audit;
@@ -21,6 +22,7 @@ internal static class ReceiptCommands
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
         Command command = new("verify-receipt", """
             Verify a receipt and describe the entry that it proves.
 
@@ -30,7 +32,7 @@ internal static class ReceiptCommands
             Example: tomada audit verify-receipt TRIP.tlog-proof --policy mirror/policy
             """)
         {
-            file, policy, mirror, entry, language, json,
+            file, policy, mirror, breaks, entry, language, json,
         };
         command.SetAction(parsed =>
         {
@@ -38,7 +40,9 @@ internal static class ReceiptCommands
             TlogPolicy? wanted = PolicyFor(
                 receipt,
                 parsed.GetValue(policy),
-                parsed.GetValue(mirror),
+                parsed.GetValue(mirror) is { } folder
+                    ? AuditOptions.Open(folder, parsed.GetValue(breaks))
+                    : null,
                 out AuditReport? unsound);
             if (wanted is null)
             {
@@ -70,14 +74,14 @@ internal static class ReceiptCommands
 
     /// <summary>The policy; null when the mirror that should say it is not sound.</summary>
     private static TlogPolicy? PolicyFor(
-        FileInfo receipt, FileInfo? policy, DirectoryInfo? mirror, out AuditReport? unsound)
+        FileInfo receipt, FileInfo? policy, MirrorFolder? mirror, out AuditReport? unsound)
     {
         unsound = null;
         if (mirror is not null)
         {
             TlogPolicy? members = null;
             unsound = AuditOutput.WithBar(progress =>
-                MembersPolicy.Read(AuditOptions.Open(mirror), out members, null, progress));
+                MembersPolicy.Read(mirror, out members, null, progress));
             return members;
         }
 

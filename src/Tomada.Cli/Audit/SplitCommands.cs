@@ -35,7 +35,7 @@ internal static class SplitCommands
         command.SetAction(parsed =>
         {
             MirrorFolder[] mirrors =
-                [.. parsed.GetRequiredValue(folders).Select(AuditOptions.Open)];
+                [.. parsed.GetRequiredValue(folders).Select(each => AuditOptions.Open(each))];
             SplitReport split = AuditOutput.WithBar(
                 progress => SplitView.Compare(mirrors, null, progress));
             if (!split.Evidence.IsEmpty)

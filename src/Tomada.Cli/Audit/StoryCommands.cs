@@ -85,6 +85,7 @@ internal static class StoryCommands
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
         Command command = new("settlement", """
             Show the debts and payments of a settlement period.
 
@@ -94,12 +95,12 @@ internal static class StoryCommands
             Example: tomada audit explain settlement 3 --mirror mirror
             """)
         {
-            period, mirror, to, language, json,
+            period, mirror, breaks, to, language, json,
         };
         command.SetAction(parsed =>
         {
             SettlementReport found = AuditOutput.WithBar(progress => SettlementTrail.Follow(
-                AuditOptions.Open(parsed.GetRequiredValue(mirror)!),
+                AuditOptions.Open(parsed.GetRequiredValue(mirror)!, parsed.GetValue(breaks)),
                 parsed.GetRequiredValue(period),
                 null,
                 progress));
@@ -145,18 +146,19 @@ internal static class StoryCommands
         };
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
         Command command = new("follow", """
             Follow a trip from reservation to payment and prove each step.
 
             Example: tomada audit follow TRIP --mirror mirror --out receipts
             """)
         {
-            trip, mirror, to, language, json,
+            trip, mirror, breaks, to, language, json,
         };
         command.SetAction(parsed =>
         {
             TrailReport trail = AuditOutput.WithBar(progress => TripTrail.Follow(
-                AuditOptions.Open(parsed.GetRequiredValue(mirror)!),
+                AuditOptions.Open(parsed.GetRequiredValue(mirror)!, parsed.GetValue(breaks)),
                 parsed.GetRequiredValue(trip),
                 AuditOptions.LanguageOf(parsed.GetRequiredValue(language)),
                 null,

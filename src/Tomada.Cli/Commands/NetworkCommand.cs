@@ -33,7 +33,7 @@ internal static class NetworkCommand
         });
         Command network = new("network", "Show the network's status and manage its members.")
         {
-            status, NetworkUpgrade.Create(),
+            status, NetworkUpgrade.Create(), new Recovery.RecoverCommand(),
         };
         foreach (Command each in NetworkChanges.Create())
         {

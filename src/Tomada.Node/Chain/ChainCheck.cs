@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -22,6 +23,7 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
     public const int FaultsMax = 100;
 
     private readonly List<ChainFault> _faults = [];
+    private readonly IReadOnlyCollection<Digest> _breaks = RecoveryStore.Read(store).Accepted;
     private readonly StartPoint? _standing = store.Chain.KeptHeight > 1
         ? new SnapshotKeeper(store, NullLogger.Instance).Newest(desk.State.Genesis)
         : null;
@@ -90,7 +92,8 @@ internal sealed class ChainCheck(LedgerClient desk, NodeStore store, PublicLog l
 
         MemberSet members = MemberSets.Of(_state);
         if (!BlockProof.Of(stored).Proves(
-            block.Digest, height, members, new VoteVerifier(_state.Network, Ed25519.Verify)))
+            block.Digest, height, members, new VoteVerifier(_state.Network, Ed25519.Verify),
+            _breaks))
         {
             return new ChainFault(height, null, "its certificate is not signed by a quorum of the "
                 + "members");

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Consensus;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -116,6 +117,7 @@ internal sealed partial class ChainRepair(
         }
 
         List<StoredAppend> found = [];
+        IReadOnlyCollection<Digest> breaks = RecoveryStore.Read(store).Accepted;
         foreach (ConsensusMessage.Decided proof in answer.Blocks)
         {
             long height = hole.From + found.Count;
@@ -128,7 +130,7 @@ internal sealed partial class ChainRepair(
                 || block.Seal.Height != height
                 || block.Seal.Previous != previous
                 || !BlockProof.Of(proof).Proves(
-                    block.Digest, height, MemberSets.Of(governance), _verifier))
+                    block.Digest, height, MemberSets.Of(governance), _verifier, breaks))
             {
                 LogRefused(logger, answer.From, height);
                 break;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Tomada.Consensus;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -192,7 +193,8 @@ internal sealed partial class ChainStart(
             MemberSet members = MemberSets.Of(Governance.Of(replicator.State.Members));
             VoteVerifier verifier = new(replicator.State.Network, Keys.Ed25519.Verify);
             if (!SealedBlock.TryRead(proof.Value, out SealedBlock? block)
-                || !BlockProof.Of(proof).Proves(block.Digest, height, members, verifier))
+                || !BlockProof.Of(proof).Proves(
+                    block.Digest, height, members, verifier, RecoveryStore.Read(store).Accepted))
             {
                 LogRefused(logger, from, height);
                 yield break;

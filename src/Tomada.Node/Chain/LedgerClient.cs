@@ -92,6 +92,9 @@ public sealed class LedgerClient
     /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
     internal Func<string[]> ListOutages { get; set; } = () => [];
 
+    /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
+    internal Func<string?> WhyPaused { get; set; } = () => null;
+
     /// <summary>How long this company's recent transactions took.</summary>
     internal DecisionTimes Times { get; }
 
@@ -128,6 +131,11 @@ public sealed class LedgerClient
     private async Task<TransactionResult> SubmitAsync(
         Body body, TimeSpan patience, CancellationToken stop)
     {
+        if (WhyPaused() is { } why)
+        {
+            return new TransactionResult(default, TransactionEnd.Busy, null, [], 0, -1, why);
+        }
+
         if (Volatile.Read(ref _waitingCount) >= ReplicationLimits.PendingPerCompanyMax)
         {
             // Check before taking a sequence number, because unused numbers leave gaps in the

@@ -19,6 +19,7 @@ internal sealed class LoopInputs(
     /// <summary>Own transactions that are stepped together; more wait for the next turn.</summary>
     public const int SubmittedTogetherMax = 256;
 
+    private readonly List<TaskCompletionSource> _taken = [];
     private Task<bool> _own = Task.FromResult(true);
     private Task<bool> _peers = Task.FromResult(true);
     private bool _peersFirst;
@@ -26,6 +27,10 @@ internal sealed class LoopInputs(
     /// <summary>Waits until there may be something to take; false when nothing comes.</summary>
     public async ValueTask<bool> WaitAsync(CancellationToken stop)
     {
+        // The loop waits only after it has carried out all inputs that it took.
+        _taken.ForEach(done => done.SetResult());
+        _taken.Clear();
+
         // A wait that has not ended yet is kept: each new one would be remembered by its channel.
         _own = _own.IsCompleted ? own.WaitToReadAsync(stop).AsTask() : _own;
         _peers = _peers.IsCompleted ? peers.WaitToReadAsync(stop).AsTask() : _peers;
@@ -49,6 +54,11 @@ internal sealed class LoopInputs(
     {
         own.TryRead(out OwnInput? next);
         input = (next as OwnInput.Ready)?.Input;
+        if (next is OwnInput.Ready { Done: { } done })
+        {
+            _taken.Add(done);
+        }
+
         if (next is not OwnInput.Unsigned first)
         {
             return input is not null;

@@ -98,9 +98,10 @@ internal sealed partial class LostKey
     }
 
     /// <summary>Explains why the node does not vote; empty if its voting key is usable.</summary>
-    public string WhyNotVoting(LedgerClient desk) => IsNamed(desk)
-        ? "the database lacks votes that this node signed; it will vote again when the ledger has "
-            + "accepted a new voting key"
+    public string WhyNotVoting(LedgerClient desk) => desk.WhyPaused() is { } paused ? paused
+        : IsNamed(desk)
+            ? "the database lacks votes that this node signed; it will vote again when the ledger "
+                + "has accepted a new voting key"
         : IsUnknown(desk)
             ? "the voting key on the ledger is not in keys/; this node is requesting a new one"
             : "";
@@ -119,7 +120,7 @@ internal sealed partial class LostKey
         {
             // A restored directory can be older than the key on the ledger.
             unknown = IsUnknown(desk) && desk.State.Height >= networkHeight() ? unknown + 1 : 0;
-            if (!IsNamed(desk) && unknown < UnknownLooks)
+            if ((!IsNamed(desk) && unknown < UnknownLooks) || desk.WhyPaused() is not null)
             {
                 continue;
             }

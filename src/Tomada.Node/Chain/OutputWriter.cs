@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Storage;
 using Tomada.Replication;
 
@@ -10,13 +11,14 @@ namespace Tomada.Node.Chain;
 /// Writes what steps of the replicator must never forget: many of them as one write, with one sync.
 /// </summary>
 internal sealed partial class OutputWriter(
-    NodeStore store, LedgerClient desk, LostKey lostKey, EvidenceStore evidence, ILogger logger)
+    NodeStore store, LedgerClient desk, LostKey lostKey, RecoveryStore recovery,
+    EvidenceStore evidence, ILogger logger)
 {
     /// <summary>All of it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
     public void Write(List<ReplicatorOutput> outputs)
     {
-        StoreBatch batch = BatchOf(outputs);
+        StoreBatch batch = recovery.AddTo(BatchOf(outputs), outputs);
         if (!batch.IsEmpty)
         {
             store.Write(batch);

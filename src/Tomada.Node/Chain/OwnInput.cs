@@ -11,7 +11,9 @@ internal abstract record OwnInput
     }
 
     /// <summary>To be stepped as it is.</summary>
-    public sealed record Ready(ReplicatorInput Input) : OwnInput;
+    /// <param name="Input">The input.</param>
+    /// <param name="Done">Completed when the input's effects are on disk and published.</param>
+    public sealed record Ready(ReplicatorInput Input, TaskCompletionSource? Done = null) : OwnInput;
 
     /// <summary>
     /// A transaction that is signed when its turn comes, with those that wait beside it.

@@ -3,6 +3,7 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -60,6 +61,7 @@ public sealed partial class ReplicationLoop
         SnapshotKeeper snapshots,
         ChainStart start,
         LostKey lostKey,
+        NetworkRecovery recovery,
         PublicLog log,
         OutlookExchange outlooks)
     {
@@ -74,10 +76,12 @@ public sealed partial class ReplicationLoop
         _logger = logger;
         _inputs = inputs;
         Desk = desk;
+        desk.WhyPaused = () =>
+            recovery.Store.IsPaused(desk.State) ? RecoveryStore.RestoredText : null;
         desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
-        (LostKey, Log, Outlooks) = (lostKey, log, outlooks);
-        _writer = new OutputWriter(store, desk, lostKey, Evidence, logger);
+        (LostKey, Recovery, Log, Outlooks) = (lostKey, recovery, log, outlooks);
+        _writer = new OutputWriter(store, desk, lostKey, recovery.Store, Evidence, logger);
         _report = new OutputReport(metrics, logger);
     }
 
@@ -89,6 +93,9 @@ public sealed partial class ReplicationLoop
 
     /// <summary>Tracks the retired voting key, if there is one.</summary>
     internal LostKey LostKey { get; }
+
+    /// <summary>Recovers from a lost quorum at the operator's request.</summary>
+    internal NetworkRecovery Recovery { get; }
 
     /// <summary>The received votes and the detected equivocations.</summary>
     internal EvidenceStore Evidence { get; }
@@ -139,16 +146,9 @@ public sealed partial class ReplicationLoop
         SnapshotLook? look = null)
     {
         LostKey lostKey = new(store, keys, logger);
-        Replicator replicator = new(
-            new ReplicatorOptions(self, keys.SignVote, Ed25519.Verify)
-            {
-                SignerOf = lostKey.SignerOf,
-                Identity = keys.IdentityKey,
-                Anchor = JoinInvitation.ReadFrom(store)?.Anchor,
-                SnapshotGapMin = (look ?? SnapshotLook.Default).GapMin,
-                SnapshotFromMs = (look ?? SnapshotLook.Default).FromMs,
-            },
-            genesis);
+        RecoveryStore recovery = new(store, self, wall, logger);
+        Replicator replicator = ReplicatorFactory.Create(
+            genesis, self, keys, store, lostKey, recovery, look ?? SnapshotLook.Default);
         Channel<OwnInput> inputs = Channel.CreateBounded<OwnInput>(
             new BoundedChannelOptions(InputsMax) { SingleReader = true });
         SnapshotKeeper snapshots = new(store, logger, snapshotEntriesMin);
@@ -169,7 +169,8 @@ public sealed partial class ReplicationLoop
                 replicator, store, self));
         return new ReplicationLoop(
             replicator, store, peers, wall, logger, metrics, desk, inputs, snapshots, start,
-            lostKey, new PublicLog(desk, keys, store, peers, wall, logger),
+            lostKey, new NetworkRecovery(replicator, recovery, desk, keys, inputs.Writer, wall),
+            new PublicLog(desk, keys, store, peers, wall, logger),
             new OutlookExchange(desk, keys.SignIdentity, peers, wall, logger));
     }
 
@@ -329,6 +330,7 @@ public sealed partial class ReplicationLoop
 
         _report.Tell(outputs);
         Publish(outputs);
+        Recovery.Publish();
     }
 
     private void Publish(List<ReplicatorOutput> outputs)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -32,7 +33,8 @@ internal sealed partial class StateSync(
         anchor,
         gapMin,
         (long)NodeLimits.SyncAnswerTimeout.TotalMilliseconds,
-        ReplicationLimits.SnapshotTransferMs);
+        ReplicationLimits.SnapshotTransferMs,
+        RecoveryStore.Read(store).Accepted);
 
     private SnapshotHead? _said;
     private long _saidAt;

@@ -23,6 +23,8 @@ public static class HealthCodes
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
     public const string KeysOutdated = "keys-outdated";
+    public const string RecoveryNeeded = "recovery-needed";
+    public const string RecoveryConflict = "recovery-conflict";
     public const string NodeBehind = "node-behind";
     public const string RuleFailed = "rule-failed";
     public const string MemberFaulty = "member-faulty";
@@ -41,6 +43,8 @@ public static class HealthCodes
         new(DuplicateNode, HealthSeverity.Critical),
         new(KeyChangePending, HealthSeverity.Critical),
         new(KeysOutdated, HealthSeverity.Critical),
+        new(RecoveryNeeded, HealthSeverity.Critical),
+        new(RecoveryConflict, HealthSeverity.Critical),
         new(CheckFailed, HealthSeverity.Critical),
         new(MemberUnreachable, HealthSeverity.Warning),
         new(MemberNotVoting, HealthSeverity.Warning),

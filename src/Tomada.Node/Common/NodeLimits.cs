@@ -127,4 +127,9 @@ public static class NodeLimits
     /// Idle read connections to the database. Further ones are closed after their query.
     /// </summary>
     public const int IdleReadersMax = 8;
+
+    /// <summary>
+    /// The largest request that imports blocks from a mirror. It holds the largest block in base64.
+    /// </summary>
+    public const int ImportedBlocksBytesMax = 16 * 1024 * 1024;
 }

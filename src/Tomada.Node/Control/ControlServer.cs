@@ -72,6 +72,7 @@ internal static class ControlServer
         routes.MapMembership(status);
         routes.MapSignIns(status, staff);
         routes.MapAccounts(staff);
+        routes.MapRecovery(status);
         return app;
     }
 }

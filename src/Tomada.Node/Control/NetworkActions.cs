@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -54,6 +56,8 @@ internal sealed class NetworkActions(
     public JoinInvitation Invite(LedgerClient desk)
     {
         LedgerState state = desk.State;
+        ImmutableArray<Digest> breaks =
+            [.. RecoveryStore.Read(store).Accepted.TakeLast(JoinInvitation.BreaksMax)];
         return new JoinInvitation(
             state.Genesis.Draft.Name,
             state.Network,
@@ -61,7 +65,8 @@ internal sealed class NetworkActions(
             config.Advertise is { } advertised ? [advertised]
                 : peers.EndPoint.Address.Equals(IPAddress.Any)
                     || peers.EndPoint.Address.Equals(IPAddress.IPv6Any) ? []
-                : [HostPort.Parse(peers.EndPoint.ToString())]);
+                : [HostPort.Parse(peers.EndPoint.ToString())],
+            breaks.IsEmpty ? null : breaks);
     }
 
     private void Follow(FoundingService founding, JoinInvitation invitation)

@@ -60,6 +60,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>Where the operator looks after the network; null in a node of nobody.</summary>
     public NetworkActions? Network { get; set; }
 
+    /// <summary>Recovers from a lost quorum; null until the node runs.</summary>
+    public Chain.Recovery.NetworkRecovery? Recovery { get; set; }
+
     /// <summary>Validates the whole stored chain; null until the node runs.</summary>
     public Func<CancellationToken, IReadOnlyList<ChainFault>>? CheckChain { get; set; }
 

@@ -65,6 +65,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("DELETE /sign-in", null, 204);
         await ManageStaffAsync();
         await ChangeMembershipAsync();
+        await RecoverAsync();
         Assert.Empty(_node.NotCalled);
     }
 
@@ -245,6 +246,22 @@ public sealed class ControlRouteTests : IAsyncLifetime
         ProposeTrip trip = new(Digest.Zero, PriorityClass.Normal, 60_000, [leg]);
         return (await _node.CallAsync("POST /transactions", Json(trip), 409))
             .GetProperty("id").GetString()!;
+    }
+
+    private async Task RecoverAsync()
+    {
+        const string Post = "POST /network/recovery";
+        string unknown = $$"""{"digest":"{{Digest.Zero}}"}""";
+        await _node.CallAsync(Post, """{"without":["br-bbb"]}""", 400);
+        await _node.CallAsync(Post, """{"without":[null]}""", 400);
+        await _node.CallAsync(Post, "{}");
+        await _node.CallAsync($"{Post}/signed", unknown, 422);
+        await _node.CallAsync($"{Post}/canceled", "{}");
+        await _node.CallAsync($"{Post}/accepted", """{"digest":"12"}""", 400);
+        await _node.CallAsync($"{Post}/blocks", """{"blocks":"?"}""", 400);
+        await _node.CallAsync($"{Post}/blocks", """{"blocks":"AAAA"}""", 400);
+        JsonElement idle = await _node.CallAsync("GET /network/recovery");
+        Assert.Empty(idle.GetProperty("participants").EnumerateArray());
     }
 
     /// <summary>The network has one member, so most changes are rejected.</summary>

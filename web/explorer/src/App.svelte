@@ -5,6 +5,7 @@
   import { ownZone, visible } from '../../shared/format';
   import Languages from '../../shared/Languages.svelte';
   import Alarm from './parts/Alarm.svelte';
+  import Breaks from './parts/Breaks.svelte';
   import ConnectionState from './parts/ConnectionState.svelte';
   import Elsewhere from './parts/Elsewhere.svelte';
   import Lazy from './parts/Lazy.svelte';
@@ -144,6 +145,7 @@
     </p>
   </div>
   <Alarm />
+  <Breaks recoveries={network?.recoveries ?? []} />
   <Elsewhere />
   {#if away && network}
     <div class="away">

@@ -24,13 +24,16 @@ export const readNetwork = part<Contract['Network']>()({
   crashesSurvived: integer, liarsToFork: integer,
   clock: part<Contract['Clock']>()({ now: text, factor: or(integer, 1), simulated: truth }),
   self: maybe(text),
+  recoveries: or(list(part<Contract['Recovery']>()({
+    height: integer, kind: text, participants: or(list(text), []), removed: or(list(text), []),
+  })), []),
 });
 
 const summaryFields = {
   height: integer, digest: text, time: text, proposer: or(text, ''), ballot: or(integer, 0),
   entries: or(integer, 0), transactions: or(integer, 0), refused: or(integer, 0),
   stateRoot: or(text, ''), transactionRoot: or(text, ''), previous: or(text, ''),
-  signers: or(list(text), []),
+  signers: or(list(text), []), recovery: maybe(text),
 };
 
 export const readBlockSummary = part<Contract['BlockSummary']>()(summaryFields);

@@ -117,3 +117,18 @@ test('An empty page of a list offers the next one as long as there is one', asyn
   const end = { ...list, hasMore: false, atTop: false };
   expect(await show('More', { list: end })).toContain('Show newer');
 });
+
+test('A break names who signed it and who was removed, and a resume raises no warning', async () => {
+  const recoveries = [
+    { height: 7, kind: 'RESUME', participants: ['br-aaa', 'br-bbb'], removed: [] },
+    { height: 12, kind: 'BREAK', participants: ['br-aaa'], removed: ['br-bbb', 'br-ccc'] },
+  ];
+  world.language.set('en');
+  const text = await show('Breaks', { recoveries });
+  expect(text).toContain('This log has a break at block 12. Only br-aaa signed it');
+  expect(text).toContain('after block 11 may be lost. It removed br-bbb, br-ccc.');
+  expect(text).toContain('href="#/blocks/12"');
+  expect(text).not.toContain('block 7');
+  world.language.set('pt-BR');
+  expect(await show('Breaks', { recoveries })).toContain('ruptura no bloco 12');
+});

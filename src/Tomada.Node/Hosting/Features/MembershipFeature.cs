@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Keys;
 
 namespace Tomada.Node.Hosting.Features;
@@ -11,14 +12,17 @@ internal sealed class MembershipFeature(
     NodeKeys keys,
     PeerFeature peers,
     LedgerFeature ledger,
-    NodeTasks tasks,
+    NodeStatus status,
     HealthSources health,
+    NodeTasks tasks,
     TimeProvider clock,
     ILogger<MembershipService> logger) : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         ReplicationLoop loop = ledger.Loop;
+        status.Recovery = loop.Recovery;
+        health.Add(loop.Recovery.Check);
         MembershipService membership =
             new(ledger.Client, config, keys, loop.LostKey, peers.Network, clock, logger);
         health.Add(() => membership.Check(loop.NetworkHeight));

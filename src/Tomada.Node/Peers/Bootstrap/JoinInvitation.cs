@@ -18,11 +18,16 @@ namespace Tomada.Node.Peers.Bootstrap;
 /// <param name="Network">The network id.</param>
 /// <param name="Anchor">The inviting member's newest block.</param>
 /// <param name="Peers">Where members' nodes listen; at most 16.</param>
+/// <param name="Breaks">The breaks in the log that the inviting member accepted, if any.</param>
 public sealed record JoinInvitation(
-    string Name, Digest Network, TrustAnchor Anchor, ImmutableArray<HostPort> Peers)
+    string Name, Digest Network, TrustAnchor Anchor, ImmutableArray<HostPort> Peers,
+    ImmutableArray<Digest>? Breaks = null)
 {
     /// <summary>The maximum number of addresses.</summary>
     public const int PeersMax = 16;
+
+    /// <summary>The maximum number of breaks. The new member accepts older ones itself.</summary>
+    public const int BreaksMax = 64;
 
     /// <summary>The maximum length of an invitation's text.</summary>
     public const int TextMax = 4_096;
@@ -34,7 +39,8 @@ public sealed record JoinInvitation(
         .Field(1, "name", x => x.Name, Codecs.Text(1, Ledger.LedgerLimits.TextMax))
         .Field(2, "network", x => x.Network, Digest.Codec)
         .Field(3, "anchor", x => x.Anchor, TrustAnchor.Codec)
-        .Field(4, "peers", x => x.Peers, Codecs.List(HostPort.Codec, 0, PeersMax));
+        .Field(4, "peers", x => x.Peers, Codecs.List(HostPort.Codec, 0, PeersMax))
+        .OptionalValue(5, "breaks", x => x.Breaks, Codecs.List(Digest.Codec, 1, BreaksMax));
 
     /// <summary>Whether it names an address that another machine could reach.</summary>
     public bool IsReachable => Peers.Any(each =>

@@ -23,7 +23,8 @@ internal static class BlockAnswers
             seal.StateRoot,
             seal.TransactionRoot,
             seal.Previous,
-            [.. proof.Certificate.Seals.Select(each => each.Company)]);
+            [.. proof.Certificate.Seals.Select(each => each.Company)],
+            proof.Certificate.Recovery);
     }
 
     public static BlockAnswer Whole(BlockView block, BlockProof proof)

@@ -36,8 +36,19 @@ internal sealed class NetworkEndpoints(
             new(desk.Now(), state.Clock.Factor, state.Simulated),
             desk.Self,
             log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
-            chronicle.KeptHeight);
+            chronicle.KeptHeight,
+            Recoveries(state) is [_, ..] recoveries ? recoveries : null);
     }
+
+    private static RecoveryAnswer[] Recoveries(LedgerState state) =>
+    [
+        .. from each in state.MemberHistory
+           let plan = (each.Value.Change as MemberChange.Recover)?.Plan
+           where plan is not null
+           select new RecoveryAnswer(
+               each.Key, each.Value.At, plan.Kind, plan.Participants.Select(one => one.Company),
+               plan.Removed),
+    ];
 
     /// <summary>Sites with their EVSEs, by id; not cut.</summary>
     public async Task<Answer<PageAnswer<LocationAnswer>>> LocationsAsync(HttpContext context)

@@ -1,5 +1,6 @@
 import { consensus } from './consensus.en';
 import { nodes } from './nodes.en';
+import { recovery } from './recovery.en';
 import { numbers } from './numbers.en';
 import { proven } from './proven.en';
 import { stations } from './stations.en';
@@ -7,6 +8,7 @@ import { stations } from './stations.en';
 export const en = {
   ...consensus,
   ...nodes,
+  ...recovery,
   ...numbers,
   ...proven,
   ...stations,

@@ -1,6 +1,7 @@
 import type { Key } from './en';
 import { consensus } from './consensus.pt';
 import { nodes } from './nodes.pt';
+import { recovery } from './recovery.pt';
 import { numbers } from './numbers.pt';
 import { proven } from './proven.pt';
 import { stations } from './stations.pt';
@@ -8,6 +9,7 @@ import { stations } from './stations.pt';
 export const pt: Record<Key, string> = {
   ...consensus,
   ...nodes,
+  ...recovery,
   ...numbers,
   ...proven,
   ...stations,

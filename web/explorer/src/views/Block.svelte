@@ -70,20 +70,26 @@
         <p class="row signers">
           {#each block.signers as signer (signer)}<Company id={signer} />{/each}
         </p>
-        <p class="soft small">
-          {network
-            ? $t('block.certificateNote', {
-                signed: block.signers.length,
-                n: network.n,
-                q: network.q,
-              })
-            : $t('block.certificateNoteBare', { signed: block.signers.length })}
-          {$t('block.ballot')}
-          {block.ballot}:
-          {block.ballot === 0
-            ? $t('block.ballotNote')
-            : $t('block.ballotLater', { n: block.ballot })}.
-        </p>
+        {#if block.recovery}
+          <p class:bad={block.recovery !== 'RESUME'}>
+            {$t(block.recovery === 'RESUME' ? 'recovery.resumeBlock' : 'recovery.breakBlock')}
+          </p>
+        {:else}
+          <p class="soft small">
+            {network
+              ? $t('block.certificateNote', {
+                  signed: block.signers.length,
+                  n: network.n,
+                  q: network.q,
+                })
+              : $t('block.certificateNoteBare', { signed: block.signers.length })}
+            {$t('block.ballot')}
+            {block.ballot}:
+            {block.ballot === 0
+              ? $t('block.ballotNote')
+              : $t('block.ballotLater', { n: block.ballot })}.
+          </p>
+        {/if}
       </section>
 
       <section class="card" aria-labelledby="written">

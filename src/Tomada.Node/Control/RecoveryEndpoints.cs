@@ -1,0 +1,191 @@
+using System.Buffers.Text;
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http.Features;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Chain.Recovery;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Primitives;
+using Tomada.Replication;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes behind <c>tomada network recover</c>.</summary>
+internal static class RecoveryEndpoints
+{
+    private const string Path = "/network/recovery";
+
+    public static void MapRecovery(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new(Path, "getRecovery", StaffRole.Look, "Get the progress of a recovery."),
+            _ => Describe(status));
+        routes.Post(
+            Route("", "startRecovery", "Start recovering from a lost quorum."),
+            (StartRecoveryRequest request, HttpContext context) =>
+                StartAsync(request, status, context.RequestAborted));
+        routes.Post(
+            Route("/signed", "signRecovery", "Sign the plan of a recovery. This is binding."),
+            (RecoveryBlockRequest request, HttpContext context) =>
+                SignAsync(DigestOf(request, context), status, context.RequestAborted));
+        routes.Post(
+            Route("/canceled", "cancelRecovery", "Cancel a recovery that you have not signed."),
+            (EmptyRequest _, HttpContext context) =>
+                StepAsync(new ReplicatorInput.CancelRecovery(), status, context.RequestAborted));
+        routes.Post(
+            Route("/accepted", "acceptBreak", "Follow a break that this company did not sign."),
+            (RecoveryBlockRequest request, HttpContext context) =>
+                AcceptAsync(DigestOf(request, context), status, context.RequestAborted));
+        routes.Map(
+            HttpMethods.Post,
+            Route("/blocks", "importBlocks", "Import decided blocks from an audit mirror."),
+            new ControlBodies(
+                typeof(ImportBlocksRequest), typeof(RecoveryAnswer), "application/json"),
+            context => ImportAsync(status, context));
+    }
+
+    private static ControlRoute Route(string path, string name, string summary) =>
+        new(Path + path, name, StaffRole.Token, summary) { Needs = node => node.Recovery };
+
+    private static NetworkRecovery Require(NodeStatus status) =>
+        status.Recovery is { View: not null } recovery ? recovery : throw ControlProblem.NotReady(
+            "The node is still starting, or is fetching blocks that are missing from its database. "
+            + "Check 'tomada network status' and try again.");
+
+    private static Digest DigestOf(RecoveryBlockRequest request, HttpContext context)
+    {
+        if (!Digest.TryParse(request.Digest, out Digest digest))
+        {
+            throw ControlProblem.Invalid("digest", request.Digest, "all 64 hexadecimal digits");
+        }
+
+        StaffGuard.SetLogSubject(context, $"block {digest}");
+        return digest;
+    }
+
+    private static async Task<RecoveryAnswer> StartAsync(
+        StartRecoveryRequest request, NodeStatus status, CancellationToken stop)
+    {
+        NetworkRecovery recovery = Require(status);
+        LedgerState state = status.RequireLedger().State;
+        ImmutableSortedSet<CompanyId> participants = ParticipantsOf(request, state, status.Company);
+        string connected = string.Join(
+            ", ", status.Reachable().Where(state.Members.ContainsKey).Except(participants));
+        bool isQuorum = participants.Count >= Governance.QuorumOf(state.Members.Count);
+        if ((!isQuorum || request.AcceptLoss == true) && connected.Length > 0
+            && request.Force != true)
+        {
+            throw ControlProblem.Unprocessable(
+                "These members are connected to this node, but would be left out of a break: "
+                + $"{connected}. That can split the network. Ask them to take part, or add --force "
+                + "if they refuse.");
+        }
+
+        if (recovery.Store.IsPaused(state) && request.AcceptLoss != true
+            && !recovery.Store.HasShippedBlocks && request.MirrorHeight != state.Height)
+        {
+            throw ControlProblem.Unprocessable(
+                $"This node was restored at block {state.Height}, and no other member can supply "
+                + "later blocks. Pass --mirror with an up-to-date copy from 'tomada audit mirror'. "
+                + "If there is none, pass --accept-loss to give up everything after that block.");
+        }
+
+        return await recovery.StartAsync(participants, request.AcceptLoss == true, stop)
+            ? Describe(status)
+            : throw ControlProblem.NotReady("The node is switching its voting key. Try again.");
+    }
+
+    private static ImmutableSortedSet<CompanyId> ParticipantsOf(
+        StartRecoveryRequest request, LedgerState state, CompanyId self)
+    {
+        if (!state.Members.ContainsKey(self))
+        {
+            throw ControlProblem.Unprocessable(
+                $"{self} is not a member at block {state.Height}, so it cannot take part in a "
+                + "recovery. Ask the members to admit it.");
+        }
+
+        ImmutableSortedSet<CompanyId> participants = [.. state.Members.Keys];
+        foreach (string? text in request.Without ?? [])
+        {
+            if (!CompanyId.TryParse(text, out CompanyId company) || company == self
+                || !state.Members.ContainsKey(company))
+            {
+                throw ControlProblem.Invalid(
+                    "company", text ?? "", "the ID of another member from 'tomada network status'");
+            }
+
+            participants = participants.Remove(company);
+        }
+
+        return participants;
+    }
+
+    private static Task<RecoveryAnswer> SignAsync(
+        Digest digest, NodeStatus status, CancellationToken stop) =>
+        Require(status).View!.Status.Draft?.Digest == digest
+            ? StepAsync(new ReplicatorInput.SignRecovery(digest), status, stop)
+            : throw ControlProblem.Unprocessable(
+                $"{digest} is not the current plan, so it was not signed. Run 'tomada network "
+                + "recover' again to see the current one.");
+
+    private static Task<RecoveryAnswer> AcceptAsync(
+        Digest digest, NodeStatus status, CancellationToken stop) =>
+        Require(status).View!.Status.Conflict is { CanAccept: false } conflict
+        && conflict.Digest == digest
+            ? throw ControlProblem.Unprocessable(conflict.Message)
+            : StepAsync(new ReplicatorInput.AcceptBlock(digest), status, stop);
+
+    private static async Task<RecoveryAnswer> StepAsync(
+        ReplicatorInput input, NodeStatus status, CancellationToken stop)
+    {
+        await Require(status).StepAsync(input, stop);
+        return Describe(status);
+    }
+
+    private static async Task ImportAsync(NodeStatus status, HttpContext context)
+    {
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+            NodeLimits.ImportedBlocksBytesMax;
+        ImportBlocksRequest request =
+            await RequestBody.ReadAsync(context, ControlJson.Default.ImportBlocksRequest);
+        byte[] bytes =
+            Base64.IsValid(request.Blocks) ? Convert.FromBase64String(request.Blocks) : [];
+        if (!PeerMessage.BlockAnswer.Codec.TryDecode(bytes, out var blocks, out _))
+        {
+            throw ControlProblem.Invalid(
+                "blocks", request.Blocks, "'tomada network recover --mirror' to import blocks");
+        }
+
+        await Require(status).ImportAsync(blocks, context.RequestAborted);
+        await context.Response.WriteAsJsonAsync(
+            Describe(status), ControlJson.Default.RecoveryAnswer);
+    }
+
+    private static RecoveryAnswer Describe(NodeStatus status)
+    {
+        NetworkRecovery recovery = Require(status);
+        (RecoveryStatus now, LedgerState state) = recovery.View!;
+        return new RecoveryAnswer(
+            state.Height,
+            state.Tip,
+            recovery.Store.IsPaused(state),
+            Names(now.Participants),
+            Names(now.Awaited),
+            Names(now.Participants.Except([status.Company, .. status.Reachable()])),
+            now.Draft is not { } plan ? null : new RecoveryPlanAnswer(
+                plan.Height, plan.Digest, plan.Previous, plan.Kind == RecoveryKind.Break,
+                Names(plan.Participants), Names(plan.Removed), plan.KeepsLockedBlock),
+            now.IsSigned,
+            now.Problem,
+            now.Conflict is not { } conflict ? null : new RecoveryConflictAnswer(
+                conflict.Height, conflict.Digest, conflict.CanAccept, conflict.Message),
+            state.MemberHistory.Where(each => each.Value.Change is MemberChange.Recover)
+                .Max(each => (long?)each.Key));
+    }
+
+    private static string[] Names(IEnumerable<CompanyId> companies) =>
+        [.. companies.Select(each => each.Value)];
+}
