@@ -15,6 +15,9 @@ internal sealed class Signer
 
     public static Signer Voting(CompanyId company) => new($"voting {company}");
 
+    public static Signer Recovery(CompanyId company, int number) =>
+        new($"recovery {number} {company}");
+
     public static Signer Station(EvseId evse) => new($"station {evse}");
 
     public byte[] Sign(ReadOnlySpan<byte> message) =>
