@@ -27,6 +27,7 @@ class FakeNode {
     transactionRoot: '',
     previous: '',
     signers: [],
+    recovery: null,
   });
 
   network = (): Promise<Network> =>
@@ -38,6 +39,7 @@ class FakeNode {
           height: this.height,
           treeSize: 2 * this.height,
           members: [],
+          recoveries: [],
           n: 3,
           f: 0,
           q: 2,
