@@ -30,7 +30,7 @@ public sealed class AuditCommandTests : IDisposable
         (int code, JsonNode told) = End(findings.ToReport());
 
         Assert.Equal((int)kind, code);
-        Assert.InRange(code, 10, 23);
+        Assert.InRange(code, 10, 24);
         Assert.False(told["passed"]!.GetValue<bool>());
         JsonNode[] results = [.. told["results"]!.AsArray()!];
         string[] failed =
@@ -68,7 +68,8 @@ public sealed class AuditCommandTests : IDisposable
         (int code, JsonNode told) = End(findings.ToReport());
 
         Assert.Equal(ExitCodes.Passed, code);
-        Assert.Equal(["command", "passed", "results", "findings", "untold"], Names(told));
+        Assert.Equal(
+            ["command", "passed", "results", "findings", "untold", "recoveries"], Names(told));
         Assert.True(told["passed"]!.GetValue<bool>());
         Assert.Equal(0, told["untold"]!.GetValue<int>());
         Assert.Empty(told["findings"]!.AsArray());

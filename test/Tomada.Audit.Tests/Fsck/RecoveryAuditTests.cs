@@ -106,9 +106,11 @@ public sealed class RecoveryAuditTests
         using TestMirror mirror = TestMirror.Of(Chains.Trip);
         MirrorBlocks blocks = new(mirror.Folder, _forger.State.Network, TestMirror.Verify);
 
+        // The next header may hold the votes of another quorum than the node's own certificate.
         Assert.Equal(
-            Chains.Trip.Blocks.Skip(5).Select(ConsensusMessage.Decided.Codec.Encode),
-            blocks.After(5, _forger.State.Tip).Select(ConsensusMessage.Decided.Codec.Encode));
+            Chains.Trip.Blocks.Skip(5).Select(x => (Digest.Of(x.Value), x.Certificate.Digest)),
+            blocks.After(5, _forger.State.Tip)
+                .Select(x => (Digest.Of(x.Value), x.Certificate.Digest)));
         Assert.Equal(
             FindingClass.SplitView,
             Assert.Throws<MirrorException>(() => blocks.After(5, Digest.Zero).First()).Class);
