@@ -50,9 +50,9 @@ internal static class SessionRules
         }
 
         state.Of(Tables.NewestSessions).Put(start.Evse, start.Session);
+        Timestamp graceEnd = GraceEnd(state, start.Session.Leg, leg);
         TripRules.StartCharging(state, start.Session.Leg);
-        Deadlines.Set(
-            state, DeadlineKind.SessionSilence, start.Session.ToString(), GraceEnd(state, leg));
+        Deadlines.Set(state, DeadlineKind.SessionSilence, start.Session.ToString(), graceEnd);
         state.Emit(new SessionStarted(start.Session, start.Evse));
         return Outcome.Applied;
     }
@@ -281,6 +281,16 @@ internal static class SessionRules
         Deadlines.Find(state, DeadlineKind.SessionSilence, id.ToString()) is { } at
             && at <= state.Time;
 
-    private static Timestamp GraceEnd(Working state, Leg leg) =>
-        new(leg.Request.Window.Until.UnixMs + state.Rules.SessionGraceMs);
+    /// <summary>
+    /// Returns the deadline for the end of a session that starts now. It keeps the extra time that
+    /// a recovery gave the leg, or the session would lapse before its end is reported.
+    /// </summary>
+    private static Timestamp GraceEnd(Working state, LegId id, Leg leg)
+    {
+        Timestamp end = new(leg.Request.Window.Until.UnixMs + state.Rules.SessionGraceMs);
+        return Deadlines.Find(state, DeadlineKind.LegUnused, id.ToString()) is { } lapse
+            && lapse > end && OutageDeadlines.IsPostponed(state, lapse)
+                ? lapse
+                : end;
+    }
 }

@@ -14,23 +14,30 @@ internal static class OutageDeadlines
     /// </summary>
     public static void Postpone(Working state)
     {
-        Timestamp until = new(
-            state.Time.UnixMs + (LedgerLimits.RecoveryGraceMs * state.Clock.Factor));
-        Deadline[] due =
-        [
-            .. state.Of(Tables.Deadlines).Rows.Keys
-                .TakeWhile(each => each.At < until)
-                .Where(each => DecidesMoney(each.Subject.Kind)),
-        ];
-        foreach ((_, DeadlineSubject subject) in due)
+        Timestamp until = GraceEnd(state, state.Time);
+        Deadline[] deadlines =
+            [.. state.Of(Tables.Deadlines).Rows.Keys.Where(x => DecidesMoney(x.Subject.Kind))];
+        foreach ((Timestamp at, DeadlineSubject subject) in deadlines)
         {
-            Deadlines.Set(state, subject.Kind, subject.Id, until);
+            if (at < until)
+            {
+                Deadlines.Set(state, subject.Kind, subject.Id, until);
+            }
+
             if (subject.Kind == DeadlineKind.LegUnused)
             {
                 WaiveNoShow(state, LegId.Parse(subject.Id));
             }
         }
     }
+
+    /// <summary>Returns whether a recovery block postponed deadlines to this time.</summary>
+    public static bool IsPostponed(Working state, Timestamp deadline) =>
+        state.MemberHistory.Rows.Values.Any(each =>
+            each.Change is MemberChange.Recover && GraceEnd(state, each.At) == deadline);
+
+    private static Timestamp GraceEnd(Working state, Timestamp recoveredAt) =>
+        new(recoveredAt.UnixMs + (LedgerLimits.RecoveryGraceMs * state.Clock.Factor));
 
     private static bool DecidesMoney(DeadlineKind kind) => kind
         is DeadlineKind.LegUnused or DeadlineKind.SessionSilence

@@ -144,14 +144,20 @@ public class RecoveryBlockTests
         Assert.Equal(PaymentState.Instructed, Assert.Single(world.State.Periods[1].Payments).State);
     }
 
-    [Fact]
-    public void A_CPO_can_report_a_session_that_took_place_during_an_outage()
+    [Theory]
+    [InlineData(null)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_CPO_can_bill_a_session_that_took_place_during_an_outage(int? edition)
     {
-        LedgerWorld world = WithStations();
+        LedgerWorld world = WithStations(Rules.Default with { Edition = edition });
         Plug plug = Charging.Plug.Confirmed(world, A, Evse(B), 1);
 
         world.Recover(10 * s_day, RecoveryKind.Resume, A, B);
 
         Assert.Equal(Outcome.Applied, plug.Begin().Outcome);
+        world.AppendAt(world.State.Time.Plus(TimeSpan.FromHours(23)));
+        Assert.Equal(Outcome.Applied, plug.End(1, plug.At(minutes: 21), 20_000).Outcome);
+        Assert.Equal(CdrState.Issued, plug.Cdr.State);
     }
 }

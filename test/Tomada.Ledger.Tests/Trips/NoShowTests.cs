@@ -30,6 +30,7 @@ public class NoShowTests
 
     [Theory]
     [InlineData(10 * 24 * 60, false)]
+    [InlineData(100, false)] // The window is still open, so its deadline is not postponed.
     [InlineData(1, true)]
     public void Cost_nothing_if_the_window_began_during_an_outage(int outageMinutes, bool isCharged)
     {
