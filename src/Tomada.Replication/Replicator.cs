@@ -245,7 +245,10 @@ public sealed class Replicator
         }
 
         NetworkHeight = Math.Max(State.Height, _catchUp.KnownHeight(_consensus.Tip.Members));
-        _snapshots.OnTick(_clock.NowMs, State.Height, NetworkHeight, _output);
+        if (!_follower.IsContested)
+        {
+            _snapshots.OnTick(_clock.NowMs, State.Height, NetworkHeight, _output);
+        }
     }
 
     private void OnReceived(ReplicatorInput.Received received)

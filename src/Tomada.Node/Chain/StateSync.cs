@@ -34,7 +34,7 @@ internal sealed partial class StateSync(
         gapMin,
         (long)NodeLimits.SyncAnswerTimeout.TotalMilliseconds,
         ReplicationLimits.SnapshotTransferMs,
-        RecoveryStore.Read(store).Accepted);
+        RecoveryStore.Read(store));
 
     private SnapshotHead? _said;
     private long _saidAt;

@@ -30,7 +30,7 @@ public sealed class SealChain
 {
     private readonly VoteVerifier _verifier;
     private readonly TrustAnchor? _anchor;
-    private readonly IReadOnlyCollection<Digest>? _acceptedBreaks;
+    private readonly RecoveryRecord _recovery;
     private Timestamp _time;
 
     /// <summary>Begins at a state that this node has executed, or at genesis.</summary>
@@ -38,12 +38,12 @@ public sealed class SealChain
     /// <param name="term">Whose term it is after it.</param>
     /// <param name="verify">Checks signatures.</param>
     /// <param name="anchor">The block that a person named, if one did.</param>
-    /// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
+    /// <param name="recovery">What this node's operator has signed and accepted.</param>
     public SealChain(
         LedgerState state, LeaderTerm term, VerifySignature verify, TrustAnchor? anchor,
-        IReadOnlyCollection<Digest>? acceptedBreaks = null)
+        RecoveryRecord? recovery = null)
     {
-        _acceptedBreaks = acceptedBreaks;
+        _recovery = recovery ?? RecoveryRecord.Empty;
         _verifier = new VoteVerifier(state.Network, verify);
         _anchor = anchor;
         _time = state.Time;
@@ -108,7 +108,7 @@ public sealed class SealChain
         }
 
         if (link.Proof is { } proof
-            ? !proof.Proves(digest, seal.Height, members, _verifier, _acceptedBreaks)
+            ? !proof.Proves(digest, seal.Height, members, _verifier, _recovery.Accepted)
             : changes)
         {
             return link.Proof?.Certificate.Recovery == RecoveryKind.Break
@@ -124,6 +124,13 @@ public sealed class SealChain
         if (_anchor is { } anchor && anchor.Height == seal.Height && anchor.Tip != digest)
         {
             return $"block {seal.Height} is not the one that the invitation names";
+        }
+
+        // Other participants may follow the signed block, so only the operator can leave it.
+        if (_recovery.Signed is { } signed && signed.Proposal.Height == seal.Height
+            && signed.Digest != digest && !_recovery.Accepted.Contains(digest))
+        {
+            return $"block {seal.Height} is {digest}, not the recovery that this node signed";
         }
 
         Deciders = Next;

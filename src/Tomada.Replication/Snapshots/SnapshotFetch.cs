@@ -28,7 +28,7 @@ public sealed record RefusedSnapshot(CompanyId Peer, long Height, string Why);
 /// <param name="gapMin">Blocks that a snapshot must be ahead; 1 or more.</param>
 /// <param name="patienceMs">How long an answer may take.</param>
 /// <param name="transferMs">Additional time for headers and parts, which are large.</param>
-/// <param name="acceptedBreaks">The digests of the breaks that a person has accepted.</param>
+/// <param name="recovery">What this node's operator has signed and accepted.</param>
 public sealed class SnapshotFetch(
     LedgerState state,
     LeaderTerm term,
@@ -37,7 +37,7 @@ public sealed class SnapshotFetch(
     long gapMin,
     long patienceMs,
     long transferMs = 0,
-    IReadOnlyCollection<Digest>? acceptedBreaks = null)
+    RecoveryRecord? recovery = null)
 {
     private readonly SortedSet<CompanyId> _tried = [];
     private readonly List<RefusedSnapshot> _refused = [];
@@ -144,7 +144,7 @@ public sealed class SnapshotFetch(
 
         Head = head;
         if (block.Certificate.Recovery == RecoveryKind.Break
-            && acceptedBreaks?.Contains(head.Tip) != true)
+            && recovery?.Accepted.Contains(head.Tip) != true)
         {
             return GiveUp("its block is a break that this node has not accepted", nowMs);
         }
@@ -154,7 +154,7 @@ public sealed class SnapshotFetch(
         // What another peer has proven holds; only a snapshot below it begins anew.
         if (_seals is null || _seals.Height > head.Height)
         {
-            _seals = new SealChain(state, term, verify, anchor, acceptedBreaks);
+            _seals = new SealChain(state, term, verify, anchor, recovery);
         }
 
         return NextSeals(nowMs);

@@ -90,11 +90,7 @@ public class RecoveryTests
     [Fact]
     public void A_signer_follows_a_certified_rival_only_after_its_operator_chooses_it()
     {
-        Request(A, false, A, B);
-        Request(B, false, A, B);
-        _network.Pass(2_500);
-        _network.Give(A, new ReplicatorInput.SignRecovery(_network[A].Recovery.Draft!.Digest));
-
+        SignAlone();
         _network.Submit(C, Transaction(Three, C, 1));
         _network.Pass(8_000);
 
@@ -105,6 +101,34 @@ public class RecoveryTests
         _network.Give(A, new ReplicatorInput.AcceptBlock(rival));
         Assert.Equal(rival, _network[A].State.Tip);
         Assert.Same(RecoveryStatus.Idle, _network[A].Recovery);
+    }
+
+    [Fact]
+    public void A_signer_takes_a_snapshot_of_a_rival_chain_only_if_its_operator_accepts_it()
+    {
+        SignAlone();
+        _network.Submit(C, Transaction(Three, C, 1));
+        _network.Pass(8_000);
+        RecoveryRecord signed = _network.Outputs[A].Select(x => x.Recovery).OfType<RecoveryRecord>()
+            .First();
+        StartPoint own = _network[A].StartPoint!;
+        StartPoint rival = _network[C].StartPoint!;
+
+        Assert.Null(AfterHeaders(signed));
+        Assert.IsType<SyncMessage.PartAsked>(
+            AfterHeaders(signed with { Accepted = [rival.State.Tip] }));
+
+        SyncMessage? AfterHeaders(RecoveryRecord record)
+        {
+            SnapshotFetch fetch = new(
+                own.State, own.Term, StandInSignatures.Verify, null, 1, 1_000, 0, record);
+            fetch.Reach([C], 0);
+            fetch.Hear(C, new SyncMessage.SnapshotOffered(
+                new SnapshotHead(2, rival.State.Tip, 1, 1, rival.Term, rival.Deciders),
+                rival.Tip), 0);
+            SealReader headers = new(height => height == 2 ? rival.Tip : null, _ => null);
+            return fetch.Hear(C, headers.Read(new SyncMessage.SealsAsked(2, 2)), 0)?.Message;
+        }
     }
 
     [Fact]
@@ -128,7 +152,8 @@ public class RecoveryTests
             LedgerState genesis = LedgerState.FromGenesis(Three);
             return new SealChain(
                 genesis, LeaderTerm.AtGenesis(MemberSets.Of(genesis), genesis.Time),
-                StandInSignatures.Verify, null, accepted);
+                StandInSignatures.Verify, null,
+                RecoveryRecord.Empty with { Accepted = [.. accepted] });
         }
     }
 
@@ -212,6 +237,15 @@ public class RecoveryTests
         _network.Give(A, new ReplicatorInput.CancelRecovery());
         Assert.Same(RecoveryStatus.Idle, _network[A].Recovery);
         Assert.DoesNotContain(_network.Outputs[A], each => each.Recovery is not null);
+    }
+
+    /// <summary>Two members request a resume, and only the first one signs it.</summary>
+    private void SignAlone()
+    {
+        Request(A, false, A, B);
+        Request(B, false, A, B);
+        _network.Pass(2_500);
+        _network.Give(A, new ReplicatorInput.SignRecovery(_network[A].Recovery.Draft!.Digest));
     }
 
     private Digest Recover(params CompanyId[] participants) => Recover(false, participants);
