@@ -92,6 +92,11 @@ internal sealed class RecoveryDrafts(
             : null;
     }
 
+    /// <summary>Returns whether a proposal is too old for any further signature.</summary>
+    public bool HasExpired(RecoveryProposal proposal) => proposal.Endorsed is null
+        && SealedBlock.TryRead(proposal.Value, out SealedBlock? block)
+        && IsTooOld(block.Seal.Time);
+
     private RecoveryKind KindOf(int round, ImmutableArray<CompanyId> participants) =>
         round == 0 && participants.Length >= consensus.Tip.Members.Q
             ? RecoveryKind.Resume
@@ -166,11 +171,13 @@ internal sealed class RecoveryDrafts(
             return $"the plan's time {time} is in the future; check the participants' clocks";
         }
 
-        return time <= State.Time
-            || time.UnixMs < now - (ReplicationLimits.RecoveryPlanAgeMsMax * State.Clock.Factor)
-                ? $"the plan's time {time} is too old; all participants must start over"
-                : null;
+        return time <= State.Time || IsTooOld(time)
+            ? $"the plan's time {time} is too old; all participants must start over"
+            : null;
     }
+
+    private bool IsTooOld(Timestamp time) => clock.NextBlock(State).UnixMs - time.UnixMs
+        > ReplicationLimits.RecoveryPlanAgeMsMax * State.Clock.Factor;
 
     private CheckedProposal? Fail(string problem)
     {

@@ -55,13 +55,14 @@ internal sealed class RecoveryRunner(
 
     public void Reach(ImmutableSortedSet<CompanyId> peers) => _reachable = peers;
 
-    /// <summary>Starts offering, unless this node has signed the same request already.</summary>
+    /// <summary>Starts offering, unless this node has signed such a plan recently.</summary>
     public void Request(ReplicatorInput.Recover request, OutputBuilder output)
     {
         _request = request;
         _positions.Clear();
         bool isSigned = follower.Signed is { } signed && !request.IsBreak
-            && signed.Proposal.Participants.SequenceEqual(request.Participants);
+            && signed.Proposal.Participants.SequenceEqual(request.Participants)
+            && !_drafts.HasExpired(signed.Proposal);
         if (isSigned)
         {
             _own = null;

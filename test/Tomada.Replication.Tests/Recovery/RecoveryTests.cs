@@ -132,6 +132,19 @@ public class RecoveryTests
     }
 
     [Fact]
+    public void Participants_can_start_over_after_a_half_signed_plan_has_expired()
+    {
+        SignAlone();
+        _network.Give(B, new ReplicatorInput.CancelRecovery());
+        _network.Jump(ReplicationLimits.RecoveryPlanAgeMsMax);
+        _network.Pass(1_000);
+
+        Recover(A, B);
+
+        Assert.Equal((RecoveryKind.Break, 1), (Tip.Certificate.Recovery, Tip.Certificate.Ballot));
+    }
+
+    [Fact]
     public void Headers_lead_across_a_break_only_if_it_is_accepted()
     {
         Digest digest = Recover(A);
