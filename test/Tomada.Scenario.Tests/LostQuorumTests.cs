@@ -70,6 +70,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
         Expect(
             await Steps.RecoverAsync(A, "--yes", "--timeout", "1"), 1,
             "did not finish within 1 seconds", "Waiting for br-bbb, br-ccc");
+        await RejectUnrequestedBreakAsync();
         await Steps.DecideAsync(B);
         string digest = await ContinueAloneAsync(_network.NewFolder());
 
@@ -184,6 +185,18 @@ public sealed class LostQuorumTests : IAsyncLifetime
         await Steps.DecideAsync(B);
         Assert.Equal(block, $"{(await A.GetAsync($"/v1/blocks/{last}", Stop)).Json["digest"]}");
         Expect(await Steps.MirrorAsync(A, mirror), 0, "br-aaa, br-bbb, br-ccc resumed voting");
+    }
+
+    /// <summary>One operator scripts a resume, while the other asks for a break.</summary>
+    private async Task RejectUnrequestedBreakAsync()
+    {
+        await using OutsideProcess asking = OutsideProcess.Tomada(
+            "network", "recover", "--data", A.Data, "--without", C.Id, "--accept-loss", "--force");
+        Expect(
+            await Steps.RecoverAsync(B, "--without", C.Id, "--yes", "--timeout", "60"), 1,
+            "a break, which you did not ask for");
+        await asking.WriteAsync("n\n", Stop);
+        Expect(await asking.EndAsync(Stop), 1, "The plan was not signed");
     }
 
     /// <summary>Two of three members are gone for good. Returns the digest of the break.</summary>

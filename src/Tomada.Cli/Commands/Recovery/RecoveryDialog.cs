@@ -69,6 +69,27 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
                 + "and payments");
     }
 
+    /// <summary>Limits <c>--yes</c> to the plan that the options describe.</summary>
+    private static void RequireRequested(RecoveryPlanAnswer plan, StartRecoveryRequest request)
+    {
+        // The node may have fetched blocks that admit new members since the request.
+        string unnamed = string.Join(", ", plan.Removed.Except(request.Without ?? []));
+        if (unnamed.Length > 0)
+        {
+            throw UserException.Failed(
+                $"The plan removes {unnamed}, which --without does not name, so it was not signed. "
+                + "Check 'tomada network status', and run the command again.");
+        }
+
+        // Another participant can turn a resume into a break.
+        if (plan is { IsBreak: true, Removed: [] } && request.AcceptLoss != true)
+        {
+            throw UserException.Failed(
+                "The plan is a break, which you did not ask for, so it was not signed. To sign it, "
+                + "add --accept-loss or omit --yes.");
+        }
+    }
+
     private static void Row(string label, string text) =>
         TextLayout.WriteLine(text, label.PadRight(LabelWidth));
 
@@ -144,16 +165,9 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
     private async Task ConfirmAsync(
         RecoveryPlanAnswer plan, StartRecoveryRequest request, CancellationToken stop)
     {
-        // Another participant can turn the plan into a break, and --yes must not cover that.
-        if (isConfirmed && plan.IsBreak && request is { Without: [], AcceptLoss: not true })
-        {
-            throw UserException.Failed(
-                "The plan is a break, which you did not ask for, so it was not signed. To sign it, "
-                + "add --accept-loss or omit --yes.");
-        }
-
         if (isConfirmed)
         {
+            RequireRequested(plan, request);
             return;
         }
 
