@@ -84,7 +84,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
         await Steps.StatusAsync(C, "to follow", seen => seen["members"]!.AsArray().Count == 1);
 
         Company d = Other("br-ddd");
-        await Newcomer.ComeAsync(d, _network, [A], stop);
+        await Newcomer.ComeAsync(d, _network, [A], stop, digest);
         await A.OrderAsync(stop, "approve", d.Id);
         await Steps.StatusAsync(d, "to join", seen => Has(seen["members"], d.Id));
         await Steps.DecideAsync(d);

@@ -14,7 +14,9 @@ public sealed record NoShowRequest(string Evse);
 
 /// <summary>A request to join an existing network.</summary>
 /// <param name="Invitation">The invitation from a member.</param>
-public sealed record JoinRequest(string Invitation);
+/// <param name="AcceptBreaks">The digests of the invitation's breaks, which you have confirmed.
+/// Default: none.</param>
+public sealed record JoinRequest(string Invitation, string[]? AcceptBreaks = null);
 
 /// <summary>A vote for a membership change. Set one of the two fields.</summary>
 /// <param name="Proposal">The ID of an open proposal.</param>

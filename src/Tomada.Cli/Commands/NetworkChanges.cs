@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Cli.Audit;
 using Tomada.Common;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
@@ -90,14 +91,21 @@ internal static class NetworkChanges
         {
             Description = "The line that a member printed with 'tomada network invite'.",
         };
-        Command command = new("join", NetworkHelp.Join) { data, invitation };
+        Option<Digest[]> breaks = AuditOptions.AcceptBreak();
+        breaks.Description = "Follow the break in the network's log that has this digest. Repeat "
+            + "it for each break. Default: an invitation with a break is rejected.";
+        Command command = new("join", NetworkHelp.Join) { data, invitation, breaks };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control = Open(parsed.GetRequiredValue(data));
-            await control.OrderAsync("join", new JsonObject
+            JsonObject request = new() { ["invitation"] = parsed.GetRequiredValue(invitation) };
+            if (parsed.GetValue(breaks) is [_, ..] accepted)
             {
-                ["invitation"] = parsed.GetRequiredValue(invitation),
-            }, stop);
+                request["acceptBreaks"] =
+                    new JsonArray([.. accepted.Select(each => (JsonNode)each.ToString())]);
+            }
+
+            await control.OrderAsync("join", request, stop);
             Console.WriteLine(
                 "Invitation accepted. The members must now approve this company.");
             return ExitCodes.Passed;

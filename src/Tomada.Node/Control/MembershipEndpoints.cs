@@ -33,7 +33,7 @@ internal static class MembershipEndpoints
             },
             (JoinRequest request, HttpContext _) =>
                 JoinInvitation.TryParse(request.Invitation, out var invitation, out string? why)
-                    ? Confirm("joining", status.Network!.Join(invitation))
+                    ? Confirm("joining", status.Network!.Join(invitation, request.AcceptBreaks))
                     : throw ControlProblem.BadRequest(why));
         routes.Post(
             new("/network/abandon", "abandonGenesis", StaffRole.Token,

@@ -82,7 +82,7 @@ internal sealed class NetworkActions(
     }
 
     /// <summary>Accepts an invitation. Returns null on success, or else the reason.</summary>
-    public string? Join(JoinInvitation invitation)
+    public string? Join(JoinInvitation invitation, string[]? acceptedBreaks)
     {
         if (_desk is not null || _founding is not { } founding)
         {
@@ -100,6 +100,16 @@ internal sealed class NetworkActions(
             return "this company has signed the genesis of another network "
                 + $"({founding.Status.Explain()}). If that network will never be created, run "
                 + "'tomada network abandon' and then join again";
+        }
+
+        // One member can sign a break alone, so its invitation could lead to a fork of the network.
+        string[] unconfirmed =
+            [.. (invitation.Breaks ?? []).Select(each => $"{each}").Except(acceptedBreaks ?? [])];
+        if (unconfirmed.Length > 0)
+        {
+            return "the invitation leads across a break in the log, which a single member can "
+                + "sign. Confirm each digest with another member or a former member, and then add "
+                + string.Join(" ", unconfirmed.Select(each => $"--accept-break {each}"));
         }
 
         invitation.WriteTo(store);

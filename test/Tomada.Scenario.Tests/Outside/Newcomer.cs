@@ -8,8 +8,10 @@ internal static class Newcomer
     /// <param name="network">Whose name and code it is told.</param>
     /// <param name="members">Who will see it; the first one invites.</param>
     /// <param name="stop">Gives up.</param>
+    /// <param name="breakDigest">The break in the network's log, which it must accept.</param>
     public static async Task ComeAsync(
-        Company company, OutsideNetwork network, Company[] members, CancellationToken stop)
+        Company company, OutsideNetwork network, Company[] members, CancellationToken stop,
+        string? breakDigest = null)
     {
         await company.InitAsync(stop, network.InitOptions(founders: 3));
         company.Start();
@@ -25,7 +27,15 @@ internal static class Newcomer
 
         Ended invited = await members[0].RunAsync(stop, "network", "invite");
         Assert.True(invited.ExitCode == 0, invited.Errors);
-        await company.OrderAsync(stop, "join", invited.Output.Trim());
+        string[] join = ["join", invited.Output.Trim()];
+        if (breakDigest is not null)
+        {
+            RecoverySteps.Expect(
+                await company.RunAsync(stop, ["network", .. join]), 1, "a break", breakDigest);
+            join = [.. join, "--accept-break", breakDigest];
+        }
+
+        await company.OrderAsync(stop, join);
         await company.RunningAsync(stop);
         foreach (Company member in members)
         {
