@@ -39,7 +39,8 @@ public sealed class FencingTests
         {
             Ended stale = await old.RunAsync(stop, "node");
             Assert.Equal(Stale, stale.ExitCode);
-            Assert.Matches($"duplicate-node: .* is a stale copy.*proof from {source}", stale.Errors);
+            Assert.Matches(
+                $"duplicate-node: .* is a stale copy.*proof from {source}", stale.Errors);
         }
 
         await Waiting.UntilAsync(
@@ -57,7 +58,8 @@ public sealed class FencingTests
     }
 
     /// <summary>Waits until a peer has stored a mark of a node that is not the given one.</summary>
-    private static Task KnownAsync(Company peer, Company of, string? after, CancellationToken stop) =>
+    private static Task KnownAsync(
+        Company peer, Company of, string? after, CancellationToken stop) =>
         Waiting.UntilAsync(
             $"{peer.Id} to know the newest copy of {of.Id}",
             () => Marks(peer)?["peers"]!.AsArray() is [{ } known]

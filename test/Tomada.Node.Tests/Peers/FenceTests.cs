@@ -14,16 +14,15 @@ public sealed class FenceTests
 {
     private const int TestMs = 120_000;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
-
     [Fact(Timeout = TestMs)]
     public async Task A_copy_of_a_running_node_stops_and_the_original_keeps_its_link()
     {
+        CancellationToken stop = TestContext.Current.CancellationToken;
         Room room = Room.Random(founders: 2).Silent;
-        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", stop);
         await using TestPeer b =
-            await TestPeer.StartAsync(room, "br-bbb", Stop, a.Network.EndPoint);
-        await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
+            await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
         string file = Path.Combine(b.Store.DataDirectory, InstanceFile.FileName);
         await UntilAsync(() => File.Exists(file));
         using TempDirectory folder = new();
@@ -32,30 +31,31 @@ public sealed class FenceTests
 
         await using PeerNetwork copy = await PeerNetwork.StartAsync(
             b.Config, b.Keys, store, TimeProvider.System,
-            NullLogger<PeerNetwork>.Instance, Stop);
+            NullLogger<PeerNetwork>.Instance, stop);
 
-        await Assert.ThrowsAsync<DataDirectoryException>(() => copy.Fence.Stale.WaitAsync(Stop));
+        await Assert.ThrowsAsync<DataDirectoryException>(() => copy.Fence.Stale.WaitAsync(stop));
         await UntilAsync(() => b.Network.Fence.Findings().Any());
         Assert.Equal(HealthCodes.DuplicateNode, b.Network.Fence.Findings().Single().Code);
         Assert.False(b.Network.Fence.Stale.IsCompleted);
-        await b.UntilReachableAsync(1, Stop);
+        await b.UntilReachableAsync(1, stop);
     }
 
     [Fact(Timeout = TestMs)]
     public async Task A_restart_is_never_taken_for_a_copy()
     {
+        CancellationToken stop = TestContext.Current.CancellationToken;
         Room room = Room.Random(founders: 2).Silent;
-        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", Stop);
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", stop);
         await using TestPeer b =
-            await TestPeer.StartAsync(room, "br-bbb", Stop, a.Network.EndPoint);
-        await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
+            await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
         await UntilAsync(() => a.Network.Fence.NewestClaimOf(b.Network.Self.Member).Length > 0
             && File.Exists(Path.Combine(b.Store.DataDirectory, InstanceFile.FileName)));
 
         await b.StopAsync();
-        await b.StartAsync(Stop);
-        await b.EnterAsync(Stop);
-        await b.UntilReachableAsync(1, Stop);
+        await b.StartAsync(stop);
+        await b.EnterAsync(stop);
+        await b.UntilReachableAsync(1, stop);
 
         Assert.False(b.Network.Fence.Stale.IsCompleted);
         Assert.Empty(a.Network.Fence.Findings());
@@ -112,7 +112,7 @@ public sealed class FenceTests
         using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(20));
         while (!isSo())
         {
-            await timer.WaitForNextTickAsync(Stop);
+            await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
         }
     }
 }

@@ -25,7 +25,8 @@ internal sealed class ReverseProxy : IAsyncDisposable
                     AppContext.BaseDirectory, "proxy",
                     server == "nginx" ? "nginx.conf" : "Caddyfile"),
                 stop))
-            .Replace("127.0.0.1:8080", (string)company.Endpoints!["http"]!, StringComparison.Ordinal)
+            .Replace(
+                "127.0.0.1:8080", (string)company.Endpoints!["http"]!, StringComparison.Ordinal)
             .Replace(
                 "127.0.0.1:8081", (string)company.Endpoints!["control"]!, StringComparison.Ordinal);
         ReverseProxy proxy = new(
@@ -76,7 +77,8 @@ internal sealed class ReverseProxy : IAsyncDisposable
                 {
                     using HttpResponseMessage staff =
                         await visitor.GetAsync(new Uri("https://staff.aratu.example/"), stop);
-                    return await visitor.GetStringAsync(new Uri("/healthz", UriKind.Relative), stop);
+                    Uri health = new("/healthz", UriKind.Relative);
+                    return await visitor.GetStringAsync(health, stop);
                 }
                 catch (HttpRequestException)
                 {
@@ -93,7 +95,8 @@ internal sealed class ReverseProxy : IAsyncDisposable
         using X509Certificate2 certificate =
             new CertificateRequest("CN=aratu.example", key, HashAlgorithmName.SHA256)
                 .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UtcNow.AddDays(1));
-        File.WriteAllText(Path.Combine(folder, "fullchain.pem"), certificate.ExportCertificatePem());
+        File.WriteAllText(
+            Path.Combine(folder, "fullchain.pem"), certificate.ExportCertificatePem());
         File.WriteAllText(Path.Combine(folder, "privkey.pem"), key.ExportPkcs8PrivateKeyPem());
         string servers = shipped
             .Replace("/etc/letsencrypt/live/aratu.example", folder, StringComparison.Ordinal)

@@ -24,6 +24,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/health": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the results of the health checks.
+         * @description Role: `look`.
+         */
+        get: operations["getHealth"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/stations": {
         parameters: {
             query?: never;
@@ -742,6 +762,66 @@ export interface paths {
          * @description Role: `operate`.
          */
         post: operations["removeCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/shipping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get how far the local events have been shipped.
+         * @description Role: `look`.
+         */
+        get: operations["getShipping"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/restore": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get what the latest restore has suspended or lost.
+         * @description Role: `look`.
+         */
+        get: operations["getRestore"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/restore/confirmed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm devices or cards that a restore has suspended.
+         * @description Role: `operate`.
+         */
+        post: operations["confirmRestore"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1688,6 +1768,110 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/network/recovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the progress of a recovery.
+         * @description Role: `look`.
+         */
+        get: operations["getRecovery"];
+        put?: never;
+        /**
+         * Start recovering from a lost quorum.
+         * @description Role: control token only.
+         */
+        post: operations["startRecovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/network/recovery/signed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign the plan of a recovery. This is binding.
+         * @description Role: control token only.
+         */
+        post: operations["signRecovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/network/recovery/canceled": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel a recovery that you have not signed.
+         * @description Role: control token only.
+         */
+        post: operations["cancelRecovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/network/recovery/accepted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Follow a break that this company did not sign.
+         * @description Role: control token only.
+         */
+        post: operations["acceptBreak"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/network/recovery/blocks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import decided blocks from an audit mirror.
+         * @description Role: control token only.
+         */
+        post: operations["importBlocks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2163,6 +2347,26 @@ export interface components {
              */
             force: boolean;
         };
+        /** @description Confirms that credentials from a backup are still valid. */
+        ConfirmRestoreRequest: {
+            /** @description Single devices, such as "car/ana". */
+            devices?: string[];
+            /**
+             * @description Whether to confirm all charging stations.
+             * @default false
+             */
+            stations: boolean;
+            /**
+             * @description Whether to confirm all cars.
+             * @default false
+             */
+            cars: boolean;
+            /**
+             * @description Whether to confirm the company's cards.
+             * @default false
+             */
+            cards: boolean;
+        };
         /** @description An error, as RFC 9457 problem details. */
         ControlProblem: {
             /** @description A link to the definition of the status code. */
@@ -2360,6 +2564,57 @@ export interface components {
             energyWh: number;
             /** @description Its cost, including taxes. */
             total: components["schemas"]["Money"];
+        };
+        /** @description The results of the node's health checks. */
+        Health: {
+            /** @description This node's company. */
+            company: string;
+            /** @description Whether the node has entered its network and serves all its APIs. Until then, only some checks run. */
+            started: boolean;
+            /** @description Whether the node has started and follows a network that can decide. */
+            ready: boolean;
+            /** @description Every current problem, the critical ones first. */
+            problems: components["schemas"]["HealthProblem"][];
+            /** @description Every check with its result. */
+            checks: components["schemas"]["HealthCheck"][];
+            /** @description The latest beginnings and ends of problems, oldest first. They are lost when the node restarts. */
+            changes: components["schemas"]["HealthChange"][];
+        };
+        /** @description The beginning or the end of a problem. */
+        HealthChange: {
+            /** @description When it happened. */
+            at: string;
+            /** @description True for an end, and false for a beginning. */
+            ended: boolean;
+            /** @description The problem. */
+            problem: components["schemas"]["HealthProblem"];
+        };
+        /** @description The result of one health check. */
+        HealthCheck: {
+            /** @description The check's stable code. */
+            code: string;
+            /** @description `critical` or `warning`. */
+            severity: string;
+            /** @description Whether it finds no problem. */
+            passed: boolean;
+        };
+        /** @description A problem that a health check has found. */
+        HealthProblem: {
+            /** @description The check's stable code, such as `no-quorum`. The runbook has an entry for each code. */
+            code: string;
+            /** @description What it concerns, such as a company ID; empty for the whole node. */
+            subject: string;
+            /** @description `critical` or `warning`. */
+            severity: string;
+            /** @description What is wrong and what to do. The wording may change between releases. */
+            message: string;
+            /** @description When it was first reported. */
+            since: string;
+        };
+        /** @description Supplies decided blocks that this node lacks. */
+        ImportBlocksRequest: {
+            /** @description The next blocks with their proofs, as one BlockAnswer record of the peer protocol in base64. */
+            blocks: string;
         };
         /** @description The result of an import. */
         ImportCards: {
@@ -2835,11 +3090,11 @@ export interface components {
             /** @description 64 bytes. */
             proof: string;
         };
-        /** @description A replacement for one of a company's three keys. Each key is rotated separately. The numbers of the kinds are never reused. */
+        /** @description A replacement for one of a company's keys. Each key is rotated separately. The numbers of the kinds are never reused. */
         LedgerKeyChange: {
-            /** @description One of IdentityKey, VotingKey, TlsKey, or what later releases add. */
+            /** @description One of IdentityKey, VotingKey, TlsKey, RecoveryKey, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerIdentityKey"] | components["schemas"]["LedgerVotingKey"] | components["schemas"]["LedgerTlsKey"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerIdentityKey"] | components["schemas"]["LedgerVotingKey"] | components["schemas"]["LedgerTlsKey"] | components["schemas"]["LedgerRecoveryKey"] | Record<string, unknown>;
         };
         /** @description A member asks to leave the network. It can still finish its open legs, sessions and payments. */
         LedgerLeave: Record<string, unknown>;
@@ -2873,9 +3128,9 @@ export interface components {
         };
         /** @description A change of the membership. Its id is the hash of its content, so identical proposals from different members are the same change. The numbers of the kinds are never reused. */
         LedgerMemberChange: {
-            /** @description One of Admit, Suspend, Remove, Replace, Depart, Rotate, or what later releases add. */
+            /** @description One of Admit, Suspend, Remove, Replace, Depart, Rotate, ReplaceKeys, Recover, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerAdmit"] | components["schemas"]["LedgerSuspend"] | components["schemas"]["LedgerRemove"] | components["schemas"]["LedgerReplace"] | components["schemas"]["LedgerDepart"] | components["schemas"]["LedgerRotate"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerAdmit"] | components["schemas"]["LedgerSuspend"] | components["schemas"]["LedgerRemove"] | components["schemas"]["LedgerReplace"] | components["schemas"]["LedgerDepart"] | components["schemas"]["LedgerRotate"] | components["schemas"]["LedgerReplaceKeys"] | components["schemas"]["LedgerRecover"] | Record<string, unknown>;
         };
         /** @description A company's name and public keys, as it announces them and as the ledger stores them. */
         LedgerMemberRecord: {
@@ -3076,7 +3331,7 @@ export interface components {
         };
         /** @description A member proposes a membership change and votes for it. If the same change is already open, this counts as a vote for it. */
         LedgerProposeMember: {
-            /** @description Admit, Suspend, Remove or Replace. */
+            /** @description Admit, Suspend, Remove, Replace or ReplaceKeys. */
             change: components["schemas"]["LedgerMemberChange"];
         };
         /** @description The eMSP requests all legs of a trip at once. */
@@ -3160,6 +3415,36 @@ export interface components {
             /** @description The time of that block. It must be at most 30 seconds before the time of the network's latest block. */
             tipTime: components["schemas"]["Time"];
         };
+        /** @description Members continue the ledger without a quorum of voting keys. Only a recovery block makes this change; it cannot be proposed. */
+        LedgerRecover: {
+            /** @description The participants, their new voting keys and the removed members. */
+            plan: components["schemas"]["LedgerRecoveryPlan"];
+        };
+        /** @description A new Ed25519 key that the company keeps offline, and that can replace all its other keys. It needs edition 3. */
+        LedgerRecoveryKey: {
+            /** @description The new public key. */
+            key: components["schemas"]["Digest"];
+            /** @description The new key's signature. 64 bytes. */
+            proof: string;
+            /** @description The signature of the recovery key that it replaces. Absent for the company's first recovery key, which takes effect after the key delay. 64 bytes. */
+            recoverySignature?: string;
+        };
+        /** @description A member that takes part in a recovery, with its new voting key. */
+        LedgerRecoveryParticipant: {
+            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            company: string;
+            /** @description A key that has never been a voting key of this network. */
+            key: components["schemas"]["LedgerVotingKey"];
+        };
+        /** @description How the members change in a recovery block. */
+        LedgerRecoveryPlan: {
+            /** @description Whether the block needs to be accepted by its digest. One of RESUME, BREAK. */
+            kind: string;
+            /** @description The members that sign the block, ordered by company. A list of 1 to 100 items. */
+            participants: components["schemas"]["LedgerRecoveryParticipant"][];
+            /** @description The other members if the participants are fewer than a quorum, and otherwise empty. They keep their debts and claims. A list of 0 to 100 items. */
+            removed: string[];
+        };
         /** @description A member is removed from the network. */
         LedgerRemove: {
             /** @description The member to remove. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
@@ -3175,6 +3460,15 @@ export interface components {
             successor: components["schemas"]["LedgerSignedMember"];
             /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
+        };
+        /** @description A member or former member gets three new keys and keeps its id. The change needs either the votes of a quorum or the signature of the company's recovery key. It needs edition 3. */
+        LedgerReplaceKeys: {
+            /** @description The new keys, signed with the new identity key. The company keeps the name that it has on the ledger. */
+            keys: components["schemas"]["LedgerSignedMember"];
+            /** @description The signature of the new voting key. 64 bytes. */
+            votingProof: string;
+            /** @description The signature of the company's recovery key. If absent, the members vote on the change, and it also removes the recovery key. 64 bytes. */
+            recoverySignature?: string;
         };
         /** @description The CPO reports a finished ad hoc session with the eMSP's voucher. The ledger computes the CDR in the same block. */
         LedgerReportCharge: {
@@ -3243,7 +3537,7 @@ export interface components {
             company: string;
             key: components["schemas"]["LedgerKeyChange"];
         };
-        /** @description A member replaces one of its keys, from the next block on. No vote is needed. A member that lost its disk can safely vote again with a new key, which has no earlier votes to contradict. */
+        /** @description A member replaces one of its keys, from the next block on. No vote is needed. A member that lost its disk can safely vote again with a new key, which has no earlier votes to contradict. From edition 3 on, an identity key or a first recovery key takes effect only after the key delay. */
         LedgerRotateKey: {
             key: components["schemas"]["LedgerKeyChange"];
         };
@@ -3281,6 +3575,8 @@ export interface components {
             paymentMs?: number;
             /** @description How long a CPO can report an ad hoc session after its voucher was issued. If absent, it is 30 days. It needs edition 3. An integer from 86400000 to 7776000000. */
             reportMs?: number;
+            /** @description How long a member's new identity key or first recovery key waits before it takes effect. If absent, it is one day. It needs edition 3. An integer from 1000 to 518400000. */
+            keyDelayMs?: number;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -3469,7 +3765,7 @@ export interface components {
         LedgerVoteMember: {
             /** @description The proposal id. */
             proposal: components["schemas"]["Digest"];
-            /** @description True to vote for the change, false to withdraw an earlier vote. A member cannot vote against a change. True or false. */
+            /** @description True to vote for the change, false to withdraw an earlier vote. A member cannot vote against a change. False also cancels the sender's own delayed key change. True or false. */
             approves: boolean;
         };
         /** @description A member that is not a party to a contested payment votes on it. Each member's latest vote counts. */
@@ -3696,7 +3992,7 @@ export interface components {
             proposals: components["schemas"]["Proposal"][];
             /** @description What the node is waiting for; empty once it has entered the network. */
             founding: string;
-            /** @description Problems with peer connections, one sentence each. */
+            /** @description The messages of the failed health checks that concern members, clocks and the quorum. */
             troubles: string[];
             /** @description Each company's name, keyed by its ID. */
             names: {
@@ -3704,6 +4000,8 @@ export interface components {
             };
             /** @description The edition of the ledger rules; null before the network is formed. */
             upgrade: null | components["schemas"]["Upgrade"];
+            /** @description The public part of this company's recovery key; null if none is in force. */
+            recoveryKey: null | string;
         };
         /** @description A new API token. */
         NewApiToken: {
@@ -3868,7 +4166,7 @@ export interface components {
         Proposal: {
             /** @description The proposal ID. */
             id: string;
-            /** @description Admit, Suspend, Remove, Replace, Depart or Rotate. */
+            /** @description Admit, Suspend, Remove, Replace, Depart, Rotate or ReplaceKeys. */
             kind: string;
             /** @description The company that leaves, if any. */
             leaving: null | string;
@@ -3898,6 +4196,14 @@ export interface components {
             readyNeeded: number;
             /** @description The members after the change that have not reported ready. */
             awaited: string[];
+            /** @description The company whose keys change; null for other changes. */
+            keysOf: null | string;
+            /** @description The key that changes: identity, voting, tls, recovery or all. */
+            keyKind: null | string;
+            /** @description The new public key. If all keys change, it is the identity key. */
+            newKey: null | string;
+            /** @description When an announced key takes effect; null for changes without a delay. */
+            notBefore: null | string;
         };
         /** @description Rules that members have voted for. */
         ProposedRules: {
@@ -3935,6 +4241,76 @@ export interface components {
             /** @description The company whose claim stands at this node. */
             holder: string;
         };
+        /** @description The progress of a recovery from a lost quorum. */
+        Recovery: {
+            /**
+             * Format: int64
+             * @description The height of this node's last block.
+             */
+            height: number;
+            /** @description The digest of that block. */
+            tip: components["schemas"]["Digest"];
+            /** @description Whether the node is a restored sole member that waits for a recovery. */
+            paused: boolean;
+            /** @description The members that take part; empty if no recovery is under way. */
+            participants: string[];
+            /** @description The participants whose request or signature is missing. */
+            awaited: string[];
+            /** @description The participants that are not connected to this node. */
+            unreachable: string[];
+            /** @description The block to sign; null until all participants have started. */
+            plan: null | components["schemas"]["RecoveryPlan"];
+            /** @description Whether this company has signed the plan. */
+            planSigned: boolean;
+            /** @description Why the recovery cannot continue; null if it can. */
+            problem: null | string;
+            /** @description A peer's block that this node does not follow; null if there is none. */
+            conflict: null | components["schemas"]["RecoveryConflict"];
+            /**
+             * Format: int64
+             * @description The height of the newest recovery block; null if there is none.
+             */
+            recoveredAt: null | number;
+        };
+        /** @description Names the block to sign or to accept. */
+        RecoveryBlockRequest: {
+            /** @description The full digest of the block. */
+            digest: string;
+        };
+        /** @description A peer's block that this node does not follow by itself. */
+        RecoveryConflict: {
+            /**
+             * Format: int64
+             * @description Its height.
+             */
+            height: number;
+            /** @description Its digest. */
+            digest: components["schemas"]["Digest"];
+            /** @description Whether the node can follow the block if you accept it. */
+            canAccept: boolean;
+            /** @description What happened, and what to do. */
+            message: string;
+        };
+        /** @description The block that the participants of a recovery sign. */
+        RecoveryPlan: {
+            /**
+             * Format: int64
+             * @description Its height.
+             */
+            height: number;
+            /** @description Its digest, which identifies the plan. */
+            digest: components["schemas"]["Digest"];
+            /** @description The digest of the last certified block. */
+            previous: components["schemas"]["Digest"];
+            /** @description Whether the log records a break, which auditors must accept. */
+            isBreak: boolean;
+            /** @description The members that sign it. */
+            participants: string[];
+            /** @description The members that become former members. */
+            removed: string[];
+            /** @description Whether it is an ordinary block that may have been decided. The recovery block then follows as a second plan. */
+            keepsLockedBlock: boolean;
+        };
         /** @description An OCPP charging station to remove. */
         RemoveChargerRequest: {
             /** @description Its identity, in upper or lower case. */
@@ -3958,6 +4334,33 @@ export interface components {
             with: string;
             /** @description Why. It is published on the ledger, and long text is truncated. */
             reason?: string;
+        };
+        /** @description What the latest restore of this node has suspended or lost. */
+        Restore: {
+            /**
+             * Format: date-time
+             * @description When it ran; null if the node was never restored.
+             */
+            restoredAt: null | string;
+            /**
+             * Format: date-time
+             * @description The time of the local data that it restored.
+             */
+            dataAt: null | string;
+            /** @description Whether shipped events were replayed to their end. */
+            isComplete: boolean;
+            /** @description The devices that cannot log in until they are confirmed, such as "car/ana". */
+            devices: string[];
+            /** @description Whether the company's cards wait for confirmation. */
+            areCardsSuspended: boolean;
+            /** @description The staff accounts and API tokens that wait for confirmation, such as "staff:ana". */
+            staff: string[];
+            /** @description Whether the node has the newest blocks. Until then, the two lists below are incomplete. */
+            isCaughtUp: boolean;
+            /** @description The company's trips on the ledger whose car is no longer known. */
+            lostTrips: string[];
+            /** @description The ad hoc sessions billed to the company whose driver is no longer known. */
+            lostSessions: string[];
         };
         /** @description A key of this company to replace. */
         RotateKeyRequest: {
@@ -4029,6 +4432,20 @@ export interface components {
             all: boolean;
             /** @description Otherwise, the members' IDs. An empty list ends all sharing. */
             companies?: string[];
+        };
+        /** @description How far the node has shipped its local events. */
+        Shipping: {
+            /** @description The target; null if shipping is off, or until the node is in a network. */
+            directory: null | string;
+            /**
+             * Format: date-time
+             * @description Every change before this time is at the target; null until the first shipment since the node started.
+             */
+            shippedUntil: null | string;
+            /** @description Whether the node reports shipping-behind. */
+            isBehind: boolean;
+            /** @description Why the last attempt failed; null if it succeeded. */
+            failure: null | string;
         };
         /** @description The current sign-in. */
         SignIn: {
@@ -4138,6 +4555,20 @@ export interface components {
              * @description When it expires.
              */
             until: string;
+        };
+        /** @description Starts this company's part in a recovery. It is not binding until you sign. */
+        StartRecoveryRequest: {
+            /** @description The members that do not take part. Default: none. */
+            without?: string[];
+            /** @description Whether to record a break even if a quorum takes part, because decided blocks may be lost. */
+            acceptLoss?: boolean;
+            /** @description Whether to continue although a member that would be removed is connected. */
+            force?: boolean;
+            /**
+             * Format: int64
+             * @description The last block of the mirror whose blocks this node has imported. A restored sole member needs this or acceptLoss.
+             */
+            mirrorHeight?: number;
         };
         /** @description The first step of a sign-in with a passkey or OpenID Connect. */
         StartSignInRequest: {
@@ -4252,6 +4683,8 @@ export interface components {
             networkHeight: number;
             /** @description Ledger rules that failed recently, and parked work; empty if all is well. */
             problems: string[];
+            /** @description Every problem that the health checks find, the critical ones first. */
+            health: components["schemas"]["HealthProblem"][];
         };
         /** @description The result of a submitted transaction. */
         Submit: {
@@ -4419,6 +4852,28 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Status"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getHealth: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Health"];
                 };
             };
             "4XX": components["responses"]["Problem"];
@@ -5403,6 +5858,76 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChangedCards"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getShipping: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shipping"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getRestore: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Restore"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    confirmRestore: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConfirmRestoreRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Restore"];
                 };
             };
             "4XX": components["responses"]["Problem"];
@@ -6739,6 +7264,158 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AuditPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getRecovery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    startRecovery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartRecoveryRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    signRecovery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecoveryBlockRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    cancelRecovery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    acceptBreak: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecoveryBlockRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importBlocks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ImportBlocksRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovery"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -113,7 +113,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Check that the node has read its chain. Returns 503 until then. */
+        /** Check that the node follows a network that can decide. Otherwise returns 503. */
         get: operations["getReadiness"];
         put?: never;
         post?: never;
@@ -833,6 +833,8 @@ export interface components {
             previous: components["schemas"]["Digest"];
             /** @description The companies that signed this node's certificate for the block. */
             signers: string[];
+            /** @description The kind of recovery, if the signers certified the block with their identity keys instead of votes. Otherwise absent. One of RESUME, BREAK, or what later rules add. */
+            recovery?: string;
         };
         /** @description A summary of a block. */
         BlockSummary: {
@@ -875,6 +877,8 @@ export interface components {
             previous: components["schemas"]["Digest"];
             /** @description The companies that signed this node's certificate for the block. */
             signers: string[];
+            /** @description The kind of recovery, if the signers certified the block with their identity keys instead of votes. Otherwise absent. One of RESUME, BREAK, or what later rules add. */
+            recovery?: string;
         };
         /** @description A page of a list. */
         BlockSummaryPage: {
@@ -1012,6 +1016,8 @@ export interface components {
             conduct: components["schemas"]["Conduct"];
             /** @description The public address of its web apps and of this API, such as https://aratu.example. Absent if it has not published one. */
             page?: string;
+            /** @description The public key that can replace its other keys without a vote. Absent if it has none. */
+            recoveryKey?: components["schemas"]["Digest"];
         };
         /** @description One company's totals for a day. */
         CompanyDay: {
@@ -1546,6 +1552,8 @@ export interface components {
             digest: components["schemas"]["Digest"];
             /** @description The signatures of exactly a quorum, ordered by company. A list of 1 to 100 items. */
             seals: components["schemas"]["LedgerVoteSeal"][];
+            /** @description Present only in a recovery certificate. Its signatures are those of the recovery's participants, made with their identity keys. One of RESUME, BREAK. */
+            recovery?: string;
         };
         /** @description The CPO revoked a CDR. If it has an amount, a DisputeEnded effect credits it. */
         LedgerChargeRevoked: {
@@ -1772,11 +1780,11 @@ export interface components {
             /** @description The endorsement certificate of the highest lock. Absent if no Promise has a lock. */
             lock?: components["schemas"]["LedgerCertificate"];
         };
-        /** @description A replacement for one of a company's three keys. Each key is rotated separately. The numbers of the kinds are never reused. */
+        /** @description A replacement for one of a company's keys. Each key is rotated separately. The numbers of the kinds are never reused. */
         LedgerKeyChange: {
-            /** @description One of IdentityKey, VotingKey, TlsKey, or what later releases add. */
+            /** @description One of IdentityKey, VotingKey, TlsKey, RecoveryKey, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerIdentityKey"] | components["schemas"]["LedgerVotingKey"] | components["schemas"]["LedgerTlsKey"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerIdentityKey"] | components["schemas"]["LedgerVotingKey"] | components["schemas"]["LedgerTlsKey"] | components["schemas"]["LedgerRecoveryKey"] | Record<string, unknown>;
         };
         /** @description A member asks to leave the network. It can still finish its open legs, sessions and payments. */
         LedgerLeave: Record<string, unknown>;
@@ -1849,9 +1857,9 @@ export interface components {
         };
         /** @description A change of the membership. Its id is the hash of its content, so identical proposals from different members are the same change. The numbers of the kinds are never reused. */
         LedgerMemberChange: {
-            /** @description One of Admit, Suspend, Remove, Replace, Depart, Rotate, or what later releases add. */
+            /** @description One of Admit, Suspend, Remove, Replace, Depart, Rotate, ReplaceKeys, Recover, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerAdmit"] | components["schemas"]["LedgerSuspend"] | components["schemas"]["LedgerRemove"] | components["schemas"]["LedgerReplace"] | components["schemas"]["LedgerDepart"] | components["schemas"]["LedgerRotate"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerAdmit"] | components["schemas"]["LedgerSuspend"] | components["schemas"]["LedgerRemove"] | components["schemas"]["LedgerReplace"] | components["schemas"]["LedgerDepart"] | components["schemas"]["LedgerRotate"] | components["schemas"]["LedgerReplaceKeys"] | components["schemas"]["LedgerRecover"] | Record<string, unknown>;
         };
         /** @description A membership change was due to take effect, but no longer met the conditions. It remains open. */
         LedgerMemberChangeWaits: {
@@ -2119,7 +2127,7 @@ export interface components {
         };
         /** @description A member proposes a membership change and votes for it. If the same change is already open, this counts as a vote for it. */
         LedgerProposeMember: {
-            /** @description Admit, Suspend, Remove or Replace. */
+            /** @description Admit, Suspend, Remove, Replace or ReplaceKeys. */
             change: components["schemas"]["LedgerMemberChange"];
         };
         /** @description The eMSP requests all legs of a trip at once. */
@@ -2203,6 +2211,36 @@ export interface components {
             /** @description The time of that block. It must be at most 30 seconds before the time of the network's latest block. */
             tipTime: components["schemas"]["Time"];
         };
+        /** @description Members continue the ledger without a quorum of voting keys. Only a recovery block makes this change; it cannot be proposed. */
+        LedgerRecover: {
+            /** @description The participants, their new voting keys and the removed members. */
+            plan: components["schemas"]["LedgerRecoveryPlan"];
+        };
+        /** @description A new Ed25519 key that the company keeps offline, and that can replace all its other keys. It needs edition 3. */
+        LedgerRecoveryKey: {
+            /** @description The new public key. */
+            key: components["schemas"]["Digest"];
+            /** @description The new key's signature. 64 bytes. */
+            proof: string;
+            /** @description The signature of the recovery key that it replaces. Absent for the company's first recovery key, which takes effect after the key delay. 64 bytes. */
+            recoverySignature?: string;
+        };
+        /** @description A member that takes part in a recovery, with its new voting key. */
+        LedgerRecoveryParticipant: {
+            /** @description The member. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            company: string;
+            /** @description A key that has never been a voting key of this network. */
+            key: components["schemas"]["LedgerVotingKey"];
+        };
+        /** @description How the members change in a recovery block. */
+        LedgerRecoveryPlan: {
+            /** @description Whether the block needs to be accepted by its digest. One of RESUME, BREAK. */
+            kind: string;
+            /** @description The members that sign the block, ordered by company. A list of 1 to 100 items. */
+            participants: components["schemas"]["LedgerRecoveryParticipant"][];
+            /** @description The other members if the participants are fewer than a quorum, and otherwise empty. They keep their debts and claims. A list of 0 to 100 items. */
+            removed: string[];
+        };
         /** @description A member is removed from the network. */
         LedgerRemove: {
             /** @description The member to remove. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
@@ -2218,6 +2256,15 @@ export interface components {
             successor: components["schemas"]["LedgerSignedMember"];
             /** @description The reason, as free text. Text of 1 to 200 UTF-8 bytes without control characters. */
             reason: string;
+        };
+        /** @description A member or former member gets three new keys and keeps its id. The change needs either the votes of a quorum or the signature of the company's recovery key. It needs edition 3. */
+        LedgerReplaceKeys: {
+            /** @description The new keys, signed with the new identity key. The company keeps the name that it has on the ledger. */
+            keys: components["schemas"]["LedgerSignedMember"];
+            /** @description The signature of the new voting key. 64 bytes. */
+            votingProof: string;
+            /** @description The signature of the company's recovery key. If absent, the members vote on the change, and it also removes the recovery key. 64 bytes. */
+            recoverySignature?: string;
         };
         /** @description The CPO reports a finished ad hoc session with the eMSP's voucher. The ledger computes the CDR in the same block. */
         LedgerReportCharge: {
@@ -2286,7 +2333,7 @@ export interface components {
             company: string;
             key: components["schemas"]["LedgerKeyChange"];
         };
-        /** @description A member replaces one of its keys, from the next block on. No vote is needed. A member that lost its disk can safely vote again with a new key, which has no earlier votes to contradict. */
+        /** @description A member replaces one of its keys, from the next block on. No vote is needed. A member that lost its disk can safely vote again with a new key, which has no earlier votes to contradict. From edition 3 on, an identity key or a first recovery key takes effect only after the key delay. */
         LedgerRotateKey: {
             key: components["schemas"]["LedgerKeyChange"];
         };
@@ -2324,6 +2371,8 @@ export interface components {
             paymentMs?: number;
             /** @description How long a CPO can report an ad hoc session after its voucher was issued. If absent, it is 30 days. It needs edition 3. An integer from 86400000 to 7776000000. */
             reportMs?: number;
+            /** @description How long a member's new identity key or first recovery key waits before it takes effect. If absent, it is one day. It needs edition 3. An integer from 1000 to 518400000. */
+            keyDelayMs?: number;
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -2580,7 +2629,7 @@ export interface components {
         LedgerVoteMember: {
             /** @description The proposal id. */
             proposal: components["schemas"]["Digest"];
-            /** @description True to vote for the change, false to withdraw an earlier vote. A member cannot vote against a change. True or false. */
+            /** @description True to vote for the change, false to withdraw an earlier vote. A member cannot vote against a change. False also cancels the sender's own delayed key change. True or false. */
             approves: boolean;
         };
         /** @description A member that is not a party to a contested payment votes on it. Each member's latest vote counts. */
@@ -2853,6 +2902,8 @@ export interface components {
              * @description The oldest block that this node keeps. 1 if it has not pruned any.
              */
             blocksFrom: number;
+            /** @description The recoveries from a lost quorum, oldest first. Absent if there are none. */
+            recoveries?: components["schemas"]["Recovery"][];
         };
         /** @description The outcome of a transaction. */
         Outcome: {
@@ -2860,7 +2911,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -2958,7 +3009,7 @@ export interface components {
         Proposal: {
             /** @description The proposal id. */
             id: components["schemas"]["Digest"];
-            /** @description Admit, Suspend, Remove, Replace, Depart or Rotate. */
+            /** @description Admit, Suspend, Remove, Replace, Depart, Rotate or ReplaceKeys. */
             kind: string;
             /** @description The company that leaves, or null. */
             leaving: null | string;
@@ -2988,6 +3039,8 @@ export interface components {
             ready: string[];
             /** @description The members that are not ready yet. */
             awaited: string[];
+            /** @description When an announced identity key or recovery key takes effect. Absent for other changes. */
+            notBefore?: components["schemas"]["Time"];
         };
         /** @description A page of a list. */
         ProposalPage: {
@@ -3000,6 +3053,22 @@ export interface components {
              * @description The number of log entries that this node has applied.
              */
             treeSize: number;
+        };
+        /** @description A recovery block, with which members continued after the quorum was lost. */
+        Recovery: {
+            /**
+             * Format: int64
+             * @description The height of the block.
+             */
+            height: number;
+            /** @description Its block time. */
+            time: components["schemas"]["Time"];
+            /** @description RESUME if a quorum of the members signed it. BREAK if blocks after the previous one may be lost, and the log alone cannot prove that the recovery was legitimate. One of RESUME, BREAK, or what later rules add. */
+            kind: string;
+            /** @description The members that signed it. */
+            participants: string[];
+            /** @description The members that became former members. */
+            removed: string[];
         };
         /** @description The same sentence in each language. */
         Sentences: {

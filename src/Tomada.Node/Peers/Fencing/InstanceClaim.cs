@@ -4,7 +4,7 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Peers.Fencing;
 
-/// <summary>How recently a data directory was in use. Of two copies, the greater is newer.</summary>
+/// <summary>Orders the copies of a data directory by how recently they were in use.</summary>
 /// <param name="Generation">The Unix time in milliseconds of the directory's first start, restore
 /// or takeover.</param>
 /// <param name="Sequence">Counts up while the node is connected to members.</param>

@@ -80,10 +80,13 @@ public sealed record InstanceFile(
         why = null;
         try
         {
-            return File.Exists(path)
-                && SavedJson.TryRead(File.ReadAllBytes(path), Codec, out InstanceFile? file, out why)
-                ? file
-                : null;
+            if (!File.Exists(path))
+            {
+                return null;
+            }
+
+            byte[] json = File.ReadAllBytes(path);
+            return SavedJson.TryRead(json, Codec, out InstanceFile? file, out why) ? file : null;
         }
         catch (Exception failure) when (failure is JsonException || Files.IsFailure(failure))
         {
