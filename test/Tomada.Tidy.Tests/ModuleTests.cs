@@ -16,8 +16,8 @@ public partial class ModuleTests
     {
         ["Tomada.Cli"] =
         [
-            "Commands", "Sessions", "Staff", "Cards", "Audit", "Ocpp", "Clearing", "Publish",
-            "Import", "Backup", "Help", Root,
+            "Commands", "Doctor", "Sessions", "Staff", "Cards", "Audit", "Ocpp", "Clearing",
+            "Publish", "Import", "Backup", "Help", Root,
         ],
         ["Tomada.Node"] =
         [

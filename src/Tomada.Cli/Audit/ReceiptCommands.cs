@@ -16,10 +16,7 @@ internal static class ReceiptCommands
         Option<FileInfo?> policy = AuditOptions.Policy();
         Option<DirectoryInfo?> mirror = AuditOptions.Mirror(
             "Verify this mirror and use its members as the policy.", false);
-        Option<FileInfo?> entry = new("--entry")
-        {
-            Description = "A file with the entry's bytes, if the receipt does not contain them.",
-        };
+        Option<FileInfo?> entry = EntryOption();
         Option<string> language = AuditOptions.Language();
         Option<FileInfo?> json = AuditOptions.Json();
         Option<Digest[]> breaks = AuditOptions.AcceptBreak();
@@ -71,6 +68,11 @@ internal static class ReceiptCommands
         });
         return command;
     }
+
+    private static Option<FileInfo?> EntryOption() => new("--entry")
+    {
+        Description = "A file with the entry's bytes, if the receipt does not contain them.",
+    };
 
     /// <summary>The policy; null when the mirror that should say it is not sound.</summary>
     private static TlogPolicy? PolicyFor(
