@@ -302,6 +302,7 @@ public sealed class RestoreTests : IAsyncDisposable
         string output = await RunAsync(["restore", _backup, .. options]);
         A.Start();
         await A.RunningAsync(Stop);
+        await A.LogsAsync("restored or repaired, so it may lack votes", Stop);
         return output;
     }
 }

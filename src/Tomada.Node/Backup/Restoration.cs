@@ -264,5 +264,7 @@ public sealed class Restoration : IDisposable
             StoreFile.Connect(Path.Combine(Staging, StoreFile.Name), SqliteOpenMode.ReadWrite);
         StoreSchema.Run(store, "PRAGMA synchronous = FULL;");
         MetaRows.Write(store, new MetaRecord("restored", Mark));
+        // The only member that holds a forgotten vote may be offline, so the key is always retired.
+        MetaRows.Write(store, new MetaRecord(Salvage.VotesLostKey, [1]));
     }
 }

@@ -49,7 +49,7 @@ internal sealed partial class LostKey
     {
         IReadOnlyList<VoteRecord> votes =
             _store.ReadSoundVotes(state.Height + 1, out IReadOnlyList<VoteRecord> damaged);
-        // A malformed database was set aside, so an unknown number of votes is lost.
+        // The database was malformed or restored, so an unknown number of votes is lost.
         bool areLost = _store.ReadMeta(Salvage.VotesLostKey) is not null;
         if ((!areLost && damaged.Count == 0)
             || !state.Members.TryGetValue(self, out MemberRecord? member))
@@ -165,7 +165,7 @@ internal sealed partial class LostKey
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "This node's votes were lost with the malformed database. The voting key is "
+        Message = "node.db was restored or repaired, so it may lack votes. The voting key is "
             + "retired, and this node is requesting a new one.")]
     private static partial void LogSetAside(ILogger logger);
 

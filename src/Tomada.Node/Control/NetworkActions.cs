@@ -82,7 +82,7 @@ internal sealed class NetworkActions(
     }
 
     /// <summary>Accepts an invitation. Returns null on success, or else the reason.</summary>
-    public string? Join(JoinInvitation invitation, string[]? acceptedBreaks)
+    public string? Join(JoinInvitation invitation, string[]? acceptedBreaks = null)
     {
         if (_desk is not null || _founding is not { } founding)
         {
