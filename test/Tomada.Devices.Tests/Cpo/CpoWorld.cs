@@ -135,6 +135,17 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         Start();
     }
 
+    /// <summary>Restarts without any session or authorization, as after a restore.</summary>
+    public async Task RestoreAsync()
+    {
+        await StopAsync();
+        _database.Write(new StoreBatch
+        {
+            Also = db => StoreSchema.Run(db, "DELETE FROM cpo_sessions; DELETE FROM cpo_grants;"),
+        });
+        Start();
+    }
+
     public async ValueTask DisposeAsync()
     {
         await StopAsync();

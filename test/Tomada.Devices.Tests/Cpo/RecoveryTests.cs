@@ -44,6 +44,23 @@ public sealed class RecoveryTests : IAsyncDisposable
         Assert.Equal(5_000, Assert.Single(_world.Reports).EnergyWh);
     }
 
+    [Fact]
+    public async Task A_session_that_is_authorized_again_after_a_restore_is_billed_once()
+    {
+        // The station's restored journal has the card, but not the authorization.
+        ReportRequest report = _world.Charge(_world.Begin(null), 10, 5_000);
+        for (int run = 0; run < 2; run++)
+        {
+            CardVerdict late = await _world.TapAsync(startedAt: report.StartedAt);
+            CpoSession session =
+                await _world.FinishAsync(report with { Authorization = late.Reply!.Authorization });
+            Assert.Equal(CpoState.Billed, session.State);
+            await _world.RestoreAsync();
+        }
+
+        Assert.Equal(5_000, Assert.Single(_world.Reports).EnergyWh);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using System.Text;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -69,7 +70,7 @@ internal sealed class CardAuthorizer(
             return Rejected("no-roaming", ReplyCode.Unauthorized, why);
         }
 
-        if (CreateGrant(state, card, evses) is not { } grant)
+        if (CreateGrant(state, card, evses, request.StartedAt) is not { } grant)
         {
             return Rejected(
                 "not-published", ReplyCode.NotFound,
@@ -140,6 +141,18 @@ internal sealed class CardAuthorizer(
             grant.Voucher is null ? "offline" : "accepted", new(grant.Id, grant.StartBy));
     }
 
+    /// <summary>
+    /// A session that has started always gets the same id, so the ledger bills it only once even if
+    /// a restored node authorizes it again. Only the CPO and the eMSP know the alias, so no one
+    /// else can link two ids.
+    /// </summary>
+    private static Digest IdOf(ListedCard card, EvseId evse, Timestamp? startedAt) =>
+        startedAt is { } start
+            ? Digest.Tagged(
+                "tomada/v1/started-session", Encoding.UTF8.GetBytes(card.Alias),
+                EvseId.Codec.Encode(evse), Timestamp.Codec.Encode(start))
+            : new Digest(RandomNumberGenerator.GetBytes(Digest.Size));
+
     private static string? WhyNotOffline(ListedCard card) =>
         card is { IsValid: true, Whitelist: Whitelist.AllowedOffline, IsListFresh: true }
             ? null
@@ -163,7 +176,8 @@ internal sealed class CardAuthorizer(
 
     /// <summary>Creates an authorization without a voucher, for the EVSEs of one location.
     /// </summary>
-    private Grant? CreateGrant(LedgerState state, ListedCard card, IReadOnlyList<EvseId> evses)
+    private Grant? CreateGrant(
+        LedgerState state, ListedCard card, IReadOnlyList<EvseId> evses, Timestamp? startedAt)
     {
         if (evses.Where(state.Evses.ContainsKey)
             .GroupBy(each => state.Evses[each].Published.Location).FirstOrDefault() is not { } at)
@@ -172,7 +186,7 @@ internal sealed class CardAuthorizer(
         }
 
         return new Grant(
-            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)),
+            IdOf(card, at.First(), startedAt),
             card.Home,
             [.. at.Take(DeviceLimits.EvsesMax).SelectMany(each => pricing.Pin(state, each))],
             state.Locations[at.Key].TimeZone,
