@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
@@ -19,6 +20,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     internal const string LockName = "backup.lock";
 
     private const string KeysFolder = "keys";
+    private const string ScratchName = "backup.tmp";
 
     /// <summary>The folder for the temporary copy; null for the data directory.</summary>
     public string? TempDirectory { get; init; }
@@ -41,13 +43,15 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
         RequireOutput(path);
         using FileStream locked = Lock();
+        Digest node = Digest.Of(
+            Encoding.UTF8.GetBytes($"{config.Network.Name} {config.Company} {dataDirectory}"));
+        string prefix = $"tomada-backup-{node.ToShortString()}-";
         string scratch = TempDirectory is null
-            ? Path.Combine(dataDirectory, "backup.tmp")
-            : Path.Combine(TempDirectory, $"tomada-backup-{Guid.NewGuid():N}");
+            ? Path.Combine(dataDirectory, ScratchName)
+            : Path.Combine(TempDirectory, $"{prefix}{Guid.NewGuid():N}");
         try
         {
-            // A backup that was killed leaves its copy behind.
-            PrivateFiles.DeleteDirectory(scratch);
+            DeleteLeftovers(prefix);
             PrivateFiles.CreateDirectory(scratch);
             Timestamp time = CopyTo(scratch, config);
             BackupManifest manifest = Describe(scratch, config, time);
@@ -102,6 +106,25 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
                     ExitCodes.Usage,
                     $"{each} is in the data directory, so the backup would contain itself. "
                     + "Choose a folder outside it.");
+            }
+        }
+    }
+
+    /// <summary>Deletes the unencrypted copies that killed backups of this node left.</summary>
+    private void DeleteLeftovers(string prefix)
+    {
+        string[] outside = Directory.Exists(TempDirectory)
+            ? Directory.GetDirectories(TempDirectory, prefix + "*")
+            : [];
+        foreach (string folder in outside.Append(Path.Combine(dataDirectory, ScratchName)))
+        {
+            try
+            {
+                PrivateFiles.DeleteDirectory(folder);
+            }
+            catch (Exception failure) when (Files.IsFailure(failure) && outside.Contains(folder))
+            {
+                Warnings.Add($"Delete {folder}, which may hold your keys: {failure.Message}");
             }
         }
     }

@@ -109,6 +109,24 @@ public sealed class BackupMakerTests : IDisposable
     }
 
     [Fact]
+    public void The_next_backup_deletes_the_unencrypted_copy_that_a_killed_one_left()
+    {
+        string temp = Directory.CreateDirectory(Path.Combine(_site.Root, "temp")).FullName;
+        string copy = "";
+        Run((_, _, _) => copy = Assert.Single(Directory.GetDirectories(temp)));
+        Directory.CreateDirectory(Path.Combine(copy, "keys"));
+        string other = Path.Combine(temp, "tomada-backup-of-another-node");
+        Directory.CreateDirectory(other);
+
+        Run(BackupSite.Silent);
+        Assert.Equal([other], Directory.GetDirectories(temp));
+
+        void Run(BackupProgress progress) =>
+            new BackupMaker(_site.Data, progress, TimeProvider.System) { TempDirectory = temp }
+                .Run(_site.Archive, null);
+    }
+
+    [Fact]
     public void A_backup_is_old_after_the_allowed_age_and_until_the_next_one()
     {
         FakeTimeProvider wall = new(DateTimeOffset.UtcNow);
