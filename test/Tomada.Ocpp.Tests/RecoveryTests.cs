@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
+using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cpo;
 
 namespace Tomada.Ocpp.Tests;
@@ -104,6 +105,36 @@ public class RecoveryTests
         await charger.StopAsync(told, 9_700);
         CpoSession session = Assert.Single(await world.AdHocAsync(1));
         Assert.Equal((true, 700), (session.Report.Free, session.Last.EnergyWh));
+    }
+
+    [Fact]
+    public async Task A_transaction_that_a_restore_lost_is_not_taken_for_a_later_one()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        await (await SpokenCharger.ReadyAsync(world, Older)).DisposeAsync();
+        await world.RestartGatewayAsync(() => Restore(world));
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+
+        // The station got this ID after the backup.
+        Told lost = Told.Now("EARLIER") with { Id = "1" };
+        Told later = Told.Now("LATER", 9_000);
+        await charger.StartAsync(later);
+        Assert.NotEqual(lost.Id, later.Id);
+        await charger.MeterAsync(lost, 9_400);
+        await charger.StopAsync(lost, 9_500);
+        await charger.StopAsync(later, 9_100);
+
+        CpoSession[] sessions = await world.AdHocAsync(2);
+        Assert.Single(sessions, each => each is { Report.Doubt: null, Last.EnergyWh: 100 });
+        Assert.Single(sessions, each => each is { Report.Doubt: not null, Review: not null });
+    }
+
+    private static void Restore(GatewayWorld world)
+    {
+        string staging = Directory.CreateDirectory(Path.Combine(world.Folder, "staging")).FullName;
+        Directory.Move(world.GatewayFolder, Path.Combine(staging, "ocpp"));
+        LocalRestore.Run(staging, DateTimeOffset.UtcNow, null, review: false, (_, _, _) => { });
+        Directory.Move(Path.Combine(staging, "ocpp"), world.GatewayFolder);
     }
 
     private static string FileOf(GatewayWorld world) =>

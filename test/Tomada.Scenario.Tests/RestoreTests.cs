@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Scenario.Tests.Outside;
@@ -119,6 +118,35 @@ public sealed class RestoreTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_charge_that_ends_during_the_outage_is_billed_once_after_the_restore()
+    {
+        SkipUnlessLong();
+        await StartAsync(_network.All, TestContext.Current.CancellationToken);
+        await RunAsync("backup", "--out", _backup);
+
+        // Only the events have the charging station, its transaction and the voucher.
+        Assert.Equal(0, (await B.RunAsync(Stop, "card", "add", Valid)).ExitCode);
+        using CardReader reader = await OcppSite.AddAsync(A, Stop);
+        await reader.BootAsync(Stop);
+        Task restored = Task.CompletedTask;
+        reader.Midway = async () =>
+        {
+            await ShippedAsync();
+            await A.KillAsync();
+            restored = RestoreLostAsync("--events", _events);
+        };
+        await ChargeAsync(reader, cdrs: 1, energyWh: 101);
+        await restored;
+
+        reader.Midway = () => Task.CompletedTask;
+        await ChargeAsync(reader, cdrs: 2, energyWh: 102);
+        await _network.OneRootAsync(Stop);
+        JsonNode cdrs = (await B.ControlAsync("/control/v1/cdrs", null, Stop)).Json;
+        Assert.Equal(
+            [101, 102], cdrs["items"]!.AsArray().Select(each => (int)each!["energyWh"]!).Order());
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
     public async Task A_hung_shipment_delays_nothing_and_a_sole_member_gets_its_blocks_back()
     {
         SkipUnlessLong();
@@ -203,12 +231,12 @@ public sealed class RestoreTests : IAsyncDisposable
         foreach (Company company in companies)
         {
             await company.InitAsync(stop, _network.InitOptionsWithOwnPorts(companies.Count));
-            if (company == B)
-            {
-                using TcpListener probe = new(IPAddress.Loopback, 0);
-                probe.Start();
-                await ConfigureAsync(B, "ocpp", new() { ["listen"] = $"{probe.LocalEndpoint}" });
-            }
+        }
+
+        foreach ((Company company, string listen) in
+            companies.Zip(OcppSite.FreeAddresses(companies.Count)))
+        {
+            await ConfigureAsync(company, "ocpp", new() { ["listen"] = listen });
         }
 
         await ConfigureAsync(A, "backup", new() { ["shipTo"] = _events });
@@ -244,10 +272,10 @@ public sealed class RestoreTests : IAsyncDisposable
         return reader;
     }
 
-    private async Task ChargeAsync(CardReader reader, int cdrs)
+    private async Task ChargeAsync(CardReader reader, int cdrs, int energyWh = 100)
     {
         await Waiting.UntilAsync(
-            "a card session", () => reader.ChargeAsync(Valid, 100, Stop), isDone => isDone, Stop);
+            "a card session", () => reader.ChargeAsync(Valid, energyWh, Stop), done => done, Stop);
         await Waiting.UntilAsync(
             $"{cdrs} CDRs",
             () => ControlAsync("cdrs"),
@@ -298,6 +326,11 @@ public sealed class RestoreTests : IAsyncDisposable
     private async Task<string> RestoreAsync(params string[] options)
     {
         await A.KillAsync();
+        return await RestoreLostAsync(options);
+    }
+
+    private async Task<string> RestoreLostAsync(params string[] options)
+    {
         Directory.Delete(A.Data, recursive: true);
         string output = await RunAsync(["restore", _backup, .. options]);
         A.Start();

@@ -15,6 +15,7 @@ internal static class RestoreOutput
           Drivers that you erased are back. Erase them again.
           Devices, cards, charging stations and staff that you added are missing. Add them again.
           Trips and sessions stay on the ledger, but are no longer linked to their drivers.
+          tomada.json, accounts.json and control.token are the old ones. Repeat your changes.
         """;
 
     public static string Time(DateTimeOffset time) =>

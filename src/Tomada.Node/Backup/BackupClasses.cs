@@ -47,9 +47,12 @@ public static class BackupClasses
         ("ocpp/orders/*", BackupClass.Excluded),
         ("ocpp/chargers/*/trace", BackupClass.Excluded),
 
-        // A restored directory must not have this file: its absence makes it the newest copy.
+        // A restore begins a new generation, which makes the directory the newest copy.
         ("instance.json", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
+
+        // Every restore writes it again.
+        ("ocpp/chargers/*/first-transaction", BackupClass.Excluded),
 
         // Kept for diagnosis only.
         ("damaged/*", BackupClass.Excluded),

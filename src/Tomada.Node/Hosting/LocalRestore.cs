@@ -7,8 +7,10 @@ using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices.Rows;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
+using Tomada.Ocpp;
 
 namespace Tomada.Node.Hosting;
 
@@ -52,6 +54,10 @@ public static class LocalRestore
                 generation?.Last.At ?? backupAt,
                 IsComplete: generation is { Problem: null } && !review);
             ChangeLog.RemoveAll(staging);
+            RestoredNumbers.Skip(Path.Combine(staging, "ocpp"), record.At);
+
+            // The generation begins now, so that this copy cannot replace a later restore.
+            InstanceFile.Open(staging, takesOver: true, TimeProvider.System);
             return new RestoreReport(
                 record, generation?.Folder, generation?.Problem, blocks,
                 hasChain && record.IsComplete, Record(staging, record),
@@ -93,7 +99,7 @@ public static class LocalRestore
         new CardDatabase(staging).Dispose();
         using StoreFile file = NodeStore.OpenFile(staging, NodeHost.Extensions);
         if (events.At < backupAt
-            || (file.Read(ChangeLog.PlaceOf) is var (lineage, position)
+            || (ChangeLog.PlaceOf(staging) is var (lineage, position)
                 && lineage == events.Lineage && position > events.Position))
         {
             throw UserException.Configuration(string.Create(

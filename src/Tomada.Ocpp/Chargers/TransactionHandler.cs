@@ -192,7 +192,7 @@ internal sealed class TransactionHandler
         {
             OcppTransaction? transaction = _store.Find(stop.Transaction, isName: false)
                 ?? _store.All.LastOrDefault(each => stop.Key is { } key && each.End?.Key == key)
-                ?? Find(null, null, stop.At);
+                ?? Find(stop.Transaction, null, stop.At);
             if (transaction is null)
             {
                 Unbilled.ReportStop(stop, null);
@@ -283,6 +283,12 @@ internal sealed class TransactionHandler
         if (_store.Find(id, isName: false) is { } named)
         {
             return named;
+        }
+
+        if (_store.IsLost(id))
+        {
+            // Its energy must not be billed to the driver of another transaction.
+            return null;
         }
 
         DateTimeOffset at = _clock.When(said);

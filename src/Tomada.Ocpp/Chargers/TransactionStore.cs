@@ -15,6 +15,7 @@ internal sealed class TransactionStore
     private const int KeyParts = 3;
 
     private readonly string _folder;
+    private readonly int _first;
     private readonly SortedDictionary<int, OcppTransaction> _all = [];
     private volatile ImmutableSortedDictionary<int, OcppTransaction> _active =
         ImmutableSortedDictionary<int, OcppTransaction>.Empty;
@@ -24,6 +25,7 @@ internal sealed class TransactionStore
     {
         _folder = Path.Combine(folder, "transactions");
         Directory.CreateDirectory(_folder);
+        _first = RestoredNumbers.FirstOf(folder);
 
         // An interrupted write may have left a card ID in a temporary file.
         Array.ForEach(Directory.GetFiles(_folder, "*.new"), File.Delete);
@@ -42,13 +44,20 @@ internal sealed class TransactionStore
     /// <summary>A snapshot of those that are not done, the oldest first.</summary>
     public IEnumerable<OcppTransaction> Active => _active.Values;
 
-    public int NextNumber => _all.Count == 0 ? 1 : _all.Keys.Last() + 1;
+    public int NextNumber => Math.Max(_first, _all.Keys.LastOrDefault() + 1);
 
     public OcppTransaction this[int number] => _all[number];
 
     /// <summary>Returns the newest transaction with an ID.</summary>
     public OcppTransaction? Find(string? id, bool isName) =>
         All.LastOrDefault(each => each.IsCalled(id, isName));
+
+    /// <summary>Returns whether an ID is among those that a recent restore has skipped.</summary>
+    public bool IsLost(string? id) =>
+        int.TryParse(id, CultureInfo.InvariantCulture, out int number)
+        && number < _first
+        && number > _all.Keys.LastOrDefault(each => each < _first)
+        && NextNumber - _first < OcppLimits.TransactionsKept;
 
     /// <summary>Writes a transaction to disk before it returns.</summary>
     public OcppTransaction Save(OcppTransaction changed)

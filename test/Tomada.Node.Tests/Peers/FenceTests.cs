@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Common;
+using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Authentication;
@@ -24,7 +26,7 @@ public sealed class FenceTests
             await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
         await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
         string file = Path.Combine(b.Store.DataDirectory, InstanceFile.FileName);
-        await UntilAsync(() => File.Exists(file));
+        await UntilAsync(() => HasRaisedMark(b));
         using TempDirectory folder = new();
         File.Copy(file, Path.Combine(folder.Path, InstanceFile.FileName));
         using NodeStore store = NodeStore.Open(folder.Path);
@@ -50,7 +52,7 @@ public sealed class FenceTests
             await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
         await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
         await UntilAsync(() => a.Network.Fence.NewestClaimOf(b.Network.Self.Member).Length > 0
-            && File.Exists(Path.Combine(b.Store.DataDirectory, InstanceFile.FileName)));
+            && HasRaisedMark(b));
 
         await b.StopAsync();
         await b.StartAsync(stop);
@@ -59,6 +61,22 @@ public sealed class FenceTests
 
         Assert.False(b.Network.Fence.Stale.IsCompleted);
         Assert.Empty(a.Network.Fence.Findings());
+    }
+
+    [Fact(Timeout = TestMs)]
+    public async Task A_node_that_never_had_a_peer_does_not_become_newer_by_starting_later()
+    {
+        await using TestPeer alone = await TestPeer.StartAsync(
+            Room.Random(founders: 2).Silent, "br-aaa", TestContext.Current.CancellationToken);
+        AssertKeepsGeneration(alone.Store.DataDirectory);
+    }
+
+    [Fact]
+    public void An_abandoned_restore_does_not_become_newer_by_starting_later()
+    {
+        using TempDirectory folder = new();
+        LocalRestore.Run(folder.Path, DateTimeOffset.UtcNow, null, review: false, (_, _, _) => { });
+        AssertKeepsGeneration(folder.Path);
     }
 
     [Fact]
@@ -106,6 +124,17 @@ public sealed class FenceTests
         InstanceFile Open(bool takesOver) =>
             InstanceFile.Open(folder.Path, takesOver, TimeProvider.System);
     }
+
+    private static void AssertKeepsGeneration(string directory)
+    {
+        FakeTimeProvider later = new(DateTimeOffset.UtcNow.AddDays(30));
+        Assert.InRange(
+            InstanceFile.Open(directory, takesOver: false, later).Own.Generation,
+            1, later.GetUtcNow().AddDays(-1).ToUnixTimeMilliseconds());
+    }
+
+    private static bool HasRaisedMark(TestPeer peer) => InstanceFile
+        .Open(peer.Store.DataDirectory, takesOver: false, TimeProvider.System).Own.Sequence > 0;
 
     private static async Task UntilAsync(Func<bool> isSo)
     {

@@ -179,6 +179,46 @@ public sealed class ShippingTests : IAsyncDisposable
     }
 
     [Fact]
+    public void An_outdated_copy_that_ships_last_does_not_unblock_a_card()
+    {
+        _node.Cards.Add(new("04AABBCC"));
+        _node.Ship();
+        var (copy, backup) = (_node.BackUp(), _node.BackUp());
+        _node.Cards.Own.Block(CardFilter.OfId("04AABBCC"));
+        _node.Ship();
+        _node.Wall.Advance(TimeSpan.FromMinutes(1));
+        using Shipment outdated = _node.Open(copy.Folder);
+        outdated.Run();
+        _node.Replay(backup);
+        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
+    }
+
+    [Fact]
+    public void The_machine_from_before_a_restore_does_not_bring_a_revoked_car_back()
+    {
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Registry.Enroll(DeviceKind.Car, "bia");
+        var (restored, backup) = (_node.BackUp(), _node.BackUp());
+        _node.Ship();
+        _node.Replay(restored);
+        using (NodeStore store = NodeHost.OpenStore(restored.Folder))
+        {
+            new DeviceStore(store).RemoveCredential("car/ana");
+        }
+
+        _node.Wall.Advance(TimeSpan.FromMinutes(1));
+        using Shipment shipment = _node.Open(restored.Folder);
+        shipment.Run();
+
+        // The restored node fails, and the old machine runs until its peers fence it off.
+        _node.Restart();
+        _node.Ship();
+        RestoreReport report = _node.Replay(backup);
+        Assert.Equal([new(HoldKind.Car, "bia")], report.Holds);
+        Assert.Contains("another copy of the node", report.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_node_that_is_restored_without_its_events_does_not_delete_them_at_once()
     {
         _node.Registry.Enroll(DeviceKind.Car, "ana");

@@ -17,6 +17,9 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
     private int _messages;
     private long _registerWh = 1_234_000;
 
+    /// <summary>Runs in the middle of a charge, before the charging station stops it.</summary>
+    public Func<Task> Midway { get; set; } = () => Task.CompletedTask;
+
     public async Task BootAsync(CancellationToken stop)
     {
         await CallAsync(
@@ -57,6 +60,7 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
             await _pause.WaitForNextTickAsync(stop);
             JsonObject halfway = Reading(transaction, _registerWh + (energyWh / 2));
             await CallAsync("MeterValues", halfway, stop);
+            await Midway();
             await _pause.WaitForNextTickAsync(stop);
             _registerWh += energyWh;
         }

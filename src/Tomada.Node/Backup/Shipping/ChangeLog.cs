@@ -42,23 +42,39 @@ internal sealed class ChangeLog : IDisposable
 
     public bool HasChanges => Newest(Connection) != Shipped;
 
+    private string Lineage =>
+        Connection.Select("SELECT id FROM shipping_lineage", row => row.GetString(0))[0];
+
     public static bool IsInstalled(SqliteConnection db) =>
         db.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'shipping_lineage'") > 0;
 
     /// <summary>
-    /// Reads a database's place in its history. A plain copy keeps the lineage, so its position
-    /// shows that it is older. A restore starts a new lineage.
+    /// Reads a directory's place in its history; null if it records no changes. A plain copy keeps
+    /// the lineage, so its position shows that it is older. A restore starts a greater lineage.
     /// </summary>
-    public static (string Lineage, long Position)? PlaceOf(SqliteConnection db) => IsInstalled(db)
-        ? (db.Select("SELECT id FROM shipping_lineage", row => row.GetString(0))[0], Newest(db))
-        : null;
+    public static (string Lineage, long Position)? PlaceOf(string dataDirectory)
+    {
+        List<(string Lineage, long Position)> places = [];
+        foreach (string name in ShippedTables.In(dataDirectory))
+        {
+            using ChangeLog log = new(dataDirectory, name);
+            if (IsInstalled(log.Connection))
+            {
+                places.Add((log.Lineage, Newest(log.Connection)));
+            }
+        }
+
+        return places.Count == 0 ? null : Combine(places);
+    }
+
+    /// <summary>Returns the place that the last <see cref="Write"/> of each log reached.</summary>
+    public static (string Lineage, long Position) PlaceOf(IEnumerable<ChangeLog> logs) =>
+        Combine([.. logs.Select(each => (each.Lineage, each.Written))]);
 
     /// <summary>Removes the triggers and their tables from all databases of a directory.</summary>
     public static void RemoveAll(string dataDirectory)
     {
-        // node.db goes last, because it shows whether anything is left to remove.
-        foreach (string name in ShippedTables.Databases.Reverse()
-            .Where(each => File.Exists(Path.Combine(dataDirectory, each))))
+        foreach (string name in ShippedTables.In(dataDirectory))
         {
             using ChangeLog log = new(dataDirectory, name);
             log.Change(
@@ -71,10 +87,11 @@ internal sealed class ChangeLog : IDisposable
     /// Starts recording, and forgets the earlier keys, which can name an erased driver. A full copy
     /// must follow.
     /// </summary>
-    public void Restart(int changesMax)
+    public void Restart(int changesMax, DateTimeOffset now)
     {
         _tables = ShippedTables.Of(Connection, Name);
-        string lineage = RandomNumberGenerator.GetHexString(16, lowercase: true);
+        string lineage = FormattableString.Invariant($"{now.ToUnixTimeMilliseconds():x12}")
+            + RandomNumberGenerator.GetHexString(16, lowercase: true);
         Change(DropTriggers() + FormattableString.Invariant($"""
             CREATE TABLE IF NOT EXISTS shipping_lineage (id TEXT NOT NULL);
             INSERT INTO shipping_lineage
@@ -123,6 +140,11 @@ internal sealed class ChangeLog : IDisposable
     public void Acknowledge() => Shipped = Written;
 
     public void Dispose() => Connection.Dispose();
+
+    /// <summary>A change in any database counts, and a new database starts a new lineage.</summary>
+    private static (string, long) Combine(List<(string Lineage, long Position)> places) => (
+        places.Select(each => each.Lineage).Max(StringComparer.Ordinal)!,
+        places.Sum(each => each.Position));
 
     private static long Newest(SqliteConnection db) =>
         db.Number("SELECT ifnull(max(number), 0) FROM shipping_changes");

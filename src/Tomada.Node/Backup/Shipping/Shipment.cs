@@ -27,8 +27,7 @@ internal sealed class Shipment(
 
     private EventTarget Target => new(directory, Key);
 
-    private IEnumerable<string> Databases =>
-        ShippedTables.Databases.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
+    private IEnumerable<string> Databases => ShippedTables.In(dataDirectory);
 
     private bool IsGenerationFull => _number > 0
         && (_number >= ShippingLimits.SegmentsMax
@@ -83,11 +82,8 @@ internal sealed class Shipment(
 
     private SegmentHeader HeaderOf(long number, DateTimeOffset at)
     {
-        // The first database is node.db.
-        ChangeLog node = _logs[0];
-        return new(
-            _generation!, number, at, ChangeLog.PlaceOf(node.Connection)!.Value.Lineage,
-            node.Written);
+        (string lineage, long position) = ChangeLog.PlaceOf(_logs);
+        return new(_generation!, number, at, lineage, position);
     }
 
     private void ShipAll(DateTimeOffset at)
@@ -105,7 +101,7 @@ internal sealed class Shipment(
         foreach (string name in Databases)
         {
             _logs.Add(new ChangeLog(dataDirectory, name));
-            _logs[^1].Restart(ChangesMax);
+            _logs[^1].Restart(ChangesMax, at);
         }
 
         // A target that cannot be written fails here, before the databases are read.

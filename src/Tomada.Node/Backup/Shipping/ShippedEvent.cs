@@ -5,7 +5,7 @@ namespace Tomada.Node.Backup.Shipping;
 /// <param name="Number">0 for the full copy, then 1, 2 and so on. The head has the number of the
 /// newest segment, or -1 before the first.</param>
 /// <param name="At">Every change before this time is in this segment or an earlier one.</param>
-/// <param name="Lineage">Identifies the history of <c>node.db</c>.</param>
+/// <param name="Lineage">Identifies the history of the databases. A later one is greater.</param>
 /// <param name="Position">The number of changes in that history.</param>
 internal sealed record SegmentHeader(
     string Generation, long Number, DateTimeOffset At, string Lineage, long Position);

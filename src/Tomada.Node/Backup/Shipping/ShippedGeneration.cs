@@ -37,20 +37,25 @@ internal sealed record ShippedGeneration(string Folder, SegmentHeader Last, stri
             problem ??= why;
         }
 
-        // An outdated copy of the node may have shipped last, but it has made fewer changes.
+        // An outdated copy of the node may have shipped last. It then has an earlier lineage, or
+        // has made fewer changes.
         foreach ((string folder, SegmentHeader? head, _) in found
-            .GroupBy(each => each.Known.Lineage)
-            .OrderByDescending(lineage => lineage.Max(each => each.Known.At))
-            .SelectMany(lineage =>
-                lineage.OrderByDescending(each => (each.Known.Position, each.Known.At))))
+            .OrderByDescending(each => each.Known.Lineage, StringComparer.Ordinal)
+            .ThenByDescending(each => (each.Known.Position, each.Known.At)))
         {
             if (Verify(key, folder, head, out string? why) is { } last)
             {
                 // Without its head, a generation that looks older may be the newest.
                 bool isUnsure = found.Exists(each => each.Head is null && each.Folder != folder);
-                return new(
-                    folder, last,
-                    why ?? problem ?? (isUnsure ? "another generation has a damaged head" : null));
+                string? doubt = isUnsure
+                    ? "another generation has a damaged head"
+                    : found
+                        .Where(each => each.Known.Lineage != last.Lineage)
+                        .Where(each => each.Known.At > last.At)
+                        .Select(each => $"another copy of the node shipped {each.Folder} later. If "
+                            + "you were using that copy, give this folder to --events")
+                        .FirstOrDefault();
+                return new(folder, last, why ?? problem ?? doubt);
             }
 
             problem ??= why;

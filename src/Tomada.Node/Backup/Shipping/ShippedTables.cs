@@ -55,6 +55,10 @@ internal static class ShippedTables
         [CardDatabase.FileName] = ["lists", "listed", "conflicts"],
     };
 
+    /// <summary>Lists the shipped databases that a data directory has.</summary>
+    public static IEnumerable<string> In(string dataDirectory) =>
+        Databases.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
+
     /// <summary>Returns whether the events hold all tables of a database.</summary>
     public static bool IsWhole(string database) => !s_excluded.ContainsKey(database);
 

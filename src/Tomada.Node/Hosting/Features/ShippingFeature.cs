@@ -2,14 +2,12 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
-using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Ships local events to the directory of <c>backup.shipTo</c>.</summary>
 internal sealed class ShippingFeature(
     NodeSettings settings,
-    NodeStore store,
     NodeStatus status,
     LedgerFeature ledger,
     HealthSources health,
@@ -37,11 +35,11 @@ internal sealed class ShippingFeature(
 
     private bool IsSoleMember() => ledger.Client.State.Members.Count == 1;
 
-    private void StopRecording(string data)
+    private static void StopRecording(string data)
     {
         try
         {
-            if (store.Read(ChangeLog.IsInstalled))
+            if (ChangeLog.PlaceOf(data) is not null)
             {
                 ChangeLog.RemoveAll(data);
             }

@@ -46,10 +46,6 @@ internal sealed class Fence
         InstanceFile file = InstanceFile.Open(dataDirectory, takesOver, wall);
         _newest = file.Peers.DistinctBy(each => each.Key).ToDictionary(each => each.Key);
         _own = Sign(file.Own);
-        if (takesOver)
-        {
-            file.TrySave(dataDirectory);
-        }
     }
 
     /// <summary>The first bytes of each handshake nonce, which identify this process.</summary>

@@ -22,7 +22,7 @@ public sealed record InstanceFile(
             2, "peers", x => x.Peers, Codecs.List(InstanceClaim.Codec, 0, PeerLimits.KnownPeersMax))
         .Optional(3, "newer", x => x.Newer, InstanceMark.Codec);
 
-    /// <summary>Reads the file. A directory without one begins a new generation.</summary>
+    /// <summary>Reads the file. A directory without one begins and saves a generation.</summary>
     /// <param name="dataDirectory">A directory whose lock this process holds.</param>
     /// <param name="takesOver">Whether to begin a generation above every known one.</param>
     /// <param name="wall">The wall clock.</param>
@@ -46,9 +46,13 @@ public sealed record InstanceFile(
 
         long above = (stored?.Newer ?? stored?.Own)?.Generation + 1 ?? 0;
         long generation = Math.Max(above, wall.GetUtcNow().ToUnixTimeMilliseconds());
-        return new InstanceFile(
+        InstanceFile begun = new(
             new InstanceMark(Math.Min(generation, InstanceMark.NumberMax), 0, 0),
             stored?.Peers ?? []);
+
+        // Otherwise each start would begin a later generation, and outrank the copy in use.
+        begun.TrySave(dataDirectory);
+        return begun;
     }
 
     /// <summary>The error that stops a stale copy.</summary>
