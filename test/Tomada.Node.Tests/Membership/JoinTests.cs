@@ -41,10 +41,10 @@ public sealed class JoinTests : IDisposable
         await using TestPeer newcomer = await TestPeer.StartAsync(room, "br-bbb", Stop);
         NetworkActions desk = DeskOf(newcomer);
 
-        Assert.Null(desk.Join(Invitation(genesis.NetworkId)));
+        Assert.Null(desk.Join(Invitation(genesis.NetworkId), null));
         Assert.Equal("JOINING", desk.Phase);
         Assert.Null(desk.Join(Invitation(
-            genesis.NetworkId, HostPort.Parse(member.Network.EndPoint.ToString()))));
+            genesis.NetworkId, HostPort.Parse(member.Network.EndPoint.ToString())), null));
         Genesis taken = await newcomer.Founding.Founded.WaitAsync(Stop);
         Assert.Equal(genesis.NetworkId, taken.NetworkId);
     }
@@ -70,13 +70,13 @@ public sealed class JoinTests : IDisposable
         await bound.StartAsync(Stop);
         NetworkActions desk = DeskOf(bound);
 
-        string? refused = desk.Join(Invitation(Digest.Of([1])));
+        string? refused = desk.Join(Invitation(Digest.Of([1])), null);
         Assert.Contains("waiting for br-aaa to sign", refused, StringComparison.Ordinal);
         Assert.Contains("tomada network abandon", refused, StringComparison.Ordinal);
         Assert.Equal("FOUNDING", desk.Phase);
 
         Assert.Null(desk.Abandon());
-        Assert.Null(desk.Join(Invitation(Digest.Of([1]))));
+        Assert.Null(desk.Join(Invitation(Digest.Of([1])), null));
         Assert.Equal("JOINING", desk.Phase);
     }
 
