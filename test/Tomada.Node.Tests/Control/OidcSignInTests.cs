@@ -70,6 +70,24 @@ public sealed class OidcSignInTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_address_does_not_open_an_account_that_has_a_passkey()
+    {
+        await new SoftPasskey(_node).RegisterAsync(await _node.InviteAsync(Ana));
+        await SignInAsync(401);
+        await SignInAsync(204, invitation: await _node.InviteAsync(Ana));
+    }
+
+    [Fact]
+    public async Task An_address_does_not_undo_a_reset()
+    {
+        await _node.InviteAsync(Ana);
+        await SignInAsync(204);
+        string invitation = await _node.InviteAsync(Ana, ""","reset":true""");
+        await SignInAsync(401);
+        await SignInAsync(204, invitation: invitation);
+    }
+
+    [Fact]
     public async Task An_invitation_links_a_user_without_an_address()
     {
         string invitation = await _node.InviteAsync("bia");

@@ -194,6 +194,21 @@ public sealed class StaffAccountTests : IAsyncLifetime
             request => request.Headers.Add("X-Forwarded-For", visitor));
     }
 
+    [Theory]
+    [InlineData("DELETE /sign-in", null, 204)]
+    [InlineData("POST /sign-in/passkey/start", "{}", 200)]
+    public async Task A_reading_token_cannot_displace_audit_entries_or_challenges(
+        string line, string? body, int status)
+    {
+        string token = (string)(await _node.CallAsync("POST /tokens", Ana))["secret"]!;
+        for (int i = 0; i < StaffLimits.AttemptBurst; i++)
+        {
+            await _node.CallAsync(line, body, status, token);
+        }
+
+        await _node.CallAsync(line, body, 429, token);
+    }
+
     [Fact]
     public async Task No_secret_is_stored_or_logged()
     {

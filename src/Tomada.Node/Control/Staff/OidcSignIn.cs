@@ -55,15 +55,16 @@ internal sealed class OidcSignIn(
                 + "an invitation from your administrator.");
         }
 
-        // An address can pass to another person, so it never replaces an existing link.
+        // An address can pass to another person, and a lost device can still be signed in at the
+        // provider. An address therefore opens only an account that nobody has used.
         string name = StaffTables.TryParseName(email) ?? "";
         if (connection.Execute(
-            "UPDATE accounts SET oidc_user = ?2 WHERE name = ?1 AND oidc_user IS NULL",
+            "UPDATE accounts SET oidc_user = ?2 WHERE name = ?1 AND last_sign_in IS NULL",
             name, user.Id) == 0)
         {
             throw ControlProblem.Unauthorized(
-                $"'{ControlProblem.Shorten(email)}' has no account here. Ask your administrator "
-                + "for an invitation.");
+                $"'{ControlProblem.Shorten(email)}' has no account here, or its account is not "
+                + "linked to you. Ask your administrator for an invitation.");
         }
 
         // The unused invitation would let whoever finds it add a passkey.

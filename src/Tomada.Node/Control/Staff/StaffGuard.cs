@@ -102,16 +102,15 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         }
 
         // Browsers never add a bearer token by themselves, so it needs no check of the site.
-        if (await staff.Tokens.FindAsync(request.Headers.Authorization) is { } program)
+        Caller? caller = await staff.Tokens.FindAsync(request.Headers.Authorization);
+        if (caller is null)
         {
-            return program;
-        }
-
-        Caller? person = needed is null or StaffRole.None ? null : await SignedInAsync(context);
-        staff.Site.RequireOwnHost(request);
-        if (needed is not null)
-        {
-            staff.Site.RequireSameSite(request);
+            caller = needed is null or StaffRole.None ? null : await SignedInAsync(context);
+            staff.Site.RequireOwnHost(request);
+            if (needed is not null)
+            {
+                staff.Site.RequireSameSite(request);
+            }
         }
 
         if (needed == StaffRole.None && !StaffSite.IsRead(request))
@@ -119,7 +118,7 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
             Throttle(NetworkOf(context), "sign-in requests from your address");
         }
 
-        return person;
+        return caller;
     }
 
     private async Task<Caller> SignedInAsync(HttpContext context) =>
@@ -138,6 +137,11 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         {
             // Rejected changes are recorded too, and must not displace the other entries.
             Throttle(caller.Actor, "requests for which you lack the role");
+        }
+        else if (route.Roles == StaffRole.Look)
+        {
+            // A token stays valid after a sign-out, so a reader could repeat it without end.
+            Throttle($"{caller.Actor} {route.Name}", "such requests");
         }
 
         AuditLog.Entry entry = await staff.Audit.BeginAsync(context, caller, route.Name);

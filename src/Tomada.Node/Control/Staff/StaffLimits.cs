@@ -42,8 +42,8 @@ public static class StaffLimits
     public const int ChallengesMax = 10_000;
 
     /// <summary>
-    /// Sign-in requests per second from one IP address. The same rate applies to changes that one
-    /// actor requests without the role. Further ones get HTTP 429.
+    /// Sign-in requests per second from one IP address. The same rate applies to one actor's
+    /// sign-outs, and to changes that it requests without the role. Further ones get HTTP 429.
     /// </summary>
     public const int AttemptsPerSecond = 1;
 
