@@ -101,7 +101,8 @@ internal sealed class LedgerWorld
     }
 
     /// <summary>A request for three new keys, which are derived from a name.</summary>
-    public static MemberChange.ReplaceKeys NewKeys(CompanyId company, string name)
+    public static MemberChange.ReplaceKeys NewKeys(
+        CompanyId company, string name, bool isForVote = true)
     {
         MemberRecord keys = new(
             company,
@@ -111,7 +112,9 @@ internal sealed class LedgerWorld
             Digest.Tagged("tls", System.Text.Encoding.ASCII.GetBytes(name)));
         return new(
             new SignedMember(keys, Sign(keys.IdentityKey, keys.SignedMessage())),
-            Sign(keys.VotingKey, MemberChange.ReplaceKeys.VotingMessage(keys)));
+            Sign(keys.VotingKey, isForVote
+                ? MemberChange.ReplaceKeys.VotingMessageForVote(keys)
+                : MemberChange.ReplaceKeys.VotingMessage(keys)));
     }
 
     public static PublicKey VotingKeyOf(CompanyId company) => Key($"voting {company}");

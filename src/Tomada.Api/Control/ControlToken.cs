@@ -21,13 +21,16 @@ public static class ControlToken
         string path = Path.Combine(dataDirectory, FileName);
         if (!File.Exists(path))
         {
-            AtomicFile.Replace(
-                path, Encoding.ASCII.GetBytes(
-                    Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes))));
+            Replace(dataDirectory);
         }
 
         return File.ReadAllText(path).Trim();
     }
+
+    /// <summary>Writes a new token. A node uses it when its services next start.</summary>
+    public static void Replace(string dataDirectory) => AtomicFile.Replace(
+        Path.Combine(dataDirectory, FileName),
+        Encoding.ASCII.GetBytes(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes))));
 
     /// <summary>Compares in constant time.</summary>
     public static bool Matches(string token, string? header) =>

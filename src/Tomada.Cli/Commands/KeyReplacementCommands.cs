@@ -33,7 +33,7 @@ internal static class KeyReplacementCommands
                 : null;
             string verb = ReplacementKeys.Exist(directory) ? "Reusing the" : "Created";
             MemberChange.ReplaceKeys request = ReplacementKeys.Prepare(
-                directory, config.Company, config.Name, TimeProvider.System);
+                directory, config.Company, config.Name, TimeProvider.System, signer);
 
             // Only the request goes to standard output, so that it can be redirected.
             Console.Error.WriteLine($"{verb} new keys for {config.Company} in keys/replacement.");
@@ -42,7 +42,7 @@ internal static class KeyReplacementCommands
                 ? "A quorum of members must vote for this request with "
                     + "'tomada network approve-keys':"
                 : "Any member can submit this request with 'tomada network approve-keys':");
-            Console.WriteLine(KeyRequest.ToText(signer?.Approve(request) ?? request));
+            Console.WriteLine(KeyRequest.ToText(request));
             return ExitCodes.Passed;
         });
         return command;

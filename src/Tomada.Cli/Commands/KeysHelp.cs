@@ -51,7 +51,8 @@ internal static class KeysHelp
         Start using the keys that 'tomada keys replace' created.
 
         Run this with the node stopped, after the ledger has accepted the keys. The old keys move to
-        keys/previous. A node that is running and sees the change switches by itself.
+        keys/previous, and control.token gets a new value. A node that is running and sees the
+        change switches by itself.
 
         Example: tomada keys switch --data aratu
         """;

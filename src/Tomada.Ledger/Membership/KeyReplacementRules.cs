@@ -119,7 +119,9 @@ internal static class KeyReplacementRules
         }
     }
 
-    /// <summary>Ends the proposals and votes that a key signed before a change retired it.
+    /// <summary>
+    /// Ends the proposals and votes that a key signed before a change retired it, and the votes
+    /// that were allowed only in a network of two.
     /// </summary>
     public static void RevokeOpenRequests(Working state, MemberChange concluded)
     {
@@ -133,6 +135,12 @@ internal static class KeyReplacementRules
                 && open.Votes.Contains(replaced.Company))
             {
                 MembershipRules.Vote(state, id, replaced.Company, approves: false);
+            }
+            else if (open.Change is MemberChange.ReplaceKeys own
+                && open.Votes.Contains(own.Company)
+                && RefuseVote(state, own.Company, own) is not null)
+            {
+                MembershipRules.Vote(state, id, own.Company, approves: false);
             }
         }
     }

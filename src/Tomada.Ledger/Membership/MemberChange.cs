@@ -158,17 +158,26 @@ public abstract record MemberChange
         /// <summary>The company that gets the keys.</summary>
         public CompanyId Company => Keys.Member.Company;
 
-        /// <summary>Returns what the new voting key signs.</summary>
+        /// <summary>Returns what the new voting key signs if the recovery key approves.</summary>
         public static byte[] VotingMessage(MemberRecord keys) =>
             Signing.Message(VotingTag, MemberRecord.Codec.Encode(keys));
+
+        /// <summary>
+        /// Returns what the new voting key signs if the members vote. The message differs, because
+        /// a stolen recovery key could otherwise use up these keys and so end the vote.
+        /// </summary>
+        public static byte[] VotingMessageForVote(MemberRecord keys) =>
+            Signing.Message(VotingTag, MemberRecord.Codec.Encode(keys), "vote"u8.ToArray());
 
         /// <summary>Returns what the recovery key signs.</summary>
         public static byte[] RecoveryMessage(Digest network, MemberRecord keys) =>
             Signing.Message(RecoveryTag, network.ToArray(), MemberRecord.Codec.Encode(keys));
 
         /// <summary>Checks the signatures of the new identity key and voting key.</summary>
-        public bool IsProven(VerifySignature verify) => Keys.IsValid(verify)
-            && verify(Keys.Member.VotingKey, VotingMessage(Keys.Member), VotingProof);
+        public bool IsProven(VerifySignature verify) => Keys.IsValid(verify) && verify(
+            Keys.Member.VotingKey,
+            IsOwnWill ? VotingMessage(Keys.Member) : VotingMessageForVote(Keys.Member),
+            VotingProof);
 
         /// <summary>Returns the company's record with the new keys.</summary>
         public MemberRecord Applied(MemberRecord before) => Keys.Member with { Name = before.Name };

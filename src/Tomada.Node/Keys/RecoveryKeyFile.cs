@@ -68,12 +68,9 @@ public sealed record RecoveryKeyFile(Digest Network, CompanyId Company, byte[] S
             current?.Sign(KeyChange.RecoveryKey.RecoveryMessage(Network, Company, key.Public)));
     }
 
-    /// <summary>Signs a request for new keys, which then needs no vote.</summary>
-    public MemberChange.ReplaceKeys Approve(MemberChange.ReplaceKeys request) => request with
-    {
-        RecoverySignature =
-            Sign(MemberChange.ReplaceKeys.RecoveryMessage(Network, request.Keys.Member)),
-    };
+    /// <summary>Signs new keys, which then need no vote.</summary>
+    public byte[] Approve(MemberRecord keys) =>
+        Sign(MemberChange.ReplaceKeys.RecoveryMessage(Network, keys));
 
     private static RecoveryKeyFile? TryParse(byte[] bytes)
     {

@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
@@ -8,7 +9,7 @@ namespace Tomada.Node.Keys;
 /// <summary>
 /// A complete set of new keys for a company whose keys are lost or stolen. The set waits in
 /// <c>keys/replacement/</c> until the ledger has accepted it, and needs none of the old keys. A
-/// switch moves the old keys to <c>keys/previous/</c>.
+/// switch moves the old keys to <c>keys/previous/</c>, and replaces the control token.
 /// </summary>
 public static class ReplacementKeys
 {
@@ -25,10 +26,12 @@ public static class ReplacementKeys
 
     /// <summary>
     /// Creates the new keys unless they are waiting already, and returns the request for them.
+    /// Without a recovery key, the request is for a vote.
     /// </summary>
     /// <exception cref="DataDirectoryException">The keys cannot be written or read.</exception>
     public static MemberChange.ReplaceKeys Prepare(
-        string dataDirectory, CompanyId company, string name, TimeProvider wall)
+        string dataDirectory, CompanyId company, string name, TimeProvider wall,
+        RecoveryKeyFile? recovery = null)
     {
         if (!Exist(dataDirectory, out string folder))
         {
@@ -41,7 +44,10 @@ public static class ReplacementKeys
 
         using NodeKeys keys = NodeKeys.LoadFolder(folder);
         SignedMember signed = keys.SignedMember(company, name);
-        return new(signed, keys.SignVote(MemberChange.ReplaceKeys.VotingMessage(signed.Member)));
+        byte[] message = recovery is null
+            ? MemberChange.ReplaceKeys.VotingMessageForVote(signed.Member)
+            : MemberChange.ReplaceKeys.VotingMessage(signed.Member);
+        return new(signed, keys.SignVote(message), recovery?.Approve(signed.Member));
     }
 
     /// <summary>Makes the waiting keys the current ones. The caller holds the directory's lock.
@@ -67,6 +73,8 @@ public static class ReplacementKeys
         {
             PrivateFiles.CreateDirectory(Path.Combine(keys, PreviousFolder));
             Copy(keys, Path.Combine(keys, PreviousFolder));
+            // A thief with the old token could have the node sign anything with the new keys.
+            ControlToken.Replace(dataDirectory);
             AtomicFile.Replace(Path.Combine(folder, SwitchingFile), []);
         });
         return FinishSwitch(keys);

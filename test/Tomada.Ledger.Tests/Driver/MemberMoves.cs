@@ -124,7 +124,7 @@ internal static class MemberMoves
     public static void RecoverKeys(Turn turn)
     {
         MemberChange.ReplaceKeys change =
-            LedgerWorld.NewKeys(turn.Company, turn.Dice.Digest().ToShortString());
+            LedgerWorld.NewKeys(turn.Company, turn.Dice.Digest().ToShortString(), isForVote: false);
         byte[] signature = LedgerWorld.Sign(
             turn.Or(
                 RecoveryKeyHistory.Current(turn.State, turn.Company) ?? LedgerWorld.Key("none"),

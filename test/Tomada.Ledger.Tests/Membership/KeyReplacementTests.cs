@@ -116,9 +116,9 @@ public class KeyReplacementTests
                 .RecoverySignature;
         Assert.Equal(
             ReasonCode.NotByRecoveryKey, _world.Rejection(B, _world.Recovered(C, "new", "other")));
-        Assert.Equal(
-            ReasonCode.NotByRecoveryKey,
-            _world.Rejection(B, new ProposeMember(s_new with { RecoverySignature = signature })));
+        MemberChange other =
+            NewKeys(C, "new", isForVote: false) with { RecoverySignature = signature };
+        Assert.Equal(ReasonCode.NotByRecoveryKey, _world.Rejection(B, new ProposeMember(other)));
     }
 
     [Fact]
@@ -132,6 +132,37 @@ public class KeyReplacementTests
         Assert.Equal(Key("identity new"), _world.State.Members[C].IdentityKey);
         Assert.Equal(
             ReasonCode.NoRecoveryKey, _world.Rejection(A, _world.Recovered(C, "again", "stolen")));
+    }
+
+    [Fact]
+    public void A_stolen_recovery_key_cannot_use_up_the_keys_of_a_vote()
+    {
+        _world.SetRecoveryKey(C, "stolen");
+        _world.VoteFor(s_new, A);
+        byte[] message =
+            MemberChange.ReplaceKeys.RecoveryMessage(_world.State.Network, s_new.Keys.Member);
+        MemberChange copied = s_new with { RecoverySignature = Sign(Key("stolen"), message) };
+        Assert.Equal(ReasonCode.NewKeysNotSigned, _world.Rejection(C, new ProposeMember(copied)));
+
+        _world.VoteFor(s_new, B);
+        Assert.Null(RecoveryKeyHistory.Current(_world.State, C));
+    }
+
+    [Fact]
+    public void A_vote_on_its_own_keys_ends_when_a_third_member_joins()
+    {
+        _world.Leave(A);
+        _world.VoteFor(s_new, C);
+        MemberChange admit = new MemberChange.Admit(Newcomer(A));
+        _world.VoteFor(admit, B, C);
+        foreach (CompanyId company in Companies)
+        {
+            LedgerState now = _world.State;
+            _world.Submit(company, new Ready(admit.Id, now.Height, now.Tip, now.Time));
+        }
+
+        _world.VoteFor(s_new, A);
+        Assert.Equal(KeyOf(C), _world.State.Members[C].IdentityKey);
     }
 
     [Fact]
@@ -231,6 +262,6 @@ public class KeyReplacementTests
 
         static MemberChange With(MemberRecord keys) => new MemberChange.ReplaceKeys(
             new SignedMember(keys, Sign(keys.IdentityKey, keys.SignedMessage())),
-            Sign(keys.VotingKey, MemberChange.ReplaceKeys.VotingMessage(keys)));
+            Sign(keys.VotingKey, MemberChange.ReplaceKeys.VotingMessageForVote(keys)));
     }
 }

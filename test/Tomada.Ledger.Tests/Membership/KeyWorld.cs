@@ -32,7 +32,7 @@ internal static class KeyWorld
     public static ProposeMember Recovered(
         this LedgerWorld world, CompanyId company, string name, string signer)
     {
-        MemberChange.ReplaceKeys change = NewKeys(company, name);
+        MemberChange.ReplaceKeys change = NewKeys(company, name, isForVote: false);
         byte[] message =
             MemberChange.ReplaceKeys.RecoveryMessage(world.State.Network, change.Keys.Member);
         return new(change with { RecoverySignature = Sign(Key(signer), message) });

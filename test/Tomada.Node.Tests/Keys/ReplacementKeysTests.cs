@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
@@ -54,6 +55,26 @@ public sealed class ReplacementKeysTests : IDisposable
         ReplacementKeys.Switch(Data);
         Assert.Empty(Directory.GetFiles(KeyFile(""), "*.next.*"));
         Assert.Equal([1, 2, 3], NodeKeys.Unseal(Data, box));
+    }
+
+    [Fact]
+    public void A_switch_replaces_the_control_token()
+    {
+        string copied = ControlToken.LoadOrCreate(Data);
+        Prepare();
+        Assert.Equal(copied, ControlToken.LoadOrCreate(Data));
+        ReplacementKeys.Switch(Data);
+        Assert.NotEqual(copied, ControlToken.LoadOrCreate(Data));
+    }
+
+    [Fact]
+    public void A_request_with_a_recovery_key_is_proven_only_with_its_signature()
+    {
+        MemberChange.ReplaceKeys request = ReplacementKeys.Prepare(
+            Data, s_company, "Alfa", TimeProvider.System,
+            RecoveryKeyFile.Generate(Digest.Zero, s_company));
+        Assert.True(request.IsProven(Ed25519.Verify));
+        Assert.False((request with { RecoverySignature = null }).IsProven(Ed25519.Verify));
     }
 
     [Fact]
