@@ -16,6 +16,8 @@ internal static class RestoreOutput
           Devices, cards, charging stations and staff that you added are missing. Add them again.
           Trips and sessions stay on the ledger, but are no longer linked to their drivers.
           tomada.json, accounts.json and control.token are the old ones. Repeat your changes.
+          If you turned on backup.shipTo after the backup, shipping is off again.
+          The audit log lacks the later entries.
         """;
 
     public static string Time(DateTimeOffset time) =>

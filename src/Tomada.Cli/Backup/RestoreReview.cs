@@ -81,19 +81,19 @@ internal static class RestoreReview
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             RestoreAnswer left = await control.ConfirmRestoreAsync(request, stop);
-            Console.WriteLine($"Confirmed. Still suspended: {Suspended(left)}.");
+            Console.WriteLine($"Confirmed. {Suspended(left, "Still suspended")}");
             WriteStaff(left);
             return ExitCodes.Passed;
         });
         return command;
     }
 
-    private static string Suspended(RestoreAnswer status) => status switch
+    private static string Suspended(RestoreAnswer status, string heading) => status switch
     {
-        { Devices: [], AreCardsSuspended: false } => "no device and no card",
-        { Devices: [] } => "your cards",
-        _ => Display.Count(status.Devices.Length, "device")
-            + (status.AreCardsSuspended ? " and your cards" : ""),
+        { Devices: [], AreCardsSuspended: false } => "No device or card is suspended.",
+        { Devices: [] } => $"{heading}: your cards.",
+        _ => $"{heading}: {Display.Count(status.Devices.Length, "device")}"
+            + (status.AreCardsSuspended ? " and your cards." : "."),
     };
 
     private static void Write(RestoreAnswer status)
@@ -107,8 +107,7 @@ internal static class RestoreReview
         Console.WriteLine(
             $"Restored at {RestoreOutput.Time(at)}, with the local data of "
             + $"{RestoreOutput.Time(dataAt)}.");
-        List($"Suspended until you run 'tomada restore confirm': {Suspended(status)}.",
-            status.Devices);
+        List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
         WriteStaff(status);
         List($"Trips whose car is no longer known: {status.LostTrips.Length}.", status.LostTrips);
         List($"Billed sessions whose driver is no longer known: {status.LostSessions.Length}.",

@@ -123,10 +123,10 @@ internal static class DoctorCommand
                 + "waiting for.";
         }
 
-        int failed = health.Checks.Count(each => !each.Passed);
+        int failed = health.Problems.Length;
         return failed == 0
             ? "All health checks pass."
-            : $"{Display.Count(failed, "health check fails", "health checks fail")}. The runbook "
+            : $"Found {Display.Count(failed, "problem")}. The runbook "
                 + "in the manual (how-to/runbook.md) explains what to do.";
     }
 }

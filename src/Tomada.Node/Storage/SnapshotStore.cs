@@ -34,7 +34,9 @@ public sealed class SnapshotStore : IDisposable
             height INTEGER NOT NULL, number INTEGER NOT NULL,
             bytes BLOB NOT NULL, sha256 BLOB NOT NULL,
             PRIMARY KEY (height, number)) STRICT;
-        DELETE FROM parts WHERE height NOT IN (SELECT height FROM heads);
+        -- This reads only the index, so a damaged older snapshot does not cost the newest.
+        DELETE FROM parts WHERE height IN
+            (SELECT height FROM parts EXCEPT SELECT height FROM heads);
         """));
 
     /// <summary>What snapshots there are, the newest first; damaged heads are left out.</summary>

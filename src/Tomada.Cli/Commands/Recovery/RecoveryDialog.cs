@@ -67,6 +67,10 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
                 + "plan follows."
             : $"any block after {plan.Height - 1} that no participant has, with its reservations "
                 + "and payments");
+        if (!plan.KeepsLockedBlock)
+        {
+            Row("canceled", "open proposals, and announced identity and recovery keys");
+        }
     }
 
     /// <summary>Limits <c>--yes</c> to the plan that the options describe.</summary>
