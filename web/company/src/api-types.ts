@@ -2649,6 +2649,8 @@ export interface components {
         JoinRequest: {
             /** @description The invitation from a member. */
             invitation: string;
+            /** @description The digests of the invitation's breaks, which you have confirmed. Default: none. */
+            acceptBreaks?: string[];
         };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
