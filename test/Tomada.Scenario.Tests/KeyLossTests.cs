@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using Tomada.Scenario.Tests.Outside;
 
@@ -80,6 +81,46 @@ public sealed class KeyLossTests : IAsyncLifetime
         await C.KillAsync();
         await trips.ConfirmAsync(stop);
         await AuditAsync();
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_node_restored_with_replaced_keys_is_reported_and_the_printed_steps_fix_it()
+    {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        RecoverySteps steps = new(_network, stop);
+        await _network.UpAsync();
+        string backup = await steps.BackUpAsync(B);
+        await B.KillAsync();
+        (string request, string key) = await ReplaceAsync(B);
+        await A.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
+        await C.OrderAsync(stop, "approve-keys", request, "--identity-key", key);
+        await RunAsync(B, "keys", "switch");
+
+        Ended restored = await B.RunAsync(stop, "restore", backup, "--replace");
+        RecoverySteps.Expect(restored, 0, "the restored identity key differs");
+        B.Start();
+        await B.RunningAsync(stop);
+        await B.FailsAsync("keys-outdated", "", stop, "copy the newer keys");
+        await B.AssertNotReadyAsync("keys-outdated", stop);
+        await A.FailsAsync("member-not-voting", B.Id, stop, "outdated identity key");
+        await C.KillAsync();
+        await A.FailsAsync("no-quorum", "", stop, "br-bbb uses an outdated identity key");
+
+        await B.KillAsync();
+        C.Start();
+        IEnumerable<string> commands = restored.Errors.Split('\n')
+            .SkipWhile(line => !line.StartsWith("Warning:", StringComparison.Ordinal))
+            .Where(line => line.StartsWith(' '));
+        using Process shell = Process.Start("bash", ["-ec", string.Join('\n', commands)]);
+        await shell.WaitForExitAsync(stop);
+        Assert.Equal(0, shell.ExitCode);
+        B.Start();
+        await ConnectedAsync(B);
+        await LoggedAsync("Requested a new voting key: applied", B);
+        await A.HealthyAsync(stop);
+        await C.KillAsync();
+        await steps.DecideAsync(B);
     }
 
     [Fact(Timeout = Waiting.TestMs)]

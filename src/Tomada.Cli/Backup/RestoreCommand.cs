@@ -2,6 +2,7 @@ using System.CommandLine;
 using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
 
 namespace Tomada.Cli.Backup;
 
@@ -84,10 +85,30 @@ internal static class RestoreCommand
         if (restoration.Replaced is { } replaced)
         {
             Console.WriteLine($"Moved the earlier files to {replaced}.");
+            if (NodeKeys.HaveDifferentIdentities(replaced, directory))
+            {
+                WarnOfOtherKeys(replaced, directory);
+            }
         }
 
         Console.WriteLine(
             $"Restored. Start the node with: tomada node --data {ShellWord.Of(directory)}");
         return ExitCodes.Passed;
+    }
+
+    // The voting key is not copied, because the restored database lacks the votes that it signed.
+    private static void WarnOfOtherKeys(string replaced, string directory)
+    {
+        string from = ShellWord.Of(Path.Combine(replaced, "keys"));
+        string to = ShellWord.Of(directory);
+        Console.Error.WriteLine(
+            $$"""
+            Warning: the restored identity key differs from the one that was in this directory.
+            If your keys changed after the backup, run these commands before you start the node:
+              cp -p {{from}}/{identity.seed,tls.p8,tls.crt} \
+                {{to}}/keys/
+              rm -f {{to}}/keys/*.next.* {{to}}/control.token
+            Do not copy voting.seed. The node requests a new voting key.
+            """);
     }
 }

@@ -48,6 +48,7 @@ internal sealed class ChainWatch(CompanyId self)
     private TimeSpan _waitedFor;
     private TimeSpan _blockedFor;
     private TimeSpan _behindFor;
+    private TimeSpan _outdatedFor;
     private TimeSpan _sinceTally;
     private long _networkHeight;
 
@@ -95,7 +96,11 @@ internal sealed class ChainWatch(CompanyId self)
                 + "decided until enough members vote again."));
         }
 
-        if (WhyStalled(view) is { } stalled)
+        if (_outdatedFor >= HealthLimits.Grace)
+        {
+            found.Add(KeysOutdated(view));
+        }
+        else if (WhyStalled(view) is { } stalled)
         {
             found.Add(new(HealthCodes.ChainStalled, "", stalled));
         }
@@ -114,6 +119,27 @@ internal sealed class ChainWatch(CompanyId self)
     private static TimeSpan Extend(TimeSpan lasted, bool continues) =>
         continues ? lasted + HealthLimits.Period : TimeSpan.Zero;
 
+    /// <summary>
+    /// Lists the members that report this node's identity key as replaced. A member that is not
+    /// ahead has no block that this node lacks, so its report is ignored.
+    /// </summary>
+    private static CompanyId[] ListOutdatedBy(ChainView view) =>
+    [
+        .. view.Connected
+            .Where(each => each.Value is { IsReceiverOutdated: true } vitals
+                && vitals.Height > view.Height)
+            .Select(each => each.Key),
+    ];
+
+    private HealthFinding KeysOutdated(ChainView view) => new(
+        HealthCodes.KeysOutdated,
+        "",
+        $"According to {string.Join(", ", ListOutdatedBy(view))}, the identity key of {self} was "
+        + $"replaced after block {view.Height}, so this node cannot act for the company. Stop the "
+        + "node. If you restored it, copy the newer keys as docs/how-to/restore.md describes. If "
+        + "you requested the change, run 'tomada keys switch'. Otherwise, request new keys with "
+        + "'tomada keys replace'.");
+
     private void Advance(ChainView view)
     {
         // The highest heights are skipped, because a Byzantine member can report any.
@@ -127,6 +153,8 @@ internal sealed class ChainWatch(CompanyId self)
         _blockedFor = Extend(
             _blockedFor, hasStarted && isStill && view.Votes.Looks == _before.Votes.Looks);
         _behindFor = Extend(_behindFor, NetworkHeight - view.Height > HealthLimits.BehindBlocksMax);
+        _outdatedFor = Extend(
+            _outdatedFor, ListOutdatedBy(view).Length > Quorum.Faults(view.Members.Length));
         _sinceTally = Extend(_sinceTally, view.Votes.Tallies == _before.Votes.Tallies);
         _before = view;
         Own = new Vitals(view.Height, FindOwnState(view));
@@ -163,6 +191,7 @@ internal sealed class ChainWatch(CompanyId self)
         { IsHalted: true } => VoterState.Halted,
         { Votes.Looks: 0 } => VoterState.Starting,
         _ when _blockedFor >= HealthLimits.StalledAfter => VoterState.Blocked,
+        _ when _outdatedFor >= HealthLimits.Grace => VoterState.OutdatedKey,
         { WhyNotVoting.Length: > 0 } => VoterState.NoKey,
         _ => VoterState.Voting,
     };
@@ -227,6 +256,8 @@ internal sealed class ChainWatch(CompanyId self)
             VoterState.Starting =>
                 Lasted < HealthLimits.StalledAfter ? null : "is still loading its chain",
             VoterState.NoKey => Lasted < HealthLimits.Grace ? null : "has no usable voting key",
+            VoterState.OutdatedKey =>
+                Lasted < HealthLimits.Grace ? null : "uses an outdated identity key",
             VoterState.DiskHung => "cannot vote because its disk hangs",
             VoterState.Halted => "has stopped following the ledger",
             VoterState.Blocked => "is not processing messages",

@@ -45,7 +45,8 @@ internal sealed partial class HealthMonitor(
     public string[] ListOutages() =>
     [
         .. Problems.Select(each => each.Code).Where(code =>
-            code is HealthCodes.NoQuorum or HealthCodes.ChainStalled or HealthCodes.DiskHung),
+            code is HealthCodes.NoQuorum or HealthCodes.ChainStalled or HealthCodes.DiskHung
+                or HealthCodes.KeysOutdated),
     ];
 
     /// <summary>Runs all checks once, and logs what began and ended. Only for one thread.</summary>

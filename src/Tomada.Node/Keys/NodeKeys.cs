@@ -78,6 +78,23 @@ public sealed class NodeKeys : IDisposable
     public static bool Exist(string dataDirectory) =>
         File.Exists(Path.Combine(dataDirectory, Folder, IdentityFile));
 
+    /// <summary>
+    /// Returns whether two data directories have different identity keys; false if one of the keys
+    /// cannot be read.
+    /// </summary>
+    public static bool HaveDifferentIdentities(string one, string other)
+    {
+        try
+        {
+            return !File.ReadAllBytes(Path.Combine(one, Folder, IdentityFile)).AsSpan()
+                .SequenceEqual(File.ReadAllBytes(Path.Combine(other, Folder, IdentityFile)));
+        }
+        catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Makes new keys and writes them.</summary>
     /// <exception cref="DataDirectoryException">Keys already exist, and are never
     /// overwritten.</exception>

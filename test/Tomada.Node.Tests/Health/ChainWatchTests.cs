@@ -119,6 +119,22 @@ public sealed class ChainWatchTests
     }
 
     [Fact]
+    public void Outdated_keys_replace_the_stall_once_an_honest_member_ahead_reports_them()
+    {
+        Vitals ahead = new(9, VoterState.Voting) { IsReceiverOutdated = true };
+        _view = _view with
+        {
+            Members = [s_a, s_b, s_c, s_d],
+            Connected = _view.Connected.SetItem(s_d, ahead).SetItem(s_c, ahead with { Height = 5 }),
+        };
+        AssertQuiet(rounds: 30);
+
+        _view = _view with { Connected = _view.Connected.SetItem(s_c, ahead) };
+        AssertQuiet(rounds: 4);
+        Assert.Equal(["member-not-voting br-aaa", "keys-outdated "], Keys(Run(30)));
+    }
+
+    [Fact]
     public void A_member_of_an_older_version_is_judged_by_its_votes()
     {
         _view = _view with { Connected = _view.Connected.SetItem(s_c, null) };

@@ -62,7 +62,7 @@ public sealed class PulseTests
     [Fact]
     public void A_beat_carries_vitals_only_for_a_peer_that_accepts_them()
     {
-        Vitals own = new(42, VoterState.NoKey);
+        Vitals own = new(42, VoterState.NoKey) { IsReceiverOutdated = true };
         byte[] plain = _theirs.Beat();
         _mine.Hear(plain);
         Assert.Equal(21, plain.Length);

@@ -77,7 +77,8 @@ internal sealed partial class LinkRunner(
             // holder.
             replaced?.End();
             stream.Proven();
-            link.OwnVitals = () => links.OwnVitals;
+            link.OwnVitals = () =>
+                links.OwnVitals with { IsReceiverOutdated = links.IsOutdated(link) };
             LogConnected(log, link.Company);
             IncomingQueues.Lane lane = incoming.Open(link.Company);
             discovery.SayWhere(link);

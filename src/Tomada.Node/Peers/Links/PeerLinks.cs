@@ -249,6 +249,14 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         }
     }
 
+    /// <summary>
+    /// Returns whether a peer uses an identity key that the ledger has replaced. A key that the
+    /// ledger never had does not count, because this node may be the one that is behind.
+    /// </summary>
+    public bool IsOutdated(PeerLink link) => _joined?.State() is { } state
+        && KnownCompanies.Of(state, link.Member.Member) != Acquaintance.Known
+        && IdentityKeyHistory.Of(state, link.Company).Contains(link.Member.Member.IdentityKey);
+
     public Acquaintance KnownAs(PeerLink link) => KnownAs(link.Member.Member);
 
     /// <summary>How the ledger knows who shows a record.</summary>

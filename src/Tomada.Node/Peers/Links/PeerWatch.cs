@@ -29,9 +29,15 @@ internal sealed class PeerWatch(NodeConfig config, PeerLinks links, TimeProvider
     public IEnumerable<(CompanyId Company, DateTimeOffset? Since)> Unreachable => links.Silent
         .Where(each => each.Since is not { } at || wall.GetUtcNow() - at > PeerLimits.SilenceMax);
 
-    /// <summary>The latest report of each connected member.</summary>
+    /// <summary>
+    /// The latest report of each connected member. Reports under a replaced key are ignored.
+    /// </summary>
     public ImmutableSortedDictionary<CompanyId, Vitals?> Reports =>
-        links.Pulses.ToImmutableSortedDictionary(each => each.Key, each => each.Value.Vitals);
+        links.Pulses.ToImmutableSortedDictionary(
+            each => each.Key,
+            each => links.LinkOf(each.Key) is { } link && links.IsOutdated(link)
+                ? new Vitals(0, VoterState.OutdatedKey)
+                : each.Value.Vitals);
 
     /// <summary>Sets what this node's heartbeats report.</summary>
     public void Report(Vitals own) => links.OwnVitals = own;

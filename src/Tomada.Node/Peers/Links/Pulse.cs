@@ -11,7 +11,8 @@ namespace Tomada.Node.Peers.Links;
 /// After its kind, a frame has the sender's monotonic clock, the latest monotonic clock that it
 /// received (0 before the first), and the time since it received that: 8, 8 and 4 bytes. If the
 /// receiver's hello accepts vitals, the sender's Unix time, height and <see cref="VoterState"/>
-/// follow: 8, 8 and 1 bytes. Numbers are big-endian, and times are in milliseconds.
+/// follow: 8, 8 and 1 bytes. The state's highest bit is <see cref="Vitals.IsReceiverOutdated"/>.
+/// Numbers are big-endian, and times are in milliseconds.
 /// </remarks>
 internal sealed class Pulse(TimeProvider wall)
 {
@@ -29,6 +30,7 @@ internal sealed class Pulse(TimeProvider wall)
     private const int WallAt = 21;
     private const int HeightAt = 29;
     private const int StateAt = 37;
+    private const int OutdatedBit = 0x80;
 
     private static readonly long s_wallMsMax = DateTimeOffset.MaxValue.ToUnixTimeMilliseconds();
 
@@ -76,7 +78,7 @@ internal sealed class Pulse(TimeProvider wall)
         {
             BinaryPrimitives.WriteInt64BigEndian(frame.AsSpan(WallAt), WallMs());
             BinaryPrimitives.WriteInt64BigEndian(frame.AsSpan(HeightAt), own.Height);
-            frame[StateAt] = (byte)own.State;
+            frame[StateAt] = (byte)((int)own.State | (own.IsReceiverOutdated ? OutdatedBit : 0));
         }
 
         return frame;
@@ -96,7 +98,10 @@ internal sealed class Pulse(TimeProvider wall)
 
         _vitals = new Vitals(
             Math.Max(0, BinaryPrimitives.ReadInt64BigEndian(frame[HeightAt..])),
-            (VoterState)frame[StateAt]);
+            (VoterState)(frame[StateAt] & ~OutdatedBit))
+        {
+            IsReceiverOutdated = (frame[StateAt] & OutdatedBit) != 0,
+        };
         if (tripMs is { } delayMaxMs)
         {
             long aheadMs = Math.Clamp(

@@ -6,6 +6,9 @@ namespace Tomada.Node.Peers.Links;
 internal sealed record Vitals(long Height, VoterState State)
 {
     public static Vitals Starting { get; } = new(0, VoterState.Starting);
+
+    /// <summary>Whether the sender's ledger has replaced the receiver's identity key.</summary>
+    public bool IsReceiverOutdated { get; init; }
 }
 
 /// <summary>Whether a node can vote. The numbers are part of the peer protocol.</summary>
@@ -26,4 +29,7 @@ internal enum VoterState : byte
 
     /// <summary>Its replication loop has stopped taking input.</summary>
     Blocked = 5,
+
+    /// <summary>The ledger has replaced the identity key that it uses.</summary>
+    OutdatedKey = 6,
 }
