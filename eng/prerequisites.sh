@@ -61,6 +61,14 @@ install_packages() { # Debian package names
   apt-get update -qq > /dev/null 2>&1
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" \
     > /dev/null 2>&1 || echo "check: apt-get failed. Install these manually: ${missing[*]}" >&2
+  # Debian starts these servers on every address, but the tests start their own on loopback.
+  local package
+  for package in "${missing[@]}"; do
+    case $package in
+      nginx-light | caddy | prometheus)
+        systemctl disable --now "${package%-light}" > /dev/null 2>&1 || true ;;
+    esac
+  done
 }
 
 # A process that a script starts in the background ignores SIGINT, and so do its children. This
