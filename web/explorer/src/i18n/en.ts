@@ -36,14 +36,14 @@ export const en = {
     'The node is not responding. This page shows its last data and keeps retrying.',
 
   'tolerance.none': '{n} companies: survives {crashes}, tolerates no dishonest member',
-  'tolerance.some': '{n} companies: survives {crashes}, tolerates {liars}',
+  'tolerance.some': '{n} companies: survives {crashes}, tolerates {dishonest}',
   'crashes.0': 'no crash',
   'crashes.1': 'one crash',
   'crashes.n': '{n} crashes',
-  'liars.1': 'one dishonest member',
-  'liars.n': '{n} dishonest members',
+  'dishonest.1': 'one dishonest member',
+  'dishonest.n': '{n} dishonest members',
   'tolerance.fork':
-    'Two different blocks at one height would take {liars}, and leave signed proof.',
+    'Two different blocks at one height would take {dishonest}, and leave signed proof.',
 
   'overview.network': 'Network',
   'overview.members': 'members',
@@ -62,7 +62,7 @@ export const en = {
   'overview.chainNote': 'last {n} blocks, newest at the right; refused ones hatched',
   'overview.all': 'All blocks',
   'overview.f': 'dishonest members tolerated (f)',
-  'overview.liarsToFork': 'dishonest members needed to fork',
+  'overview.dishonestToFork': 'dishonest members needed to fork',
   'overview.crashes': 'crashes survived',
   'overview.genesis': 'genesis',
   'overview.protocol': 'protocol',
@@ -161,7 +161,7 @@ export const en = {
 
   'company.members': 'member',
   'company.left': 'no longer a member',
-  'company.guilty': 'proven faulty',
+  'company.faulty': 'proven faulty',
   'company.identityKey': 'Identity key',
   'company.votingKey': 'Voting key',
   'company.tlsKeyHash': 'TLS key hash',

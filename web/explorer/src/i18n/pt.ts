@@ -37,14 +37,14 @@ export const pt: Record<Key, string> = {
     'O nó não responde. Você vê o que ele disse por último; a página continua tentando.',
 
   'tolerance.none': '{n} empresas: sobrevive a {crashes}, não tolera nenhum mentiroso',
-  'tolerance.some': '{n} empresas: sobrevive a {crashes}, tolera {liars}',
+  'tolerance.some': '{n} empresas: sobrevive a {crashes}, tolera {dishonest}',
   'crashes.0': 'nenhuma queda',
   'crashes.1': 'uma queda',
   'crashes.n': '{n} quedas',
-  'liars.1': 'um mentiroso',
-  'liars.n': '{n} mentirosos',
+  'dishonest.1': 'um mentiroso',
+  'dishonest.n': '{n} mentirosos',
   'tolerance.fork':
-    'Dois blocos diferentes na mesma altura exigiriam {liars}, com prova assinada de quem mentiu.',
+    'Dois blocos diferentes na mesma altura exigiriam {dishonest}, com prova assinada.',
 
   'overview.network': 'Rede',
   'overview.members': 'membros',
@@ -63,7 +63,7 @@ export const pt: Record<Key, string> = {
   'overview.chainNote': 'últimos {n} blocos, o mais novo à direita; recusadas em hachura',
   'overview.all': 'Todos os blocos',
   'overview.f': 'mentirosos tolerados (f)',
-  'overview.liarsToFork': 'mentirosos para bifurcar',
+  'overview.dishonestToFork': 'mentirosos para bifurcar',
   'overview.crashes': 'quedas suportadas',
   'overview.genesis': 'gênese',
   'overview.protocol': 'protocolo',
@@ -162,7 +162,7 @@ export const pt: Record<Key, string> = {
 
   'company.members': 'membro',
   'company.left': 'não é mais membro',
-  'company.guilty': 'culpa provada',
+  'company.faulty': 'culpa provada',
   'company.identityKey': 'Chave de identidade',
   'company.votingKey': 'Chave de voto',
   'company.tlsKeyHash': 'Hash da chave TLS',

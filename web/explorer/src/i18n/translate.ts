@@ -25,8 +25,8 @@ export function crashes(language: Language, n: number): string {
   return translate(language, key, { n });
 }
 
-export function liars(language: Language, n: number): string {
-  return translate(language, n === 1 ? 'liars.1' : 'liars.n', { n });
+export function dishonest(language: Language, n: number): string {
+  return translate(language, n === 1 ? 'dishonest.1' : 'dishonest.n', { n });
 }
 
 /** The promise of a network in one sentence; with f = 0 it says that no liar is tolerated. */
@@ -37,6 +37,6 @@ export function tolerance(
   return translate(language, network.f === 0 ? 'tolerance.none' : 'tolerance.some', {
     n: network.n,
     crashes: crashes(language, network.crashesSurvived),
-    liars: liars(language, network.f),
+    dishonest: dishonest(language, network.f),
   });
 }

@@ -12,5 +12,5 @@
 </script>
 
 {#if evidence}
-  <a href={link(['evidence', evidence.id])}><Badge state="GUILTY" text={$t('company.guilty')} /></a>
+  <a href={link(['evidence', evidence.id])}><Badge state="GUILTY" text={$t('company.faulty')} /></a>
 {/if}

@@ -38,7 +38,7 @@ export const effects: Record<string, Consequence> = {
     part<Contract['LedgerEquivocationProven']>()({
       guilt: part<Contract['LedgerGuiltId']>()({ guilty: text }),
     }),
-    (body, tell) => tell.say('guilty', { company: tell.name(body.guilt.guilty) }),
+    (body, tell) => tell.say('faulty', { company: tell.name(body.guilt.guilty) }),
   ),
 
   TripWaits: effect(waits, (body, tell) => tell.say('tripWaits', { time: tell.time(body.until) })),

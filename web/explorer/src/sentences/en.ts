@@ -78,7 +78,7 @@ export const en = {
   workReleased: 'parked work is due again',
   memberWaits: 'the change waits until enough companies are ready',
   proposalEnded: 'the proposed change came to nothing',
-  guilty: '{company} is proven faulty',
+  faulty: '{company} is proven faulty',
   tripWaits: 'the time is taken, and the trip waits until {time}',
   tripServed: '{trip} got the time it waited for',
   tripHeld: 'all stops are held until {time}',

@@ -81,7 +81,7 @@ export const pt: Record<Phrase, string> = {
   workReleased: 'uma tarefa suspensa volta a ser executada',
   memberWaits: 'a mudança espera até que empresas suficientes estejam prontas',
   proposalEnded: 'a mudança proposta não deu em nada',
-  guilty: 'a culpa de {company} está provada',
+  faulty: 'a culpa de {company} está provada',
   tripWaits: 'o horário está ocupado, e a viagem espera até {time}',
   tripServed: 'a {trip} conseguiu o horário que esperava',
   tripHeld: 'todas as paradas estão retidas até {time}',

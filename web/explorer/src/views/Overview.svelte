@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { liars } from '../i18n/translate';
+  import { dishonest } from '../i18n/translate';
   import { guiltyOf } from '../evidence';
   import { integer, visible } from '../../../shared/format';
   import { evidenceList } from '../lists';
@@ -100,12 +100,12 @@
             <dd>{network.f}</dd>
           </div>
           <div class:fragile={network.liarsToFork <= 1}>
-            <dt>{$t('overview.liarsToFork')}</dt>
+            <dt>{$t('overview.dishonestToFork')}</dt>
             <dd>{network.liarsToFork}</dd>
           </div>
         </dl>
         <p class="soft small">
-          {$t('tolerance.fork', { liars: liars($language, network.liarsToFork) })}
+          {$t('tolerance.fork', { dishonest: dishonest($language, network.liarsToFork) })}
         </p>
         <p class="row members">
           {#each network.members as member (member)}
