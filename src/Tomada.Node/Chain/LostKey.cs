@@ -20,18 +20,23 @@ internal sealed partial class LostKey
     /// </summary>
     private const int UnknownLooks = 5;
 
+    /// <summary>The most retired keys that are remembered. One loss retires up to three.</summary>
+    private const int RememberedMax = 16;
+
+    private const int KeyBytes = 32;
+
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
     private readonly NodeStore _store;
     private readonly NodeKeys _keys;
     private readonly ILogger _logger;
-    private volatile byte[]? _lost;
+    private volatile byte[][] _lost;
 
     public LostKey(NodeStore store, NodeKeys keys, ILogger logger)
     {
         _store = store;
         _keys = keys;
         _logger = logger;
-        _lost = store.ReadMeta(MetaKey);
+        _lost = [.. (store.ReadMeta(MetaKey) ?? []).Chunk(KeyBytes)];
     }
 
     /// <summary>
@@ -57,17 +62,17 @@ internal sealed partial class LostKey
             return votes;
         }
 
-        byte[] key = member.VotingKey.ToArray();
+        // The lost blocks may have made a newer key valid, so no key in keys/ is known to be unused.
+        _keys.DiscardNextVotingKey();
         _store.Write(new StoreBatch
         {
-            Meta = [new MetaRecord(MetaKey, key)],
+            Meta = [Retire([member.VotingKey, .. _keys.StoredVotingKeys()])],
             Also = connection =>
             {
                 VoteRows.Remove(connection, damaged);
                 MetaRows.Remove(connection, Salvage.VotesLostKey);
             },
         });
-        _lost = key;
         if (areLost)
         {
             LogSetAside(_logger);
@@ -92,9 +97,7 @@ internal sealed partial class LostKey
         }
 
         LogLost(_logger, lost.ShownBy, lost.Vote.Type, lost.Vote.Height);
-        byte[] key = lost.Key.ToArray();
-        _lost = key;
-        return new MetaRecord(MetaKey, key);
+        return Retire([lost.Key]);
     }
 
     /// <summary>Explains why the node does not vote; empty if its voting key is usable.</summary>
@@ -147,7 +150,15 @@ internal sealed partial class LostKey
         && _keys.SignerOf(member.VotingKey) is null;
 
     private bool IsLost(PublicKey key) =>
-        _lost is { } lost && key.ToArray().AsSpan().SequenceEqual(lost);
+        _lost.Any(lost => key.ToArray().AsSpan().SequenceEqual(lost));
+
+    private MetaRecord Retire(IEnumerable<PublicKey> keys)
+    {
+        IEnumerable<byte[]> added =
+            keys.Distinct().Where(key => !IsLost(key)).Select(key => key.ToArray());
+        _lost = [.. _lost.Concat(added).TakeLast(RememberedMax)];
+        return new MetaRecord(MetaKey, [.. _lost.SelectMany(key => key)]);
+    }
 
     [LoggerMessage(
         Level = LogLevel.Error,

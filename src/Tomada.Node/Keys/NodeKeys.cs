@@ -217,6 +217,18 @@ public sealed class NodeKeys : IDisposable
         return _nextVoting is { } next && next.Public == votingKey ? next.Sign : null;
     }
 
+    /// <summary>Returns the current voting key, and that of waiting replacement keys.</summary>
+    internal PublicKey[] StoredVotingKeys() =>
+        [VotingKey, .. ReplacementKeys.VotingKeys(Path.GetDirectoryName(_folder)!)];
+
+    /// <summary>Deletes the pending voting key, so that it never signs.</summary>
+    internal void DiscardNextVotingKey()
+    {
+        _nextVoting = null;
+        File.Delete(Path.Combine(_folder, VotingNextFile));
+        AtomicFile.SyncFolder(_folder);
+    }
+
     /// <summary>
     /// Generates the next key, or reuses a pending one that the ledger never accepted.
     /// </summary>

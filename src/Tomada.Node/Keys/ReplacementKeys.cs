@@ -93,6 +93,18 @@ public static class ReplacementKeys
         return waiting.IdentityKey == onLedger.IdentityKey && Switch(dataDirectory);
     }
 
+    /// <summary>Returns the voting key of the waiting keys, if there are any.</summary>
+    internal static PublicKey[] VotingKeys(string dataDirectory)
+    {
+        if (!Exist(dataDirectory, out string folder))
+        {
+            return [];
+        }
+
+        using NodeKeys waiting = NodeKeys.LoadFolder(folder);
+        return [waiting.VotingKey];
+    }
+
     /// <summary>Completes a switch that has begun; returns whether there was one.</summary>
     internal static bool FinishSwitch(string keys)
     {

@@ -67,6 +67,8 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
 
     public Genesis Genesis => _genesis;
 
+    public NodeKeys Keys => _keys;
+
     public string Directory { get; }
 
     public NodeStore Store { get; private set; } = null!;

@@ -1,7 +1,9 @@
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Consensus;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Keys;
 using Tomada.Node.PublicApi;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -45,6 +47,33 @@ public sealed class RepairTests
         loop = node.Open(Never);
         Assert.Single(node.Store.ReadVotes(4));
         Assert.Null(loop.LostKey.SignerOf(key));
+    }
+
+    [Fact]
+    public async Task A_restore_also_retires_voting_keys_that_are_newer_than_its_ledger()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        node.Open(Never);
+        node.Store.Write(new StoreBatch { Meta = [new MetaRecord(Salvage.VotesLostKey, [1])] });
+        await node.StopAsync();
+        ReplicationLoop loop = node.Open(Never);
+        PublicKey pending = NextKey();
+        MemberRecord replaced = ReplacementKeys
+            .Prepare(directory.Path, LoneNode.Self, "Aratu", TimeProvider.System).Keys.Member;
+        Assert.NotNull(loop.LostKey.SignerOf(pending));
+
+        loop.LostKey.ReadVotes(node.Desk.State, LoneNode.Self);
+
+        Assert.Null(loop.LostKey.SignerOf(pending));
+        Assert.NotNull(loop.LostKey.SignerOf(NextKey()));
+        Assert.True(ReplacementKeys.Switch(directory.Path));
+        using NodeKeys switched = NodeKeys.Load(directory.Path);
+        Assert.NotNull(switched.SignerOf(replaced.VotingKey));
+        Assert.Null(new LostKey(node.Store, switched, node).SignerOf(replaced.VotingKey));
+
+        PublicKey NextKey() => ((KeyChange.VotingKey)node.Keys.Prepare(
+            KeyKind.Voting, node.Genesis.NetworkId, LoneNode.Self, TimeProvider.System)).Key;
     }
 
     [Fact]
