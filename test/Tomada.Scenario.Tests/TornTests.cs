@@ -15,7 +15,7 @@ public sealed class TornTests : IAsyncDisposable
     private const int StartsMax = 3;
     private const int Configuration = 3;
     private const int Disk = 5;
-    private const int Never = 60 * 60 * 1_000;
+    private const int TestMs = 2 * Waiting.TestMs;
 
     private readonly OutsideNetwork _network = new();
     private readonly List<Acknowledged> _answers = [];
@@ -23,7 +23,7 @@ public sealed class TornTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = Never)]
+    [Fact(Timeout = TestMs)]
     public async Task A_torn_store_is_mended_from_peers_and_contradicts_nobody()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
@@ -55,7 +55,7 @@ public sealed class TornTests : IAsyncDisposable
         await NothingIsLostAsync(stop);
     }
 
-    [Fact(Timeout = Never)]
+    [Fact(Timeout = TestMs)]
     public async Task An_old_copy_of_the_whole_directory_votes_with_a_fresh_key()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
@@ -85,15 +85,15 @@ public sealed class TornTests : IAsyncDisposable
         await _network.B.KillAsync();
         Directory.Delete(_network.B.Data, recursive: true);
         TornDisk.Copy(backup, _network.B.Data);
-        _network.B.Start();
+        _network.B.StartWith("--take-over");
         string fresh = await Waiting.UntilAsync(
             "the ledger to name a fresh key",
             () => VotingKeyAsync(stop),
-            key => key != before,
+            key => key != before || _network.B.Node.HasExited,
             stop);
         await Waiting.UntilAsync(
             "B to vote", () => VotesOrEndedAsync(_network.B, stop), so => so, stop);
-        Assert.False(_network.B.Node.HasExited);
+        Assert.False(_network.B.Node.HasExited, _network.B.Node.Errors);
         await _network.OneRootAsync(stop);
         return fresh;
     }

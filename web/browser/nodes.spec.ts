@@ -132,7 +132,7 @@ test('pages that are reloaded while their node is gone open, and go on', async (
 
   await comeBack(own);
   await expect(elsewhere).toHaveCount(0);
-  // Its sign-ins ended with it.
-  await expect(staff.getByRole('heading', { name: 'You are not signed in' })).toBeVisible();
+  // A sign-in survives a restart.
+  await expect(staff.getByRole('navigation')).toBeVisible();
   expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
 });

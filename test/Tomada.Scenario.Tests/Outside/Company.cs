@@ -76,8 +76,10 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
     /// <summary>The environment variables that its node starts with.</summary>
     public (string Name, string Value)[] Variables { get; set; } = [];
 
-    public void Start() =>
-        _node = OutsideProcess.Start("dotnet", [Program, "node", "--data", Data], Variables);
+    public void Start() => StartWith();
+
+    public void StartWith(params string[] options) => _node =
+        OutsideProcess.Start("dotnet", [Program, "node", "--data", Data, .. options], Variables);
 
     /// <summary>Waits until the node takes part in a network and serves everything.</summary>
     public async Task RunningAsync(CancellationToken stop)

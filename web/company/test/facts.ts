@@ -52,6 +52,7 @@ export const calm: Facts = {
   network: {
     phase: 'RUNNING', self: 'br-aaa', members: ['br-aaa', 'br-bbb', 'br-ccc'], names: {},
     candidates: [], proposals: [], founding: '', troubles: [], upgrade: null, parties: [],
+    recoveryKey: null,
   },
   rules: { rules, votesNeeded: 2, asked: [] },
   running: [],
