@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using System.Text;
 using Tomada.Common;
 using Tomada.Node.Backup;
@@ -51,7 +52,7 @@ internal static class BackupCommand
         {
             data, output, passphrase, temp, Verify(), ShippingCommand.Create(),
         };
-        command.SetAction((parsed, stop) => Task.Run(
+        command.SetAction((parsed, stop) => RunAtLowPriority(
             () => Run(
                 new BackupMaker(
                     parsed.GetRequiredValue(data).FullName,
@@ -80,6 +81,20 @@ internal static class BackupCommand
                 stop),
             stop));
         return command;
+    }
+
+    /// <summary>Lets the node go first whenever both need a CPU.</summary>
+    private static Task<int> RunAtLowPriority(Func<int> work, CancellationToken stop)
+    {
+        using Process self = Process.GetCurrentProcess();
+        if (self.PriorityClass == ProcessPriorityClass.Normal)
+        {
+            self.PriorityClass = ProcessPriorityClass.BelowNormal;
+        }
+
+        // On Linux, the priority applies only to the main thread and the threads that it starts.
+        return Task.Factory.StartNew(
+            work, stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
 
     private static int Run(BackupMaker maker, FileInfo output, byte[]? passphrase)
