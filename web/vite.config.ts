@@ -13,6 +13,7 @@ const policy = (page: string) => [
   "script-src 'self'",
   "style-src 'self'",
   "img-src 'self'",
+  "font-src 'self'",
   `connect-src 'self'${page.endsWith('index.html') ? ' http: https:' : ''}`,
   "manifest-src 'self'",
   "worker-src 'self'",
@@ -42,7 +43,7 @@ export default defineConfig({
   build: {
     outDir: '../src/Tomada.Node/wwwroot',
     emptyOutDir: true,
-    target: 'es2022',
+    target: ['es2022', 'safari16'],
     modulePreload: { polyfill: false },
     // A data: address would need a wider policy.
     assetsInlineLimit: 0,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { ownZone } from '../shared/format';
-  import Languages from '../shared/Languages.svelte';
+  import Languages from '../shared/ui/Languages.svelte';
   import { language, wallMs, when } from '../shared/reader';
   import { driver } from './driver.svelte';
   import { readLink } from './enrol';
@@ -103,7 +103,7 @@
     {#if driver.credential && driver.state === 'connecting'}
       <span class="soft" role="status">{$t('link.connecting')}</span>
     {/if}
-    <Languages label={$t('language.label')} />
+    <Languages />
   </div>
 </header>
 

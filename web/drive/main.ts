@@ -1,12 +1,6 @@
-import { mount } from 'svelte';
-import '../shared/app.css';
-import { keepPage } from '../shared/worker';
+import { start } from '../shared/start';
 import App from './App.svelte';
 import { driver } from './driver.svelte';
 
-const app = document.getElementById('app');
-if (app) {
-  mount(App, { target: app });
-}
+start(App, 'drive');
 driver.start();
-keepPage('drive');

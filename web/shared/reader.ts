@@ -1,4 +1,4 @@
-// Who reads a page: their language, the zone of their times, and the wall clock.
+// The user's language and time zone, and the wall clock.
 import { derived, readable, writable, type Readable } from 'svelte/store';
 import { span, time, visible, type Language, type TimeForm } from './format';
 import { fill, pickLanguage, type Values } from './words';
@@ -14,7 +14,10 @@ function savedLanguage(): Language | null {
   }
 }
 
-export const language = writable<Language>(savedLanguage() ?? pickLanguage(navigator.languages));
+// Unit tests run without a browser.
+const preferred = typeof navigator === 'undefined' ? [] : navigator.languages;
+
+export const language = writable<Language>(savedLanguage() ?? pickLanguage(preferred));
 
 export function chooseLanguage(chosen: Language): void {
   language.set(chosen);
@@ -31,7 +34,7 @@ export function wordsOf<Key extends string>(
 ): Readable<(key: Key, values?: Values) => string> {
   return derived(
     language,
-    (chosen) => (key: Key, values?: Values) => fill(dictionaries[chosen][key], values),
+    (chosen) => (key: Key, values?: Values) => fill(dictionaries[chosen][key], values, chosen),
   );
 }
 

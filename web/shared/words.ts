@@ -1,9 +1,9 @@
-// Words in the reader's language, for every page.
-import type { Language } from './format';
+// Language selection and text placeholders.
+import { integer, type Language } from './format';
 
 export type Values = Record<string, string | number>;
 
-/** Portuguese in any spelling of it, else English. */
+/** Picks the first supported language of the browser's list; English by default. */
 export function pickLanguage(preferred: readonly string[]): Language {
   for (const tag of preferred) {
     const language = tag.toLowerCase().split('-')[0];
@@ -17,9 +17,26 @@ export function pickLanguage(preferred: readonly string[]): Language {
   return 'en';
 }
 
-/** A text with its places filled: "{n} votes" and n = 2 is "2 votes". */
-export function fill(text: string, values: Values = {}): string {
-  return text.replace(/\{(\w+)\}/g, (whole, name: string) =>
-    name in values ? String(values[name]) : whole,
-  );
+const placeholder = /\{(\w+)(?:\|([^|{}]*)\|([^|{}]*))?\}/g;
+
+/** The names of a text's placeholders, sorted and without duplicates. */
+export const placeholdersOf = (text: string): string[] =>
+  [...new Set(Array.from(text.matchAll(placeholder), ([, name = '']) => name))].sort();
+
+/**
+ * Fills a text's placeholders. `{name}` is the value itself. `{n|# stop|# stops}` is the singular
+ * for 1 and the plural otherwise, with the formatted number in place of `#`.
+ */
+export function fill(text: string, values: Values = {}, language: Language = 'en'): string {
+  return text.replace(placeholder, (whole, name: string, one?: string, other?: string) => {
+    const value = values[name];
+    if (value === undefined) {
+      return whole;
+    }
+    if (one === undefined || other === undefined) {
+      return String(value);
+    }
+    const count = Number(value);
+    return (count === 1 ? one : other).replaceAll('#', integer(count, language));
+  });
 }

@@ -14,8 +14,12 @@ internal static class PageFiles
     private const string AssetsPath = "/assets";
     private const string Suffix = ".html";
 
-    private static readonly EmbeddedFileProvider s_files =
-        new(typeof(PageFiles).Assembly, "wwwroot");
+    // Developers name Vite's output folder, so that a change needs no rebuild of the node.
+    private static readonly IFileProvider s_files =
+        Environment.GetEnvironmentVariable("TOMADA_WEB_ROOT") is { } folder
+            && Directory.Exists(folder)
+            ? new PhysicalFileProvider(Path.GetFullPath(folder))
+            : new EmbeddedFileProvider(typeof(PageFiles).Assembly, "wwwroot");
 
     /// <summary>Whether the program was built with its pages.</summary>
     public static bool Exist => s_files.GetFileInfo("index" + Suffix).Exists;

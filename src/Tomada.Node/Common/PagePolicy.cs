@@ -21,6 +21,6 @@ internal static class PagePolicy
     public static string Reading(IEnumerable<PageOrigin> others) =>
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
         + $"connect-src {string.Join(' ', others.Select(each => $"{each}").Prepend("'self'"))}; "
-        + "manifest-src 'self'; worker-src 'self'; "
+        + "font-src 'self'; manifest-src 'self'; worker-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 }

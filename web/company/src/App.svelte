@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { ownZone, visible } from '../../shared/format';
-  import Languages from '../../shared/Languages.svelte';
-  import Mark from '../../explorer/src/parts/Mark.svelte';
+  import Languages from '../../shared/ui/Languages.svelte';
+  import Mark from '../../shared/ui/Mark.svelte';
   import type { Key } from './i18n/en';
   import { invitation, open } from './signIn';
   import Access from './views/Access.svelte';
@@ -91,7 +91,7 @@
       ></a
     >
     <div class="tools">
-      <Languages label={$t('language')} />
+      <Languages />
       {#if $facts?.signIn.until}
         <button type="button" class="button" onclick={signOut}>{$t('signIn.out')}</button>
       {/if}

@@ -3,13 +3,13 @@
   import { tolerance, type Key } from './i18n/translate';
   import { readAhead } from './load.svelte';
   import { ownZone, visible } from '../../shared/format';
-  import Languages from '../../shared/Languages.svelte';
+  import Languages from '../../shared/ui/Languages.svelte';
   import Alarm from './parts/Alarm.svelte';
   import Breaks from './parts/Breaks.svelte';
   import ConnectionState from './parts/ConnectionState.svelte';
   import Elsewhere from './parts/Elsewhere.svelte';
   import Lazy from './parts/Lazy.svelte';
-  import Mark from './parts/Mark.svelte';
+  import Mark from '../../shared/ui/Mark.svelte';
   import SearchField from './parts/SearchField.svelte';
   import { isNarrowed, link, type Route } from './route';
   import Bill from './views/Bill.svelte';
@@ -125,7 +125,7 @@
     <SearchField />
     <div class="tools">
       <ConnectionState />
-      <Languages label={$t('language.label')} />
+      <Languages />
     </div>
   </div>
   <nav aria-label={$t('nav.label')}>

@@ -1,16 +1,11 @@
 <script lang="ts">
-  import { chooseLanguage, language } from './reader';
-
-  interface Props {
-    /** What the choice is, for who cannot see it. */
-    label: string;
-  }
-  const { label }: Props = $props();
+  import { chooseLanguage, language } from '../reader';
+  import { t } from './texts';
 
   const all = [['en', 'EN'], ['pt-BR', 'PT']] as const;
 </script>
 
-<div role="group" aria-label={label}>
+<div role="group" aria-label={$t('language')}>
   {#each all as [tag, name] (tag)}
     <button
       type="button"
@@ -44,7 +39,6 @@
     font-weight: 600;
   }
 
-  /* For fingers. */
   @media (pointer: coarse) {
     button {
       min-width: 40px;

@@ -1,0 +1,21 @@
+import { mount, type Component } from 'svelte';
+import './app.css';
+import './forms.css';
+
+/** Renders an app, and registers the service worker that caches its files (see shell.ts). */
+export function start(app: Component, page: 'index' | 'drive' | 'company'): void {
+  const target = document.getElementById('app');
+  if (target === null) {
+    throw new Error(`${page}.html has no element with the id "app".`);
+  }
+  mount(app, { target });
+
+  // Browsers offer service workers only over HTTPS and on localhost.
+  if (!import.meta.env.PROD || !('serviceWorker' in navigator)) {
+    return;
+  }
+  const scope = page === 'index' ? '/' : `/${page}`;
+  addEventListener('load', () => {
+    void navigator.serviceWorker.register(`/${page}-worker.js`, { scope }).catch(() => {});
+  });
+}

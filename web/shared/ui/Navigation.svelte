@@ -1,0 +1,126 @@
+<script lang="ts">
+  import type { NavItem } from './types';
+
+  interface Props {
+    items: NavItem[];
+    label: string;
+    /** `tabs` is for the second level, within a page. */
+    layout?: 'top' | 'side' | 'bottom' | 'tabs';
+  }
+  const { items, label, layout = 'tabs' }: Props = $props();
+</script>
+
+<nav class={layout} aria-label={label}>
+  {#each items as item (item.href)}
+    <a href={item.href} aria-current={item.isCurrent ? 'page' : undefined}>
+      {#if item.icon}<item.icon aria-hidden="true" />{/if}
+      {item.label}
+      {#if item.count}<span class="count">{item.count}</span>{/if}
+    </a>
+  {/each}
+</nav>
+
+<style>
+  nav {
+    display: flex;
+    gap: 0 1.3rem;
+    padding: 0 var(--edge);
+    overflow-x: auto;
+    border-bottom: 1px solid var(--line);
+    background: var(--card);
+  }
+
+  .tabs {
+    padding: 0;
+    background: none;
+  }
+
+  a {
+    display: flex;
+    align-items: center;
+    gap: 0.45rem;
+    min-height: 44px;
+    border-bottom: 2px solid transparent;
+    color: var(--soft);
+    font-weight: 520;
+    white-space: nowrap;
+    outline-offset: -2px;
+  }
+
+  a:hover {
+    color: var(--ink);
+    text-decoration: none;
+  }
+
+  a[aria-current] {
+    border-color: var(--accent);
+    color: var(--accent);
+  }
+
+  .count {
+    padding: 0 0.45em;
+    border-radius: 1em;
+    background: var(--bad);
+    color: var(--on-accent);
+    font-size: 0.8em;
+    font-weight: 650;
+  }
+
+  @media (max-width: 899px) {
+    .bottom {
+      position: fixed;
+      z-index: 1050;
+      inset: auto 0 0;
+      gap: 0;
+      padding: 0 0 env(safe-area-inset-bottom);
+      border-top: 1px solid var(--line);
+      border-bottom: 0;
+    }
+
+    .bottom a {
+      flex: 1;
+      flex-direction: column;
+      justify-content: center;
+      gap: 2px;
+      height: 61px;
+      border: 0;
+      font-size: 12px;
+    }
+
+    .bottom a :global(svg) {
+      width: 23px;
+      height: 23px;
+    }
+  }
+
+  @media (min-width: 900px) {
+    .bottom {
+      padding: 0 1rem;
+    }
+
+    .side {
+      grid-row: 2 / span 2;
+      flex-direction: column;
+      gap: 2px;
+      padding: 0.8rem 0.6rem;
+      border-right: 1px solid var(--line);
+      border-bottom: 0;
+    }
+
+    .side a {
+      gap: 0.7rem;
+      min-height: 38px;
+      padding: 0 0.7rem;
+      border: 0;
+      border-radius: 8px;
+    }
+
+    .side a[aria-current] {
+      background: var(--accent-wash);
+    }
+
+    .side .count {
+      margin-left: auto;
+    }
+  }
+</style>
