@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { visible } from '../format';
+  import type { Bounds, Position } from './geo';
   import { listen } from './gestures';
   import { drawLand, readLand, type Land, type LandColours } from './land';
   import Sign from './Sign.svelte';
@@ -28,6 +29,11 @@
     gather?: boolean;
     /** How such a group looks and is called; else it says how many it has. */
     groupOf?: (ids: string[]) => MapGroup;
+    selected?: string | undefined;
+    focus?: { center: Position; zoom?: number } | undefined;
+    me?: Position | undefined;
+    pick?: ((at: Position) => void) | undefined;
+    moved?: ((view: { center: Position; bounds: Bounds }) => void) | undefined;
   }
   const {
     points = [],

@@ -1,5 +1,5 @@
 // What a page puts on a map.
-import type { Position } from './view';
+import type { Position } from './geo';
 
 export type Tone = 'accent' | 'calm' | 'wait' | 'bad' | 'faint';
 
