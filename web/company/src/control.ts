@@ -1,31 +1,26 @@
-// The one place that talks to the node.
+// The client of the control API.
+import { HttpError, request, textOf, type Fetch } from '../../shared/http';
 import type {
   Accounts, CdrPage, Device, Estimate, Facts, Network, Published, RulesAnswer, Running, SignIn,
   Statement, Station, Status,
 } from './answers';
 import type { Access, AuditPage, PasskeyChallenge, SignInMethods } from './answers';
 
-/** `status` 0: the node does not answer. */
-export class Refused extends Error {
-  constructor(readonly status: number, message: string) {
-    super(message);
-  }
-}
-
-export type Fetch = (input: string, init?: RequestInit) => Promise<Response>;
-
-const readMs = 15_000;
-/** A transaction is answered when it is decided. */
-const writeMs = 120_000;
-
-function textOf(body: unknown, name: string): string {
-  const value = typeof body === 'object' && body !== null ? (body as Record<string, unknown>)[name]
-    : undefined;
-  return typeof value === 'string' ? value : '';
-}
-
 export class Control {
   constructor(private readonly fetch: Fetch = (input, init) => globalThis.fetch(input, init)) {}
+
+  /** Reads a route, such as '/status'. Throws HttpError. */
+  get<T>(path: string, signal?: AbortSignal): Promise<T> {
+    return request(`/control/v1${path}`, { signal, fetch: this.fetch });
+  }
+
+  post<T = unknown>(path: string, body: object): Promise<T> {
+    return this.send('POST', path, body);
+  }
+
+  send<T = unknown>(method: string, path: string, body?: object): Promise<T> {
+    return request(`/control/v1${path}`, { method, body, fetch: this.fetch });
+  }
 
   /** Spends a link's code: from then on the browser shows a cookie. */
   signIn(code: string): Promise<unknown> { return this.send('POST', '/sign-in', { code }); }
@@ -35,7 +30,7 @@ export class Control {
   signInMethods(): Promise<SignInMethods> { return this.get('/sign-in/methods'); }
 
   startPasskey(invitation: string | null): Promise<PasskeyChallenge> {
-    return this.send('POST', '/sign-in/passkey/start', { invitation }) as Promise<PasskeyChallenge>;
+    return this.send('POST', '/sign-in/passkey/start', { invitation });
   }
 
   finishPasskey(ticket: string, credential: object): Promise<unknown> {
@@ -122,7 +117,7 @@ export class Control {
   /** What a driver would pay by a price list that is not published. */
   estimate(list: Published, zone: string, at: string): Promise<Estimate> {
     const query = new URLSearchParams({ zone, ...(at === '' ? {} : { at }) });
-    return this.send('POST', `/prices/estimate?${query.toString()}`, list) as Promise<Estimate>;
+    return this.send('POST', `/prices/estimate?${query.toString()}`, list);
   }
 
   /** Signs a transaction in the company's name and waits until it is decided. */
@@ -148,45 +143,15 @@ export class Control {
     return this.send('POST', '/devices/revoked', { kind, id });
   }
 
-  private get<T>(path: string): Promise<T> { return this.send('GET', path) as Promise<T>; }
-
   /** Null while there is no network. */
   private async formed<T>(path: string): Promise<T | null> {
     try {
       return await this.get<T>(path);
     } catch (cause) {
-      if (cause instanceof Refused && cause.status === 503) {
+      if (cause instanceof HttpError && cause.status === 503) {
         return null;
       }
       throw cause;
     }
-  }
-
-  private async send(method: string, path: string, body?: object): Promise<unknown> {
-    let response: Response;
-    try {
-      response = await this.fetch(`/control/v1${path}`, {
-        method,
-        headers: body === undefined ? {} : { 'content-type': 'application/json' },
-        signal: AbortSignal.timeout(method === 'GET' ? readMs : writeMs),
-        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      });
-    } catch (cause) {
-      throw new Refused(0, String(cause));
-    }
-    const text = await response.text().catch(() => '');
-    let answer: unknown = null;
-    try {
-      answer = text === '' ? null : JSON.parse(text);
-    } catch {
-      // A refusal may be no JSON; what is asked for always is.
-    }
-    if (!response.ok) {
-      throw new Refused(
-        response.status,
-        textOf(answer, 'explanation') || textOf(answer, 'detail') || `HTTP ${response.status}`,
-      );
-    }
-    return answer;
   }
 }

@@ -1,7 +1,7 @@
 // Signs in with a link, a passkey or an OpenID Connect provider.
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
 import { get, writable } from 'svelte/store';
-import { Refused } from './control';
+import { HttpError } from '../../shared/http';
 import type { Key } from './i18n/en';
 import { control, refresh } from './world';
 
@@ -17,7 +17,7 @@ async function attempt(signIn: () => Promise<unknown>, key: Key = 'signIn.failed
     await signIn();
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    const isCancelled = !(cause instanceof Refused) && (cause as Error).name === 'NotAllowedError';
+    const isCancelled = !(cause instanceof HttpError) && (cause as Error).name === 'NotAllowedError';
     refusal.set({ key: isCancelled ? 'signIn.cancelled' : key, why });
   }
 }

@@ -1,9 +1,10 @@
 // What the page has one of: the node, what it said last, the address, the ledger's clock.
-import { derived, get, readable, writable } from 'svelte/store';
+import { derived, get, writable } from 'svelte/store';
 import { ledgerNow, money, visible } from '../../shared/format';
+import { HttpError } from '../../shared/http';
 import { language, wallMs, wordsOf } from '../../shared/reader';
 import type { Facts, Money, Role } from './answers';
-import { Control, Refused } from './control';
+import { Control } from './control';
 import { en } from './i18n/en';
 import { pt } from './i18n/pt';
 
@@ -28,7 +29,7 @@ export async function refresh(): Promise<void> {
     facts.set(await control.facts());
     link.set('live');
   } catch (cause) {
-    if (cause instanceof Refused && cause.status === 401) {
+    if (cause instanceof HttpError && cause.status === 401) {
       facts.set(null);
       link.set('signed-out');
       return;
@@ -54,11 +55,10 @@ export const may = derived(facts, ($facts) => (role: Role) => {
   return roles.includes(role) || (role === 'govern' && account === null && roles.includes('operate'));
 });
 
-/** A company as people call it, with its id: "Baobá Recarga (br-bbb)". */
-export const named = derived(facts, ($facts) => (id: string) => {
-  const name = $facts?.network.names[id];
-  return name === undefined ? visible(id) : `${visible(name)} (${visible(id)})`;
-});
+/** Returns a company's name, or its id if the name is unknown. */
+export const named = derived(
+  facts, ($facts) => (id: string) => visible($facts?.network.names[id] ?? id),
+);
 
 export const cash = derived(
   language, ($language) => (value: Money, signed = false) => money(value, $language, signed),
@@ -78,19 +78,3 @@ export const ledgerMs = derived([facts, wallMs], ([$facts, $wallMs]) =>
 /** So many days from now on the ledger's clock. */
 export const inDays = (days: number): string =>
   new Date(get(ledgerMs) + days * 86_400_000).toISOString();
-
-/** What stands behind '#/': ['stations', 'br-aaa/feira']. */
-export const route = readable<string[]>([], (set) => {
-  const read = () =>
-    set(location.hash.replace(/^#\/?/, '').split('/').filter((part) => part !== '')
-      .map((part) => {
-        try {
-          return decodeURIComponent(part);
-        } catch {
-          return part;
-        }
-      }));
-  read();
-  addEventListener('hashchange', read);
-  return () => removeEventListener('hashchange', read);
-});

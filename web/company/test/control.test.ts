@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { Control, Refused } from '../src/control';
+import type { HttpError } from '../../shared/http';
+import { Control } from '../src/control';
 
 const answering = (status: number, body: string) =>
   new Control(() => Promise.resolve(new Response(body, { status })));
 const refusal = async (control: Control) =>
-  control.submit('CreditCdr', {}).then(() => null, (cause: unknown) => cause as Refused);
+  control.submit('CreditCdr', {}).then(() => null, (cause: unknown) => cause as HttpError);
 
 test('a refusal says why in the words of the node', async () => {
   expect((await refusal(answering(409, '{"explanation":"the dispute has ended"}')))?.message)

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { StaffAccount } from '../answers';
   import { control, t, when } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
   import RolePicker from './RolePicker.svelte';
 
   interface Props {
@@ -33,21 +33,21 @@
 <p><strong>{name}</strong> <span class="soft">{saved}</span></p>
 <p class="small soft">{details}</p>
 <div class="row">
-  <Deed
+  <Action
     label={$t('access.setRoles')}
     meaning={$t('access.setRolesMeans', { name })}
     needs="admin"
     act={() => control.setRoles(name, roles)}
-    quiet><RolePicker bind:roles /></Deed
+    quiet><RolePicker bind:roles /></Action
   >
-  <Deed
+  <Action
     label={$t('access.reinvite')}
     meaning={$t('access.reinviteMeans', { name })}
     needs="admin"
     act={invite}
-    quiet><label><input type="checkbox" bind:checked={reset} /> {$t('access.reset')}</label></Deed
+    quiet><label><input type="checkbox" bind:checked={reset} /> {$t('access.reset')}</label></Action
   >
-  <Deed
+  <Action
     label={$t('access.remove')}
     meaning={$t('access.removeMeans', { name })}
     needs="admin"

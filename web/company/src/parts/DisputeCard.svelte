@@ -3,7 +3,7 @@
   import type { Bill, Dispute } from '../answers';
   import type { Key } from '../i18n/en';
   import { cash, control, during, language, named, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
   import Evidence from './Evidence.svelte';
   import When from './When.svelte';
 
@@ -73,7 +73,7 @@
   <p>{next}</p>
   <div class="deeds">
     {#if isOwner && waitsForOwner}
-      <Deed
+      <Action
         label={$t('dispute.credit')}
         meaning={$t('dispute.creditMeans', {
           total: $cash(dispute.total), admitted: $cash(dispute.admitted),
@@ -81,7 +81,7 @@
         needs="money"
         act={() => control.submit('CreditCdr', { session })}
       />
-      <Deed
+      <Action
         label={$t('dispute.uphold')}
         meaning={$t('dispute.upholdMeans')}
         needs="money"
@@ -89,9 +89,9 @@
         act={() => control.submit('UpholdCdr', { session, answer })}
       >
         <Evidence bind:hash={answer} />
-      </Deed>
+      </Action>
     {:else if isHome}
-      <Deed
+      <Action
         label={$t('dispute.withdraw')}
         meaning={$t('dispute.withdrawMeans', { total: $cash(dispute.total) })}
         needs="money"
@@ -100,7 +100,7 @@
     {:else if !isOwner && !waitsForOwner}
       {#each [true, false] as upholds (upholds)}
         {#if vote?.upholds !== upholds}
-          <Deed
+          <Action
             label={$t(upholds ? 'dispute.voteStands' : 'dispute.voteCredit')}
             meaning={$t(upholds ? 'dispute.voteStandsMeans' : 'dispute.voteCreditMeans', {
               home: $named(dispute.debtor),

@@ -4,7 +4,7 @@
   import type { Money } from '../answers';
   import { readPrice } from '../prices';
   import { cash, control, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
   import Evidence from './Evidence.svelte';
 
   interface Props {
@@ -38,7 +38,7 @@
   }
 </script>
 
-<Deed
+<Action
   label={$t('dispute.open')}
   meaning={$t(isPenalty ? 'penalty.openMeans' : 'dispute.openMeans', { total: $cash(total) })}
   needs="money"
@@ -64,4 +64,4 @@
     >
   </div>
   <Evidence bind:hash={evidence} />
-</Deed>
+</Action>

@@ -1,7 +1,7 @@
 <script lang="ts">
   // Creates an invitation or an API token, and shows it once.
   import { t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
   import RolePicker from './RolePicker.svelte';
 
   interface Props {
@@ -43,7 +43,7 @@
   </div>
 {:else}
   <div class="deeds">
-    <Deed {label} {meaning} needs="admin" ready={isValid} act={submit}>
+    <Action {label} {meaning} needs="admin" ready={isValid} act={submit}>
       <label class="field"
         ><span>{nameLabel}</span><input
           bind:value={name}
@@ -53,7 +53,7 @@
         /></label
       >
       <RolePicker bind:roles />
-    </Deed>
+    </Action>
   </div>
 {/if}
 

@@ -4,7 +4,7 @@
   import { isReached } from '../matters';
   import { readPrice } from '../prices';
   import { cash, control, language, named, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
 
   interface Props { facts: Facts; limits: Limit[] }
   const { facts, limits }: Props = $props();
@@ -51,7 +51,7 @@
         <p>{$t('limit.ofOther', { company: $named(each.debtor) })}</p>
         {@render bar(each)}
         <div class="deeds">
-          <Deed
+          <Action
             label={$t('limit.end')}
             meaning={$t('limit.endMeans', { company: $named(each.debtor) })}
             needs="money"
@@ -71,7 +71,7 @@
   {#if mine.length === 0}<p class="soft">{$t('limit.none')}</p>{/if}
   {#if others.length > 0}
     <div class="deeds">
-      <Deed
+      <Action
         label={$t('limit.set')}
         meaning={$t('limit.setMeans')}
         needs="money"
@@ -110,7 +110,7 @@
             /></label
           >
         </div>
-      </Deed>
+      </Action>
     </div>
   {/if}
 </section>

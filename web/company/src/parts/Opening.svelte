@@ -4,7 +4,7 @@
   import type { PutLocation } from '../answers';
   import { days, linesOf, readLine, readLines } from '../hours';
   import { control, language, may, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
 
   interface Props { location: PutLocation }
   const { location }: Props = $props();
@@ -46,7 +46,7 @@
   {#if hours === null}<p class="note bad" role="status">{$t('hours.wrong')}</p>{/if}
   {#if isChanged}
     <div class="deeds">
-      <Deed
+      <Action
         label={$t('hours.publish')}
         meaning={$t('hours.means')}
         needs="operate"

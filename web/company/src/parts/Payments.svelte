@@ -3,7 +3,7 @@
   import type { OpenPayment } from '../answers';
   import { cash, control, ledgerMs, named, t } from '../world';
   import { isConfirmable, isJudged, isReported } from '../matters';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
   import Evidence from './Evidence.svelte';
   import When from './When.svelte';
 
@@ -54,7 +54,7 @@
           {/if}
           <div class="deeds">
             {#if payment.from === self && !isReported(payment)}
-              <Deed
+              <Action
                 label={$t('pay.report')}
                 meaning={$t('pay.reportMeans', { reference, company: $named(payment.to) })}
                 needs="money"
@@ -64,7 +64,7 @@
             {:else if payment.to === self && !isConfirmable(payment)}
               <p class="soft small">{$t('pay.notYet', { company: $named(payment.from) })}</p>
             {:else if payment.to === self}
-              <Deed
+              <Action
                 label={$t('pay.confirm')}
                 meaning={$t('pay.confirmMeans', {
                   amount: $cash(payment.amount), company: $named(payment.from),
@@ -76,7 +76,7 @@
                 })}
               />
               {#if isReported(payment) && contest?.denial === undefined}
-                <Deed
+                <Action
                   label={$t('pay.deny')}
                   meaning={$t('pay.denyMeans')}
                   needs="money"
@@ -89,12 +89,12 @@
                   }}
                 >
                   <Evidence bind:hash={evidence} />
-                </Deed>
+                </Action>
               {/if}
             {:else if payment.from !== self && isJudged(each)}
               {#each [true, false] as isPaid (isPaid)}
                 {#if contest?.votes.find((vote) => vote.company === self)?.isPaid !== isPaid}
-                  <Deed
+                  <Action
                     label={$t(isPaid ? 'pay.voteYes' : 'pay.voteNo')}
                     meaning={$t(contest?.reportedAgainAt ? 'pay.voteAgainMeans' : 'pay.voteMeans')}
                     needs="money"
@@ -106,7 +106,7 @@
             {/if}
             {#if mayWriteOff(each)}
               {@const approves = !writeOffVotes.includes(self)}
-              <Deed
+              <Action
                 label={$t(approves ? 'pay.writeOff' : 'pay.keep')}
                 meaning={$t(approves ? 'pay.writeOffMeans' : 'pay.keepMeans', {
                   amount: $cash(payment.amount), company: $named(payment.to),

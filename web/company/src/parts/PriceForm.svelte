@@ -6,7 +6,7 @@
   import type { Key } from '../i18n/en';
   import { fieldsOf, readPrice, typed, withPrices, type Listed } from '../prices';
   import { cash, control, language, may, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
 
   interface Props { list: Listed; zone: string; plugs: number }
   const { list, zone, plugs }: Props = $props();
@@ -144,7 +144,7 @@
   {/if}
   {#if isChanged}
     <div class="deeds">
-      <Deed
+      <Action
         label={$t('prices.publish')}
         meaning={$t('prices.means', { n: plugs })}
         needs="operate"

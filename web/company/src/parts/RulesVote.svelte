@@ -3,7 +3,7 @@
   import { changesOf } from '../../../shared/rules';
   import type { Rules } from '../answers';
   import { control, language, named, t } from '../world';
-  import Deed from './Deed.svelte';
+  import Action from './Action.svelte';
 
   interface Props { now: Rules; rules: Rules; votes: string[]; self: string; said: string }
   const { now, rules, votes, self, said }: Props = $props();
@@ -20,7 +20,7 @@
 <p class="soft small">{said}</p>
 {#if !votes.includes(self)}
   <div class="deeds">
-    <Deed
+    <Action
       label={$t('votes.for')}
       meaning={$t('rules.means')}
       needs="govern"

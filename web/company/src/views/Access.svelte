@@ -3,7 +3,7 @@
   import type { Access, Facts } from '../answers';
   import AccountRow from '../parts/AccountRow.svelte';
   import AuditLog from '../parts/AuditLog.svelte';
-  import Deed from '../parts/Deed.svelte';
+  import Action from '../parts/Action.svelte';
   import Grant from '../parts/Grant.svelte';
   import { control, t, when } from '../world';
 
@@ -61,7 +61,7 @@
               {$t('signIn.until', { time: $when(each.until, 'minute') })}</span
             ></span
           >
-          <Deed
+          <Action
             label={$t('access.endSignIn')}
             meaning={$t('access.endSignInMeans', { name: each.actor })}
             needs="admin"
@@ -93,7 +93,7 @@
                 'signIn.until', { time: $when(each.until, 'minute') })}{/if}</span
             ></span
           >
-          <Deed
+          <Action
             label={$t('devices.revoke')}
             meaning={$t('access.revokeTokenMeans', { name: each.name })}
             needs="admin"

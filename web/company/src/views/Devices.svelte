@@ -2,7 +2,7 @@
   import { visible } from '../../../shared/format';
   import type { Device, Facts } from '../answers';
   import type { Key } from '../i18n/en';
-  import Deed from '../parts/Deed.svelte';
+  import Action from '../parts/Action.svelte';
   import Secret from '../parts/Secret.svelte';
   import When from '../parts/When.svelte';
   import { control, t } from '../world';
@@ -48,7 +48,7 @@
   {:else}
     <p class="soft">{$t('devices.how')}</p>
     <div class="deeds">
-      <Deed
+      <Action
         label={$t('devices.token')}
         meaning={$t('devices.tokenMeans')}
         needs="operate"
@@ -71,7 +71,7 @@
             /></label
           >
         </div>
-      </Deed>
+      </Action>
     </div>
   {/if}
 </section>
@@ -89,7 +89,7 @@
               <When at={each.until} />{/if}{#if online(each) !== null}{' · '}{$t(
                 online(each) ? 'devices.online' : 'devices.offline')}{/if}</span
           >
-          <Deed
+          <Action
             label={$t('devices.revoke')}
             meaning={$t('devices.revokeMeans', { device: visible(each.id) })}
             needs="operate"

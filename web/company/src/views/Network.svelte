@@ -2,7 +2,7 @@
   import { visible } from '../../../shared/format';
   import type { Facts, Proposal } from '../answers';
   import type { Key } from '../i18n/en';
-  import Deed from '../parts/Deed.svelte';
+  import Action from '../parts/Action.svelte';
   import RulesVote from '../parts/RulesVote.svelte';
   import When from '../parts/When.svelte';
   import { control, may, named, t } from '../world';
@@ -69,7 +69,7 @@
         </p>
         {#if each.votesNeeded > 0 && !each.votes.includes(self)}
           <div class="deeds">
-            <Deed
+            <Action
               label={$t('votes.for')}
               meaning={saying(each, 1)}
               needs="govern"
@@ -84,7 +84,7 @@
         <p><strong>{$t('votes.door', { company: $named(each.company) })}</strong></p>
         <p class="small">{$t('votes.key')} <code>{each.identityKey}</code></p>
         <div class="deeds">
-          <Deed
+          <Action
             label={$t('votes.admit')}
             meaning={$t('vote.AdmitMeans', { company: $named(each.company) })}
             needs="govern"
@@ -106,7 +106,7 @@
         </p>
         {#if !upgrade.votes.includes(self)}
           <div class="deeds">
-            <Deed
+            <Action
               label={$t('votes.for')}
               meaning={$t('upgrade.means', { n: upgrade.next })}
               needs="govern"
@@ -148,7 +148,7 @@
   </ul>
   {#if $may('govern')}
     <div class="deeds">
-      <Deed
+      <Action
         label={$t('invite.do')}
         meaning={$t('invite.means')}
         needs="govern"

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { power, visible } from '../../../shared/format';
   import { plugName } from '../../../shared/station';
-  import Deed from '../parts/Deed.svelte';
+  import Action from '../parts/Action.svelte';
   import Opening from '../parts/Opening.svelte';
   import Status from '../parts/Status.svelte';
   import When from '../parts/When.svelte';
@@ -52,7 +52,7 @@
       {#if $may('operate')}
         <div class="deeds">
           {#if plug.offeredUntil === null || plug.fault === 'ending'}
-            <Deed
+            <Action
               label={$t('offer.offer')}
               meaning={$t('offer.offerMeans', { days: offerDays })}
               needs="operate"
@@ -60,7 +60,7 @@
             />
           {/if}
           {#if plug.offeredUntil !== null}
-            <Deed
+            <Action
               label={$t('offer.take')}
               meaning={$t('offer.takeMeans')}
               needs="operate"

@@ -2,7 +2,7 @@
   import { visible } from '../../../shared/format';
   import Map from '../../../shared/map/Map.svelte';
   import type { Facts } from '../answers';
-  import Deed from '../parts/Deed.svelte';
+  import Action from '../parts/Action.svelte';
   import { sitesOf, type Site as SiteFacts } from '../sites';
   import { control, inDays, ledgerMs, t } from '../world';
   import Site from './Site.svelte';
@@ -85,7 +85,7 @@
       </table>
       {#if offered.length > 0}
         <div class="deeds">
-          <Deed
+          <Action
             label={$t('offer.renew')}
             meaning={$t('offer.renewMeans', { n: offered.length, days: offerDays })}
             needs="operate"

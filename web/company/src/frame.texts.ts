@@ -1,0 +1,41 @@
+import { texts } from '../../shared/texts';
+
+export const t = texts({
+  app: ['Operations', 'Gestão'],
+  dashboard: ['Dashboard', 'Painel'],
+  locations: ['Locations', 'Locais'],
+  tariffs: ['Tariffs', 'Tarifas'],
+  drivers: ['Drivers', 'Motoristas'],
+  sessions: ['Sessions', 'Sessões'],
+  finance: ['Finance', 'Financeiro'],
+  network: ['Network', 'Rede'],
+  settings: ['Settings', 'Configurações'],
+  signIn: ['Sign in', 'Entrar'],
+  signOut: ['Sign out', 'Sair'],
+  roles: ['Access: {roles}', 'Acesso: {roles}'],
+  'role.look': ['view', 'consulta'],
+  'role.operate': ['operations', 'operação'],
+  'role.money': ['finance', 'financeiro'],
+  'role.govern': ['voting', 'votação'],
+  'role.admin': ['administration', 'administração'],
+  until: ['Signed in until {time}', 'Acesso válido até {time}'],
+  explorer: ['Public explorer', 'Explorador público'],
+  loading: ['Loading…', 'Carregando…'],
+  done: ['Done', 'Concluído'],
+  retry: ['Try again', 'Tentar novamente'],
+  'offline.title': ['The node is not responding', 'O nó não está respondendo'],
+  'offline.since': [
+    'The node is not responding. The data shown is from {time}.',
+    'O nó não está respondendo. Os dados exibidos são de {time}.',
+  ],
+  'offline.start': [
+    'Check that the node is running. Start it on its server with this command:',
+    'Verifique se o nó está em execução. Para iniciá-lo no servidor, use este comando:',
+  ],
+  'offline.retries': [
+    'This page reconnects automatically.',
+    'Esta página se reconecta automaticamente.',
+  ],
+  'notFound.title': ['Page not found', 'Página não encontrada'],
+  'notFound.home': ['Go to the dashboard', 'Ir para o painel'],
+});

@@ -1,0 +1,66 @@
+// The sections of the staff app. Each is loaded on demand and reads the address for its sub-pages.
+import BatteryCharging from '@lucide/svelte/icons/battery-charging';
+import Landmark from '@lucide/svelte/icons/landmark';
+import LayoutDashboard from '@lucide/svelte/icons/layout-dashboard';
+import MapPin from '@lucide/svelte/icons/map-pin';
+import Network from '@lucide/svelte/icons/network';
+import Settings from '@lucide/svelte/icons/settings';
+import Tag from '@lucide/svelte/icons/tag';
+import Users from '@lucide/svelte/icons/users';
+import type { Component } from 'svelte';
+import type { KeyOf } from '../../shared/texts';
+import type { Icon } from '../../shared/ui/types';
+import type { Facts } from './answers';
+import type { t } from './frame.texts';
+
+export interface Section {
+  name: KeyOf<typeof t>;
+  icon: Icon;
+  /** The first parts of the section's addresses. The navigation links to the first one. */
+  paths: [string, ...string[]];
+  script: () => Promise<{ default: Component<{ facts: Facts }> }>;
+}
+
+export const sections: Section[] = [
+  {
+    name: 'dashboard', icon: LayoutDashboard, paths: [''],
+    script: () => import('./views/Now.svelte'),
+  },
+  {
+    name: 'locations', icon: MapPin, paths: ['locations', 'chargers', 'import', 'reports'],
+    script: () => import('./locations/Locations.svelte'),
+  },
+  {
+    name: 'tariffs', icon: Tag, paths: ['tariffs'],
+    script: () => import('./views/Prices.svelte'),
+  },
+  {
+    name: 'drivers', icon: Users, paths: ['drivers', 'devices'],
+    script: () => import('./views/Devices.svelte'),
+  },
+  {
+    name: 'sessions', icon: BatteryCharging, paths: ['sessions'],
+    script: () => import('./views/Charges.svelte'),
+  },
+  {
+    name: 'finance', icon: Landmark, paths: ['finance'],
+    script: () => import('./views/Money.svelte'),
+  },
+  {
+    name: 'network', icon: Network, paths: ['network'],
+    script: () => import('./views/Network.svelte'),
+  },
+  {
+    name: 'settings', icon: Settings, paths: ['settings'],
+    script: () => import('./views/Access.svelte'),
+  },
+];
+
+/** Earlier names of the sections, which bookmarks may still contain. */
+export const renamed = new Map([
+  ['stations', 'locations'],
+  ['prices', 'tariffs'],
+  ['charges', 'sessions'],
+  ['money', 'finance'],
+  ['access', 'settings'],
+]);
