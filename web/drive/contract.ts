@@ -1,4 +1,4 @@
-// What the page reads and writes of the device contract: docs/asyncapi.yaml has all of it.
+// The parts of the MQTT API that the app uses. docs/asyncapi.yaml describes all of it.
 
 export interface Money {
   amount: number;
@@ -19,25 +19,15 @@ export interface Envelope {
   body: unknown;
 }
 
-export type Operation =
-  | 'boot'
-  | 'plan'
-  | 'reserve'
-  | 'replace'
-  | 'charge'
-  | 'cancel'
-  | 'extend'
-  | 'snooze'
-  | 'costs'
-  | 'history';
-
-export interface Reply {
+export interface Reply<T = unknown> {
   re: string;
   ok: boolean;
   code: string;
   retryAfterMs?: number;
+  /** In English, for developers. Show `rejectionText` instead. */
   why?: string;
-  body?: unknown;
+  reason?: string;
+  body?: T;
 }
 
 export interface NodeBody {

@@ -1,13 +1,13 @@
 // The one driver of this browser: his car's connection, his trips, and what he asked for.
 import { ledgerNow } from '../shared/format';
 import type {
-  LegCosts, NodeBody, Operation, Plan, Price, Reply, Reservation, ReserveReply, Trouble, Vehicle,
+  LegCosts, NodeBody, Plan, Price, Reply, Reservation, ReserveReply, Trouble, Vehicle,
 } from './contract';
 import { enrol, type Credential } from './enrol';
 import { newId } from './ids';
 import { Limits } from './limits';
 import { DeviceLink, type LinkState } from './link';
-import { forget, recall, remember } from './memory';
+import { dropOrder, forget, recall, recallOrders, remember, rememberOrder, type Order } from './memory';
 import { readTrip } from './node';
 import {
   changed, confirmed, isLive, keep, priced, read, tripOf, withLeg, type KeptTrip, type OpenRequest,
@@ -29,7 +29,9 @@ class Driver {
   refusal = $state.raw<Refusal | null>(null);
   vehicle = $state.raw<Vehicle | null>(recall('vehicle'));
   socPermille = $state(recall('socPermille'));
+  orders = $state.raw<Order[]>(recallOrders());
   private link: DeviceLink | undefined;
+  private readonly events = new EventTarget();
 
   /** Connects, and asks again for everything whose end is not known. */
   start(): void {
@@ -44,26 +46,36 @@ class Driver {
         this.state = state;
         if (state === 'online') {
           void this.catchUp();
+          this.emit('online', null);
         }
       },
-      happened: (event, body) => this.hear(event, body),
+      happened: (event, body) => {
+        this.hear(event, body);
+        this.emit(event, body);
+      },
       clockSaid: (node) => this.setClock(node),
     });
     this.link.start();
     for (const open of this.open) {
       void this.settle(open);
     }
+    this.orders.forEach((order) => void this.send(order));
   }
 
   async signIn(link: Credential): Promise<'done' | 'spent' | 'away'> {
     const enrolled = await enrol(link, connect);
     if (enrolled.state === 'done') {
-      this.signOut();
-      this.credential = enrolled.credential;
-      remember('credential', enrolled.credential);
-      this.start();
+      this.adopt(enrolled.credential);
     }
     return enrolled.state;
+  }
+
+  /** Signs in with a credential that the node has issued. */
+  adopt(credential: Credential): void {
+    this.signOut();
+    this.credential = credential;
+    remember('credential', credential);
+    this.start();
   }
 
   signOut(): void {
@@ -71,6 +83,8 @@ class Driver {
     this.link = undefined;
     forget();
     [this.credential, this.trips, this.open, this.refusal] = [null, [], [], null];
+    this.orders = [];
+    this.emit('signOut', null);
   }
 
   /** The reader looks at the page again, or wants this window to be the one. */
@@ -91,10 +105,39 @@ class Driver {
     return this.clock ? ledgerNow(this.clock, this.clock.heardMs, wallMs) : wallMs;
   }
 
-  ask(operation: Operation, body: unknown, pending?: (why?: string) => void): Promise<Reply> {
-    return this.link
-      ? this.link.ask(operation, body, pending)
-      : Promise.resolve({ re: '', ok: false, code: 'UNAVAILABLE' });
+  /** Sends a request and waits for its final reply. A reload forgets it. */
+  ask<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
+    return this.send({ id: newId(), operation, body });
+  }
+
+  /** Like `ask`, but stores the request and sends it again after a reload. */
+  order<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
+    const order = { id: newId(), operation, body };
+    rememberOrder(order);
+    this.orders = [...this.orders, order];
+    return this.send(order);
+  }
+
+  /** Subscribes to an MQTT event, or to `online`, `order` or `signOut`. Returns the unsubscribe. */
+  on(event: string, handler: (body: never) => void): () => void {
+    const listener = (each: Event) => handler((each as CustomEvent<never>).detail);
+    this.events.addEventListener(event, listener);
+    return () => this.events.removeEventListener(event, listener);
+  }
+
+  private emit(event: string, detail: unknown): void {
+    this.events.dispatchEvent(new CustomEvent(event, { detail }));
+  }
+
+  private async send<T>(order: Order): Promise<Reply<T>> {
+    const reply = await this.link?.ask(order.operation, order.body, undefined, order.id)
+      ?? { re: order.id, ok: false, code: 'UNAUTHORIZED' };
+    if (this.orders.some((each) => each.id === order.id)) {
+      dropOrder(order.id);
+      this.orders = this.orders.filter((each) => each.id !== order.id);
+      this.emit('order', { order, reply });
+    }
+    return reply as Reply<T>;
   }
 
   /** Asks for stops, all or none. By its id it is made once, however often it is asked for. */

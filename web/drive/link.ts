@@ -1,6 +1,6 @@
 // The car's connection: comes back by itself, numbers what it says, and asks each request by its
 // id until it has the final answer, so that nothing is done twice.
-import type { Envelope, NodeBody, Operation, Reply } from './contract';
+import type { Envelope, NodeBody, Reply } from './contract';
 import { newId } from './ids';
 import { Limits } from './limits';
 import { WireError, type Connect, type Loss, type Wire } from './wire';
@@ -75,7 +75,7 @@ export class DeviceLink {
    * @param id Of a request that an earlier start of the page has made.
    */
   ask(
-    operation: Operation,
+    operation: string,
     body: unknown,
     pending?: (why?: string) => void,
     id = newId(),

@@ -40,8 +40,45 @@ export function remember<Key extends keyof Memory>(key: Key, value: Memory[Key])
   }
 }
 
+/** A request that is sent again, with the same id, until its final reply arrives. */
+export interface Order {
+  id: string;
+  operation: string;
+  body: unknown;
+}
+
+// Each order has its own key, so that two tabs cannot overwrite each other's orders.
+const orderPrefix = `${prefix}order.`;
+
+/** Returns the stored orders of all tabs, oldest first. */
+export function recallOrders(): Order[] {
+  try {
+    return Object.keys(localStorage).filter((key) => key.startsWith(orderPrefix)).sort()
+      .flatMap((key) => JSON.parse(localStorage.getItem(key) ?? '[]') as Order);
+  } catch {
+    return [];
+  }
+}
+
+export function rememberOrder(order: Order): void {
+  try {
+    localStorage.setItem(orderPrefix + order.id, JSON.stringify(order));
+  } catch {
+    // Without storage, the order lasts until the page is closed.
+  }
+}
+
+export function dropOrder(id: string): void {
+  try {
+    localStorage.removeItem(orderPrefix + id);
+  } catch {
+    // Without storage, nothing was stored.
+  }
+}
+
 /** Of the car; the driver's car model stays. */
 export function forget(): void {
+  recallOrders().forEach((order) => dropOrder(order.id));
   for (const key of ['credential', 'boot', 'trips', 'open'] as const) {
     try {
       localStorage.removeItem(prefix + key);
