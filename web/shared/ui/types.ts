@@ -13,3 +13,11 @@ export interface NavItem {
   /** The number of things that need attention there. */
   count?: number;
 }
+
+/** One day of a chart. Both values are whole numbers, such as Wh or cents. */
+export interface Bar {
+  /** The start of the day in UTC, in ISO 8601. */
+  day: string;
+  whole: number;
+  part?: number;
+}

@@ -8,7 +8,7 @@
   import { energyOf, filled, revenueIn, totals, unusedOf, useOf, waitingOf } from '../numbers';
   import Amount from '../parts/Amount.svelte';
   import Company from '../parts/Company.svelte';
-  import DayFigure from '../parts/DayFigure.svelte';
+  import DayChart from '../../../shared/ui/DayChart.svelte';
   import Download from '../parts/Download.svelte';
   import Meter from '../parts/Meter.svelte';
   import Savings from '../parts/Savings.svelte';
@@ -96,7 +96,7 @@
         </dl>
       </section>
       <div class="charts">
-        <DayFigure
+        <DayChart
           title={$t('numbers.byDay')}
           bars={filled(statistics.days, energyOf)}
           whole={$t('numbers.energy')}
@@ -105,7 +105,7 @@
           show={(wh: number) => energy(wh, $language)}
         />
         {#each sum.revenue as { currency } (currency)}
-          <DayFigure
+          <DayChart
             title={$t('numbers.revenueByDay', { currency })}
             bars={filled(statistics.days, revenueIn(currency))}
             whole={$t('numbers.revenue')}
@@ -114,20 +114,20 @@
             show={(amount: number) => money({ amount, currency }, $language)}
           />
         {/each}
-        <DayFigure
+        <DayChart
           title={$t('numbers.useByDay')}
           bars={filled(statistics.days, useOf(sum.evses))}
           whole={$t('numbers.use')}
           show={(part: number) => percent(part / 10_000)}
         />
-        <DayFigure
+        <DayChart
           title={$t('numbers.unusedByDay')}
           bars={filled(statistics.days, unusedOf)}
           whole={$t('numbers.unused')}
           part={$t('numbers.broken')}
           show={count}
         />
-        <DayFigure
+        <DayChart
           title={$t('numbers.waitingByDay')}
           bars={filled(statistics.days, waitingOf)}
           whole={$t('numbers.waited')}
