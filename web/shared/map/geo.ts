@@ -116,3 +116,25 @@ export function locate(): Promise<Position> {
     );
   });
 }
+
+/** Decodes an encoded polyline with five decimals, such as the `path` of a plan's drive. */
+export function decodePath(text: string): Position[] {
+  let index = 0;
+  const next = () => {
+    let value = 0;
+    for (let shift = 0, more = true; more && index < text.length; shift += 5) {
+      const chunk = text.charCodeAt(index++) - 63;
+      value |= (chunk & 31) << shift;
+      more = chunk >= 32;
+    }
+    return value & 1 ? ~(value >> 1) : value >> 1;
+  };
+  const path: Position[] = [];
+  let [latitude, longitude] = [0, 0];
+  while (index < text.length) {
+    latitude += next();
+    longitude += next();
+    path.push({ latitude: latitude / 1e5, longitude: longitude / 1e5 });
+  }
+  return path;
+}

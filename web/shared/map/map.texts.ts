@@ -28,6 +28,7 @@ export const t = texts({
     'Sua localização não está disponível. Busque um lugar.',
   ],
   placeholder: ['City, charger or coordinates', 'Cidade, eletroposto ou coordenadas'],
+  suggestions: ['Suggestions', 'Sugestões'],
   coordinates: ['Coordinates', 'Coordenadas'],
   nothingFound: [
     'No city or charging location matches. Try a nearby city, or enter coordinates.',
