@@ -13,6 +13,27 @@ const patienceMs = 5_000;
 
 const addressOf = (page: string) => (page === 'index' ? '/' : `/${page}`);
 
+/** Shows the driver's push messages, which the node has already translated. */
+const notifications = `
+addEventListener('push', (event) => {
+  const { title, body, tag, address } = event.data.json();
+  event.waitUntil(
+    registration.showNotification(title, { body, tag, icon: '/icon-192.png', data: address }));
+});
+addEventListener('notificationclick', (event) => {
+  event.notification.close();
+  const url = page + event.notification.data;
+  event.waitUntil((async () => {
+    const [open] = await clients.matchAll({ type: 'window' });
+    try {
+      await (await open.focus()).navigate(url);
+    } catch {
+      await clients.openWindow(url);
+    }
+  })());
+});
+`;
+
 const worker = (page: string, names: string[], mark: string) => `
 const cacheName = 'shell-${page}-${mark}';
 const page = '${addressOf(page)}';
@@ -61,7 +82,7 @@ addEventListener('fetch', (event) => {
     ? kept(pathname).then((found) => found ?? fetch(event.request))
     : fresh(event, pathname));
 });
-`;
+${page === 'drive' ? notifications : ''}`;
 
 /** Writes PAGE-worker.js for each page, with every file that PAGE.html can come to need. */
 export const shell = (...pages: string[]): Plugin => ({

@@ -5,17 +5,17 @@
   import User from '@lucide/svelte/icons/user';
   import { wallMs, when } from '../shared/reader';
   import { address, go, link } from '../shared/router';
+  import Lazy from '../shared/ui/Lazy.svelte';
   import Shell from '../shared/ui/Shell.svelte';
+  import { company } from './account/company.svelte';
+  import SignIn from './account/SignIn.svelte';
   import { t } from './app.texts';
   import { driver } from './driver.svelte';
-  import { readLink } from './enrol';
   import { network } from './network.svelte';
   import Connection from './parts/Connection.svelte';
   import Open from './parts/Open.svelte';
-  import Car from './views/Car.svelte';
   import Charge from './views/Charge.svelte';
   import Plan from './views/Plan.svelte';
-  import SignIn from './views/SignIn.svelte';
   import Trip from './views/Trip.svelte';
   import Trips from './views/Trips.svelte';
 
@@ -31,11 +31,8 @@
   /** The rest of the address. The id of a location or EVSE contains a slash. */
   const id = $derived($address.parts.slice(1).join('/'));
   const tab = $derived(tabs.find((each) => each.views.some((name) => name === view)) ?? tabs[0]);
-  const invitation = $derived(readLink(link($address.parts)));
-  /** A link for another car, or a new link after the old credential was revoked. */
-  const isInvited = $derived(invitation !== null
-    && (driver.credential?.car !== invitation.car || driver.state === 'refused'));
-  const isSignedIn = $derived(driver.credential !== null && !isInvited);
+  const isSignedIn = $derived(
+    driver.credential !== null && driver.state !== 'refused' && view !== 'link' && view !== 'pair');
   const nav = $derived(isSignedIn
     ? tabs.map((each) => ({ ...each, label: $t(`tab.${each.name}`), isCurrent: each === tab }))
     : []);
@@ -43,38 +40,36 @@
     ? $t('demo', { time: $when(driver.now($wallMs), 'hour'), factor: driver.clock.factor })
     : '');
 
+  const account = () => import('./account/Account.svelte');
+  const receipts = () => import('./account/Receipts.svelte');
   const reserved = (trip: string) => go(link(['trips', trip]));
 
   void network.read();
   driver.on('online', () => void network.read());
-
-  // A sign-in link that was already used opens the home screen.
-  $effect(() => {
-    if (invitation && isSignedIn && driver.state === 'online') {
-      go('#/', { replace: true });
-    }
-  });
 </script>
 
 <svelte:window ononline={driver.wake} />
 <svelte:document onvisibilitychange={() => document.hidden || driver.wake()} />
 
 <Shell
-  name={network.companies.get(driver.credential?.company ?? '') ?? 'Tomada'}
+  name={company.name}
   {subtitle}
   title={$t(isSignedIn ? `tab.${tab.name}` : 'signIn')}
   {nav}
   layout="bottom"
 >
   {#if !isSignedIn}
-    {#key $address}<SignIn link={invitation} />{/key}
+    {#key $address}<SignIn />{/key}
   {:else}
     <Connection />
     <Open {reserved} />
     {#if view === 'plan'}<Plan {reserved} />
     {:else if view === 'trips' && id}<Trip {id} />
+    {:else if view === 'receipts'}
+      <Lazy script={receipts}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
     {:else if tab.name === 'activity'}<Trips />
-    {:else if tab.name === 'account'}<Car />
+    {:else if tab.name === 'account'}
+      <Lazy script={account}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
     {:else}<Charge evse={(view === 'charge' && id) || undefined} {reserved} />{/if}
   {/if}
 </Shell>

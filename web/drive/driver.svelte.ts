@@ -3,7 +3,7 @@ import { ledgerNow } from '../shared/format';
 import type {
   LegCosts, NodeBody, Plan, Price, Reply, Reservation, ReserveReply, Trouble, Vehicle,
 } from './contract';
-import { enrol, type Credential } from './enrol';
+import type { Credential } from './account/enroll';
 import { newId } from './ids';
 import { Limits } from './limits';
 import { DeviceLink, type LinkState } from './link';
@@ -60,14 +60,6 @@ class Driver {
       void this.settle(open);
     }
     this.orders.forEach((order) => void this.send(order));
-  }
-
-  async signIn(link: Credential): Promise<'done' | 'spent' | 'away'> {
-    const enrolled = await enrol(link, connect);
-    if (enrolled.state === 'done') {
-      this.adopt(enrolled.credential);
-    }
-    return enrolled.state;
   }
 
   /** Signs in with a credential that the node has issued. */

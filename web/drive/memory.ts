@@ -1,6 +1,6 @@
 // What this browser keeps for the driver. Codes of plugs are among it: signing out removes all.
 import type { Vehicle } from './contract';
-import type { Credential } from './enrol';
+import type { Credential } from './account/enroll';
 import type { KeptTrip, OpenRequest } from './trips';
 
 export interface Memory {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Envelope, Reply } from '../contract';
-import { enrol, readLink } from '../enrol';
+import { enroll, readLink } from '../account/enroll';
 import { newId } from '../ids';
 import { DeviceLink, type LinkState } from '../link';
 import { WireError, type Loss, type WireOptions } from '../wire';
@@ -169,7 +169,7 @@ describe('a link', () => {
 
   test('becomes a secret, or says that it is spent', async () => {
     const company = new Company();
-    const end = enrol(readLink(link)!, company.connect);
+    const end = enroll(readLink(link)!, company.connect);
     await settled();
     const [asked] = company.asked('enroll');
     company.say('reply/enroll', { re: asked!.id, ok: true, code: 'OK', body: { secret: 'abc' } });
@@ -178,9 +178,9 @@ describe('a link', () => {
       credential: { company: 'br-aaa', car: 'ana', secret: 'abc' },
     });
     company.refuses = 'refused';
-    expect(await enrol(readLink(link)!, company.connect)).toEqual({ state: 'spent' });
+    expect(await enroll(readLink(link)!, company.connect)).toEqual({ state: 'rejected' });
     company.refuses = 'away';
-    expect(await enrol(readLink(link)!, company.connect)).toEqual({ state: 'away' });
+    expect(await enroll(readLink(link)!, company.connect)).toEqual({ state: 'offline' });
   });
 });
 

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import Printer from '@lucide/svelte/icons/printer';
+  import { exactEnergy, money, short, visible } from '../../shared/format';
+  import { language, when } from '../../shared/reader';
+  import { resource } from '../../shared/resource.svelte';
+  import { link } from '../../shared/router';
+  import Badge from '../../shared/ui/Badge.svelte';
+  import Copy from '../../shared/ui/Copy.svelte';
+  import Loaded from '../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import { call, type Receipt } from './api';
+  import Breakdown from './Breakdown.svelte';
+  import { company } from './company.svelte';
+  import { t } from './receipts.texts';
+  import ReportFault from './ReportFault.svelte';
+
+  const { id }: { id: string } = $props();
+
+  const found = resource(
+    (signal) => call<Receipt>(`receipt?id=${encodeURIComponent(id)}`, { signal }), 5_000);
+  const names = $derived({ company: visible(company.name) });
+  const time = (at: string) => `${$when(at, 'day')}, ${$when(at, 'hour')}`;
+</script>
+
+<PageHeader title={$t('receipt')} back={{ href: '#/receipts', label: $t('title') }} />
+
+<Loaded from={found}>
+  {#snippet children(receipt)}
+    {@const { place, state, cdr } = receipt}
+    <article class="card stack">
+      <div class="head">
+        <Badge text={$t(state)} tone={state === 'BILLED' ? 'good' : 'wait'} />
+        <strong>{money(receipt.cost, $language)}</strong>
+        <h2>{visible(place.location ?? place.operator)}</h2>
+        {#if place.address}<p class="soft">{visible(place.address)}</p>{/if}
+      </div>
+      {#if state !== 'BILLED'}<p class="note">{$t(`${state}.how`, names)}</p>{/if}
+      <dl class="facts">
+        <dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>
+        <dt>{$t('start')}</dt><dd>{time(receipt.from)}</dd>
+        {#if state !== 'CHARGING'}<dt>{$t('end')}</dt><dd>{time(receipt.until)}</dd>{/if}
+        <dt>{$t('operator')}</dt><dd>{visible(place.operator)}</dd>
+        {#if place.label}<dt>{$t('charger')}</dt><dd>{visible(place.label)}</dd>{/if}
+        <dt>{$t('type')}</dt><dd>{$t(receipt.isReserved ? 'reserved' : 'adHoc')}</dd>
+        {#if receipt.card}<dt>{$t('card')}</dt><dd>{visible(receipt.card)}</dd>{/if}
+        <dt>{$t('provider')}</dt><dd>{names.company}</dd>
+        <dt>{$t('reference')}</dt>
+        <dd>
+          <span class="mono">{short(receipt.id)}</span>
+          <Copy value={cdr ?? receipt.id} what={$t('reference')} />
+        </dd>
+      </dl>
+      {#if cdr !== undefined}<Breakdown {cdr} total={receipt.cost} />{/if}
+      <p class="soft small">{$t('noInvoice')}</p>
+    </article>
+    <div class="actions">
+      <button type="button" class="button" onclick={() => print()}>
+        <Printer aria-hidden="true" />{$t('print')}
+      </button>
+      <ReportFault evse={place.evse} />
+      {#if cdr !== undefined}
+        <a href="/{link(['bills', cdr])}" target="_blank">{$t('record')}</a>
+      {/if}
+    </div>
+  {/snippet}
+</Loaded>
+
+<style>
+  .head {
+    display: grid;
+    justify-items: center;
+    gap: 0.2rem;
+    padding-bottom: 1rem;
+    border-bottom: 1px dashed var(--line);
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+
+  .head strong {
+    font-size: 2.1rem;
+    letter-spacing: -0.02em;
+  }
+
+  dl.facts {
+    grid-template-columns: max-content minmax(0, 1fr);
+  }
+
+  dd {
+    text-align: right;
+  }
+
+  @media print {
+    .actions,
+    :global(body:has(article.card) nav) {
+      display: none;
+    }
+  }
+</style>
