@@ -3,7 +3,7 @@
   import { debtsIn, filled, nettings, saved, type Day } from '../numbers';
   import { language, t } from '../world';
   import Amount from './Amount.svelte';
-  import DayChart from './DayChart.svelte';
+  import DayChart from '../../../shared/ui/DayChart.svelte';
 
   interface Props {
     days: Day[];
