@@ -103,6 +103,10 @@ public static class ClientLimits
     /// </summary>
     public static TimeSpan InvitedFor { get; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>With a fast ledger clock, a remote start waits at least this much wall time.
+    /// </summary>
+    public static TimeSpan InvitedForWallMin { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>
     /// Times that a station retries a request when the node does not know its EVSE, which it may
     /// have only just registered.

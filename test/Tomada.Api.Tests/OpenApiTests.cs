@@ -45,6 +45,7 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/companies/br-abc")]
     [InlineData("/v1/governance/proposals")]
     [InlineData("/v1/locations")]
+    [InlineData("/v1/statuses")]
     [InlineData("/v1/tariffs")]
     [InlineData("/v1/blocks")]
     [InlineData("/v1/blocks/1")]

@@ -18,6 +18,7 @@ internal static class AdHocSamples
     {
         CheckStation(seen);
         CheckDriver(seen);
+        CheckQuotes(seen);
     }
 
     private static void CheckStation(Action<object, Envelope> seen)
@@ -67,6 +68,28 @@ internal static class AdHocSamples
         One(
             new StopCommand(Evse, "asked", Hash),
             $$"""{{{E}},"why":"asked","authorization":"{{B}}"}""",
+            seen);
+    }
+
+    private static void CheckQuotes(Action<object, Envelope> seen)
+    {
+        const string Terms = $$"""
+            "quote":{"tariff":"{{B}}","energyWh":20000,"maximum":{{M}}}
+            """;
+        Quote quote = new(Hash, 20_000, Price);
+        One(
+            new QuoteRequest(Evse, 1, 20_000),
+            $$"""{{{E}},"connector":1,"energyWh":20000}""",
+            seen);
+        One(
+            new QuoteReply(quote, Price, 480_000, true, Time),
+            $$"""{{{Terms}},"estimate":{{M}},"durationMs":480000,"canStart":true"""
+            + $$""","leaveBy":{{T}}}""",
+            seen);
+        One(new StartRequest(Evse, 1, Quote: quote), $$"""{{{E}},"connector":1,{{Terms}}}""", seen);
+        One(
+            new SessionsReply([], [new WaitingStart(Evse, Hash, Time)]),
+            $$"""{"sessions":[],"waiting":[{{{E}},"authorization":"{{B}}","requestedAt":{{T}}}]}""",
             seen);
     }
 

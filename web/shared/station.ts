@@ -1,32 +1,37 @@
-// Charging points as every page reads them.
+// Names of EVSE statuses and connectors, for all apps.
 import { visible, type Language } from './format';
+import { texts } from './texts';
+import type { Tone } from './ui/types';
 
-const statuses: Record<Language, ReadonlyMap<string, string>> = {
-  en: new Map([
-    ['AVAILABLE', 'free'],
-    ['CHARGING', 'in use'],
-    ['RESERVED', 'reserved'],
-    ['BLOCKED', 'blocked'],
-    ['OUTOFORDER', 'out of order'],
-    ['INOPERATIVE', 'switched off'],
-    ['UNKNOWN', 'not known'],
-  ]),
-  'pt-BR': new Map([
-    ['AVAILABLE', 'livre'],
-    ['CHARGING', 'em uso'],
-    ['RESERVED', 'reservado'],
-    ['BLOCKED', 'bloqueado'],
-    ['OUTOFORDER', 'com defeito'],
-    ['INOPERATIVE', 'desligado'],
-    ['UNKNOWN', 'não se sabe'],
-  ]),
-};
+const statuses = texts({
+  AVAILABLE: ['Available', 'Disponível'],
+  CHARGING: ['In use', 'Em uso'],
+  RESERVED: ['Reserved', 'Reservado'],
+  BLOCKED: ['Occupied', 'Ocupado'],
+  OUTOFORDER: ['Out of order', 'Fora de serviço'],
+  INOPERATIVE: ['Switched off', 'Desativado'],
+  UNKNOWN: ['Status unknown', 'Status desconhecido'],
+  CLOSED: ['Closed now', 'Fechado agora'],
+});
 
-/** OCPI's status in the reader's words; one that is not known is shown as it came. */
+const tones = new Map<string, Tone>([
+  ['AVAILABLE', 'good'], ['CHARGING', 'wait'], ['RESERVED', 'wait'], ['BLOCKED', 'wait'],
+  ['OUTOFORDER', 'bad'], ['INOPERATIVE', 'bad'],
+]);
+
+/** Translates an OCPI status. One that this app does not know is shown as it is. */
 export const statusName = (status: string, language: Language): string =>
-  statuses[language].get(status) ?? visible(status).toLowerCase();
+  statuses.has(status) ? statuses.in(language)(status) : visible(status).toLowerCase();
 
-/** A status that is over is no status: it becomes UNKNOWN by itself, without news. */
+export const statusTone = (status: string): Tone => tones.get(status) ?? 'calm';
+
+/** Returns the number printed on an EVSE. Without one, returns its name or the end of its UUID. */
+export function evseLabel({ id, label }: { id: string; label?: string | null | undefined }): string {
+  const name = id.slice(id.indexOf('/') + 1);
+  return visible(label ?? (/^[\da-f-]{32,}$/i.test(name) ? name.slice(-6).toUpperCase() : name));
+}
+
+/** Whether a status has expired. It then counts as UNKNOWN. */
 export const isOver = (until: string | null | undefined, ledgerMs: number): boolean =>
   typeof until === 'string' && Date.parse(until) <= ledgerMs;
 
@@ -37,14 +42,14 @@ const plugs: Record<string, string> = {
   TESLA_S: 'Tesla', TESLA_R: 'Tesla Roadster', DOMESTIC_F: 'Schuko',
 };
 
-/** As drivers call a plug; one that is not known as OCPI has it. */
+/** Returns a connector's common name, or else its OCPI name. */
 export const plugName = (standard: string): string => plugs[standard] ?? standard;
 
 export const weekdays = [
   'MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY',
 ] as const;
 
-/** Minutes of a day as its clock shows them; 1440 is 24:00. */
+/** Formats a minute of the day; 1440 is 24:00. */
 export function clockAt(minute: number): string {
   const two = (part: number) => String(part).padStart(2, '0');
   return `${two(Math.floor(minute / 60))}:${two(minute % 60)}`;

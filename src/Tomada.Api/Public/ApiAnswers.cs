@@ -32,6 +32,7 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(PageAnswer<ProposalAnswer>), TypeInfoPropertyName = "ProposalPage")]
 [JsonSerializable(typeof(PageAnswer<LocationAnswer>), TypeInfoPropertyName = "LocationPage")]
 [JsonSerializable(typeof(PageAnswer<PlaceAnswer>), TypeInfoPropertyName = "PlacePage")]
+[JsonSerializable(typeof(PageAnswer<EvseStatusAnswer>), TypeInfoPropertyName = "EvseStatusPage")]
 [JsonSerializable(typeof(PageAnswer<TariffAnswer>), TypeInfoPropertyName = "TariffPage")]
 [JsonSerializable(typeof(PageAnswer<BlockSummaryAnswer>), TypeInfoPropertyName = "BlockPage")]
 [JsonSerializable(typeof(PageAnswer<TransactionAnswer>), TypeInfoPropertyName = "TransactionPage")]

@@ -75,6 +75,15 @@ public sealed record EvseAnswer(
     string? Label = null,
     Digest? MeterKey = null);
 
+/// <summary>The current status of an EVSE.</summary>
+/// <param name="Id">The EVSE id, in the form company/name.</param>
+/// <param name="Status">The current OCPI status, or UNKNOWN.</param>
+/// <param name="StatusValidUntil">The ledger time at which the status expires. Display UNKNOWN
+/// after it.</param>
+/// <param name="Closed">True outside the location's opening hours. Otherwise absent.</param>
+public sealed record EvseStatusAnswer(
+    EvseId Id, string Status, Timestamp? StatusValidUntil, bool? Closed);
+
 /// <summary>OCPI Connector.</summary>
 /// <param name="Id">The connector number.</param>
 /// <param name="Standard">OCPI ConnectorType.</param>

@@ -14,16 +14,17 @@ internal static class CarPlugCommand
 
     public static Command Create() => Create(
         new Command("plug", """
-            Charge a simulated car with a code from the driver app.
+            Plug a simulated car in, for a charge from the driver app.
 
-            Use this after you reserve a simulated charging station in the driver app.
+            Use this after you tap Start in the driver app, or give the code of a reservation.
             'tomada play' prints the values for --data and --cables.
 
             Example: tomada car plug br-bbb/p-1 0123456789ABCDEFGHJK --data aratu --cables cables
             """),
         new Argument<string>("code")
         {
-            Description = "The code of 20 letters and digits that the driver app shows.",
+            Description = "The reservation's 20-character code. Default: use the app's Start.",
+            Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => OptionValue.Parse(result, ReadCode),
         },
         (evse, code) => new Presented(evse, Code: code));
@@ -45,7 +46,7 @@ internal static class CarPlugCommand
         (evse, card) => new Presented(evse, Card: card));
 
     private static Command Create(
-        Command command, Argument<string> shown, Func<EvseId, string, Presented> present)
+        Command command, Argument<string> shown, Func<EvseId, string?, Presented> present)
     {
         Argument<EvseId> evse = new("evse")
         {
@@ -77,7 +78,7 @@ internal static class CarPlugCommand
             await CodePlug.ChargeAsync(
                 parsed.GetRequiredValue(data).FullName,
                 parsed.GetRequiredValue(cables).FullName,
-                present(parsed.GetRequiredValue(evse), parsed.GetRequiredValue(shown)),
+                present(parsed.GetRequiredValue(evse), parsed.GetValue(shown)),
                 parsed.GetValue(energy) * 1_000L,
                 new Progress(),
                 stop);

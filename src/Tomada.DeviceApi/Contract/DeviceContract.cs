@@ -125,6 +125,8 @@ public static class DeviceContract
         Ask<ChargeRequest>(
             RequestOp.Charge, s_car, "Reserve an EVSE from now on, to charge at once."),
         Answer<ReserveReply>(RequestOp.Charge, s_car),
+        Ask<QuoteRequest>(RequestOp.Quote, s_car, "Get the price of a session that starts now."),
+        Answer<QuoteReply>(RequestOp.Quote, s_car),
         Ask<StartRequest>(
             RequestOp.Start, s_both,
             "Start a session remotely. From a station: ask whether an EVSE is free."),

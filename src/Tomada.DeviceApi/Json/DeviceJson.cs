@@ -48,6 +48,8 @@ namespace Tomada.DeviceApi.Json;
 [JsonSerializable(typeof(ResendCommand))]
 [JsonSerializable(typeof(ReservationBody))]
 [JsonSerializable(typeof(ChargeRequest))]
+[JsonSerializable(typeof(QuoteRequest))]
+[JsonSerializable(typeof(QuoteReply))]
 [JsonSerializable(typeof(StartRequest))]
 [JsonSerializable(typeof(StartReply))]
 [JsonSerializable(typeof(LegBrokenBody))]

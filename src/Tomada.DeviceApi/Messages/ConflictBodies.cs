@@ -15,14 +15,21 @@ namespace Tomada.DeviceApi;
 /// at this EVSE, if it has one. Otherwise the session is ad hoc.</param>
 /// <param name="UntilFull">From a car: whether a reserved session may pass its planned energy.
 /// </param>
+/// <param name="Quote">From a car: the terms from request/quote, for an ad hoc session at the named
+/// connector. The start is rejected if they have changed.</param>
 public sealed record StartRequest(
-    EvseId Evse, int? Connector = null, LegId? Leg = null, bool? UntilFull = null)
+    EvseId Evse, int? Connector = null, LegId? Leg = null, bool? UntilFull = null,
+    Quote? Quote = null)
     : IDeviceBody<StartRequest>
 {
     public static JsonTypeInfo<StartRequest> Json => DeviceJson.Default.StartRequest;
 
     public static BodyRules<StartRequest> Rules { get; } = new BodyRules<StartRequest>()
-        .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax);
+        .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax)
+        .Part("quote", x => x.Quote, Quote.Rules)
+        .Also(x => x is { Quote: not null, Connector: null }
+            ? "connector: missing; expected the number of the connector that was quoted"
+            : null);
 }
 
 /// <summary>The session may start.</summary>

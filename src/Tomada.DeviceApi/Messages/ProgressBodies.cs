@@ -16,6 +16,8 @@ namespace Tomada.DeviceApi;
 /// <param name="Leg">Identifies a reserved session.</param>
 /// <param name="PowerW">The present power, if it is known.</param>
 /// <param name="SocPermille">The car's state of charge, if it is known.</param>
+/// <param name="Quote">The terms with which a running ad hoc session was started, if any.</param>
+/// <param name="Stopping">True if a running ad hoc session was asked to stop.</param>
 public sealed record ProgressBody(
     EvseId Evse,
     Timestamp StartedAt,
@@ -26,14 +28,17 @@ public sealed record ProgressBody(
     Digest? Authorization = null,
     LegId? Leg = null,
     int? PowerW = null,
-    int? SocPermille = null) : IDeviceBody<ProgressBody>
+    int? SocPermille = null,
+    Quote? Quote = null,
+    bool? Stopping = null) : IDeviceBody<ProgressBody>
 {
     public static JsonTypeInfo<ProgressBody> Json => DeviceJson.Default.ProgressBody;
 
     public static BodyRules<ProgressBody> Rules { get; } = new BodyRules<ProgressBody>()
         .Long("energyWh", x => x.EnergyWh, 0, DeviceLimits.EnergyWhMax)
         .Long("powerW", x => x.PowerW, 0, DeviceLimits.PowerWMax)
-        .Long("socPermille", x => x.SocPermille, 0, 1_000);
+        .Long("socPermille", x => x.SocPermille, 0, 1_000)
+        .Part("quote", x => x.Quote, Quote.Rules);
 }
 
 /// <summary>Asks for the driver's running and latest sessions.</summary>
@@ -46,9 +51,17 @@ public sealed record SessionsRequest(int? Limit = null) : IDeviceBody<SessionsRe
         .Long("limit", x => x.Limit, 1, DeviceLimits.SessionsListedMax);
 }
 
+/// <summary>An ad hoc remote start that no car has used yet.</summary>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Authorization">Identifies it in event/progress and request/stop.</param>
+/// <param name="RequestedAt">The ledger time of the request.</param>
+public sealed record WaitingStart(EvseId Evse, Digest Authorization, Timestamp RequestedAt);
+
 /// <summary>The driver's running and latest sessions.</summary>
 /// <param name="Sessions">The newest first.</param>
-public sealed record SessionsReply(ImmutableArray<ProgressBody> Sessions)
+/// <param name="Waiting">The remote starts that wait for the car to be plugged in, if any.</param>
+public sealed record SessionsReply(
+    ImmutableArray<ProgressBody> Sessions, ImmutableArray<WaitingStart>? Waiting = null)
     : IDeviceBody<SessionsReply>
 {
     public static JsonTypeInfo<SessionsReply> Json => DeviceJson.Default.SessionsReply;

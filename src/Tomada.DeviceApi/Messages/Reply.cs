@@ -51,7 +51,8 @@ public sealed record Reply(
     ReplyCode Code,
     long? RetryAfterMs = null,
     string? Why = null,
-    JsonElement? Body = null) : IDeviceBody<Reply>
+    JsonElement? Body = null,
+    string? Reason = null) : IDeviceBody<Reply>
 {
     public static JsonTypeInfo<Reply> Json => DeviceJson.Default.Reply;
 

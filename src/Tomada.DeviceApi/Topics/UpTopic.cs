@@ -23,6 +23,7 @@ public enum RequestOp
     Authorize = 15,
     Report = 16,
     Sessions = 17,
+    Quote = 20,
 }
 
 /// <summary>What a company asks of its station.</summary>
@@ -44,6 +45,7 @@ public abstract record UpTopic
     public const string Allowed =
         "state, evse/{uid}/state, meter/{uid}, session/{trip}-{leg}-{attempt}, heartbeat, "
         + "request/{boot|enroll|plan|reserve|cancel|replace|snooze|extend|costs|charge|start|stop"
+        + "|quote"
         + "|history|receipt|authorize|report|sessions}, "
         + "ack/{hold|reserve|release|start|stop|availability|resend}, position";
 

@@ -39,6 +39,8 @@ internal static class HttpServer
         [
             .. ResponseCompressionDefaults.MimeTypes, "image/svg+xml", "application/manifest+json",
         ]);
+        // Only files and public lists are compressed, and they contain no secrets.
+        builder.Services.Configure<ResponseCompressionOptions>(all => all.EnableForHttps = true);
         builder.Services.Configure<BrotliCompressionProviderOptions>(
             brotli => brotli.Level = CompressionLevel.Optimal);
         // All that browsers take over plain HTTP.

@@ -139,7 +139,7 @@ internal sealed class RequestHandler(
         Envelope envelope = message.Envelope;
         switch (op)
         {
-            case RequestOp.Start or RequestOp.Stop or RequestOp.Sessions
+            case RequestOp.Start or RequestOp.Stop or RequestOp.Sessions or RequestOp.Quote
                 when message.From.Kind == DeviceKind.Car && drivers is not null
                     && !IsUnrecorded(message):
                 drivers.On(message, op, ct);
@@ -147,7 +147,8 @@ internal sealed class RequestHandler(
             case RequestOp.Authorize or RequestOp.Report when adHoc is not null:
                 adHoc.OnRequest(message, op, ct);
                 break;
-            case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions or RequestOp.Stop:
+            case RequestOp.Authorize or RequestOp.Report or RequestOp.Sessions or RequestOp.Stop
+                or RequestOp.Quote:
                 Send(message, op, Reply.Refused(
                     envelope.Id, ReplyCode.Unavailable, "this node has no ad hoc charging"));
                 break;
@@ -164,7 +165,7 @@ internal sealed class RequestHandler(
     /// <summary>Returns whether a car starts at an own station that reports no ad hoc sessions.
     /// </summary>
     private bool IsUnrecorded(Received message) =>
-        message.Body is StartRequest { Evse: var evse }
+        message.Body is StartRequest { Evse: var evse, Quote: null }
         && stations.StationOf(evse) is not null && !stations.ReportsAdHoc(evse);
 
     private void ChargeNow(Received message, ChargeRequest charge, CancellationToken ct)

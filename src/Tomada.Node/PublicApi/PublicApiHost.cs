@@ -93,6 +93,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             return next(context);
         });
         application.UsePages("/", "/drive");
+        application.UseWhen(IsLongList, lists => lists.UseResponseCompression());
         PublicHistory chronicle = new(desk, store, wall);
         CancellationToken stopping = application.Lifetime.ApplicationStopping;
         LongReads reads = new();
@@ -123,6 +124,9 @@ public sealed class PublicApiHost : IAsyncDisposable
         await _application.StopAsync();
         await _application.DisposeAsync();
     }
+
+    private static bool IsLongList(HttpContext context) =>
+        context.Request.Path.Value is "/v1/locations" or "/v1/statuses" or "/v1/tariffs";
 
     private static Task GiveBackPlaceOfCar(HttpContext context, RequestDelegate next)
     {

@@ -85,6 +85,7 @@ internal sealed class PublicRoutes(
                 "/v1/locations", "listLocations",
                 "List all locations with their EVSEs, ordered by id."),
             network.LocationsAsync);
+        routes.Json(StatusEndpoint.Route, new StatusEndpoint(desk, live).ListAsync);
         routes.Json(
             new("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
             network.Tariffs);

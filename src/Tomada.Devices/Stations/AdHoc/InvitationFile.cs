@@ -37,11 +37,13 @@ internal sealed class InvitationFile(string folder, EvseId evse, PowerSupply pow
     /// <summary>Returns the invitation for a session with that start, if there is one.</summary>
     public Invitation? Find(Timestamp start, LedgerClock clock)
     {
+        TimeSpan scaled = ClientLimits.InvitedForWallMin * clock.Factor;
+        TimeSpan validFor = scaled > ClientLimits.InvitedFor ? scaled : ClientLimits.InvitedFor;
         lock (_gate)
         {
             return Load() is { } invitation
                 && PlugTimes.Follows(start, invitation.At, clock)
-                && start < invitation.At.Plus(ClientLimits.InvitedFor)
+                && start < invitation.At.Plus(validFor)
                 ? invitation
                 : null;
         }

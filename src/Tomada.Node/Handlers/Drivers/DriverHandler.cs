@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -41,7 +42,7 @@ internal sealed class DriverHandler
 
     private CompanyId Self => _parts.Ledger.Self;
 
-    /// <summary>Handles a car's valid request/start, stop or sessions.</summary>
+    /// <summary>Handles a car's valid request/quote, start, stop or sessions.</summary>
     public void On(Received message, RequestOp op, CancellationToken ct)
     {
         MessageId id = message.Envelope.Id;
@@ -59,11 +60,13 @@ internal sealed class DriverHandler
         }
         else if (message.TryRead(out SessionsRequest? list))
         {
-            Send(message, Reply.Done(id, new SessionsReply(
-            [
-                .. _emsp.SessionsOf(message.From.Id, list.Limit ?? 20)
-                    .Select(each => each.Describe()!),
-            ])));
+            Send(message, Reply.Done(id, List(message.From.Id, list.Limit ?? 20)));
+        }
+        else if (message.TryRead(out QuoteRequest? quote))
+        {
+            Send(message, RejectEvse(id, quote.Evse, quote.Connector) ?? Reply.Done(id, Quotes.Make(
+                _parts.Ledger.State(), _parts.Ledger.Now(), Self, quote,
+                _emsp.FindDueLeg(message.From.Id, quote.Evse)?.Leg)));
         }
     }
 
@@ -160,11 +163,20 @@ internal sealed class DriverHandler
         }
     }
 
+    private SessionsReply List(string driver, int limit)
+    {
+        ImmutableArray<WaitingStart> waiting = [.. _emsp.WaitingOf(driver).Take(limit).Select(
+            each => new WaitingStart(each.Evses[0], each.Authorization!.Value, each.CreatedAt))];
+        return new SessionsReply(
+            [.. _emsp.SessionsOf(driver, limit).Select(each => each.Describe()!)],
+            waiting.IsEmpty ? null : waiting);
+    }
+
     private void OnStart(Received message, StartRequest request, CancellationToken ct)
     {
         MessageId id = message.Envelope.Id;
         string driver = message.From.Id;
-        if (RejectEvse(id, request) is { } unknown)
+        if (RejectEvse(id, request.Evse, request.Connector) is { } unknown)
         {
             Finish(message, unknown);
             return;
@@ -178,8 +190,20 @@ internal sealed class DriverHandler
             return;
         }
 
+        // A repeated request keeps its first terms, because its session may be running.
+        if (request.Quote is not null && _emsp.HasVoucher(driver, id.ToString()))
+        {
+            leg = null;
+        }
+        else if (RejectQuote(id, request, leg) is { } changed)
+        {
+            Finish(message, changed);
+            return;
+        }
+
         RemoteStart start = new(
-            driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true);
+            driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true,
+            request.Quote);
         Await(message, isPending: true, async () =>
         {
             (OrderResult result, Digest? authorization) =
@@ -191,18 +215,40 @@ internal sealed class DriverHandler
         });
     }
 
-    private Reply? RejectEvse(MessageId id, StartRequest request)
+    private Reply? RejectQuote(MessageId id, StartRequest request, LegSecret? due)
     {
-        if (!_parts.Ledger.State().Evses.TryGetValue(request.Evse, out Evse? evse))
+        if (request.Quote is not { } accepted)
         {
-            return Reply.Refused(
-                id, ReplyCode.NotFound, $"body.evse: {request.Evse} is not on the ledger");
+            return null;
         }
 
-        return request.Connector is { } number
+        Quote current = Quotes.TermsOf(
+            _parts.Ledger.State(), _parts.Ledger.Now(),
+            new QuoteRequest(request.Evse, request.Connector!.Value, accepted.EnergyWh));
+        if (due is null && current == accepted)
+        {
+            return null;
+        }
+
+        string why = due is null
+            ? $"body.quote: the terms have changed, and the maximum is now {current.Maximum}; "
+                + "request a new quote"
+            : $"body.quote: leg {due.Leg} is due at this EVSE; start it without a quote";
+        return Reply.Refused(id, ReplyCode.Conflict, why) with { Reason = "PRICE_CHANGED" };
+    }
+
+    private Reply? RejectEvse(MessageId id, EvseId named, int? connector)
+    {
+        if (!_parts.Ledger.State().Evses.TryGetValue(named, out Evse? evse))
+        {
+            return Reply.Refused(
+                id, ReplyCode.NotFound, $"body.evse: {named} is not on the ledger");
+        }
+
+        return connector is { } number
             && evse.Published.Connectors.All(each => each.Number != number)
             ? Reply.Refused(
-                id, ReplyCode.NotFound, $"body.connector: {request.Evse} has no connector {number}")
+                id, ReplyCode.NotFound, $"body.connector: {named} has no connector {number}")
             : null;
     }
 

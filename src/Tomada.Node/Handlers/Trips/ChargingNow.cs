@@ -74,7 +74,7 @@ internal static class ChargingNow
     /// A car draws less than the plug gives, above all towards its end. Who does not name his plug
     /// may stand at the slowest.
     /// </summary>
-    private static TimeSpan TimeFor(ChargeRequest request, Evse evse)
+    public static TimeSpan TimeFor(ChargeRequest request, Evse evse)
     {
         ImmutableArray<Connector> plugs = evse.Published.Connectors;
         long powerW = (plugs.FirstOrDefault(each => each.Number == request.Connector)

@@ -23,6 +23,8 @@ public sealed class LiveSources(
 
     internal OutlookView Owners => owners();
 
+    internal Timestamp WallNow => new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+
     /// <summary>
     /// Of this moment, or of one that is <see cref="PublicApiLimits.StationsSeenFor"/> ago at the
     /// most: strangers ask here, and must not keep the desks busy.
@@ -53,9 +55,10 @@ internal sealed class LiveStatus
     private readonly CompanyId _self;
     private readonly Dictionary<EvseId, EvseShown> _own;
     private readonly OutlookView _owners;
+    private readonly Timestamp _wallNow;
 
-    private LiveStatus(CompanyId self, Dictionary<EvseId, EvseShown> own, OutlookView owners) =>
-        (_self, _own, _owners) = (self, own, owners);
+    private LiveStatus(CompanyId self, Dictionary<EvseId, EvseShown> own, LiveSources sources) =>
+        (_self, _own, _owners, _wallNow) = (self, own, sources.Owners, sources.WallNow);
 
     public static async Task<LiveStatus?> LookAsync(
         CompanyId self, LiveSources? sources, CancellationToken stop) => sources is null
@@ -64,14 +67,21 @@ internal sealed class LiveStatus
             self,
             (await sources.StationsAsync(stop)).SelectMany(each => each.Evses)
                 .ToDictionary(each => each.Evse, each => each.Shown),
-            sources.Owners);
+            sources);
 
     /// <summary>Puts what is seen over what the ledger says.</summary>
     public LedgerStatus Over(LedgerStatus ledger, LedgerState state, EvseId evse) =>
         ledger.Status is "INOPERATIVE" or "OUTOFORDER" ? ledger
         : evse.Company == _self ? OverOwn(ledger, state, _own.GetValueOrDefault(evse))
-        : _owners.Of(evse).Condition switch
+        : OverOther(ledger, _owners.Of(evse), state.Clock.ToLedger(_wallNow));
+
+    private static LedgerStatus OverOther(LedgerStatus ledger, Believed forecast, Timestamp now) =>
+        forecast.Condition switch
         {
+            // An ad hoc session reaches the ledger only after its end.
+            EvseCondition.Working when ledger.Status == "AVAILABLE"
+                && forecast.Taken.Any(each => each.Contains(now)) =>
+                new("CHARGING", EvseStatusSource.Owner, null),
             EvseCondition.Working => ledger,
             EvseCondition.Unusable => new("OUTOFORDER", EvseStatusSource.Owner, null),
             _ => new("UNKNOWN", EvseStatusSource.Silence, null),

@@ -1,3 +1,4 @@
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
@@ -12,8 +13,10 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="PowerW">The highest power of the EVSEs.</param>
 /// <param name="Config">The company's limits for one session.</param>
 /// <param name="ClockFactor">The speed of the ledger clock.</param>
+/// <param name="Quote">The terms that the driver accepted, if any.</param>
 internal sealed record CapPolicy(
-    IReadOnlyList<TariffContent> Tariffs, int PowerW, SessionsConfig Config, int ClockFactor)
+    IReadOnlyList<TariffContent> Tariffs, int PowerW, SessionsConfig Config, int ClockFactor,
+    Quote? Quote = null)
 {
     public TimeSpan Ahead => EmspLimits.Scaled(EmspLimits.CapAhead, ClockFactor);
 
@@ -56,6 +59,17 @@ internal sealed record CapPolicy(
     /// <summary>Returns which limit a running session has reached, or null.</summary>
     public string? WhyStop(ProgressCall progress)
     {
+        if (progress.EnergyWh >= Quote?.EnergyWh)
+        {
+            return "the session reached the energy that the driver chose";
+        }
+
+        // A flat fee or a minimum price can equal the maximum from the start.
+        if (progress.Cost.Amount > Quote?.Maximum.Amount)
+        {
+            return $"the session reached its maximum price of {Quote.Maximum}";
+        }
+
         if (progress.EnergyWh >= Config.StopAtWh)
         {
             return $"the session reached your provider's limit of {Config.StopAtWh / 1_000} kWh";
@@ -102,6 +116,8 @@ internal sealed record CapPolicy(
     }
 
     // A free tariff still gets a cap above 0, so that a cost of 0 never reaches it.
-    private Money Limited(long amount) =>
-        new(Math.Clamp(amount, 1, Config.CostMaxIn(Currency)), Currency);
+    private Money Limited(long amount) => new(
+        Math.Clamp(
+            Math.Min(amount, Quote?.Maximum.Amount ?? amount), 1, Config.CostMaxIn(Currency)),
+        Currency);
 }

@@ -20,6 +20,7 @@ namespace Tomada.Node.Roaming.Emsp;
 /// CPO is first sent <paramref name="Stop"/>.</param>
 /// <param name="Cdr">The session's CDR on the ledger.</param>
 /// <param name="IsUntilFull">True if a remote start allowed a reserved session more energy.</param>
+/// <param name="Quote">The terms that the driver accepted with an ad hoc remote start.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -31,9 +32,15 @@ internal sealed record DriverSession(
     string? Stop = null,
     Timestamp? EnergyPaidUntil = null,
     BilledSession? Cdr = null,
-    bool IsUntilFull = false)
+    bool IsUntilFull = false,
+    Quote? Quote = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
+
+    private static readonly Codec<Quote> s_quote = RecordCodec<Quote>.Part()
+        .Field(1, "tariff", x => x.Tariff, Digest.Codec)
+        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(1, DeviceLimits.EnergyWhMax))
+        .Field(3, "maximum", x => x.Maximum, Money.Codec);
 
     public static Codec<DriverSession> Codec { get; } = RecordCodec<DriverSession>.Versioned(1)
         .Field(1, "leg", x => x.Leg, LegId.Codec)
@@ -46,7 +53,8 @@ internal sealed record DriverSession(
         .Optional(8, "stop", x => x.Stop, RoamingCalls.Text)
         .OptionalValue(9, "energyPaidUntil", x => x.EnergyPaidUntil, Timestamp.Codec)
         .Optional(10, "cdr", x => x.Cdr, BilledSession.Codec)
-        .Field(11, "isUntilFull", x => x.IsUntilFull, Codecs.Bool);
+        .Field(11, "isUntilFull", x => x.IsUntilFull, Codecs.Bool)
+        .Optional(12, "quote", x => x.Quote, s_quote);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
     /// </summary>
@@ -105,9 +113,11 @@ internal sealed record DriverSession(
         }
 
         long cost = Math.Clamp(live.Cost.Amount, 0, Voucher?.Voucher.Cap.Amount ?? long.MaxValue);
+        bool isRunning = Voucher is not null && !live.IsEnded;
         return new ProgressBody(
             live.Evse, live.StartedAt, live.At, live.EnergyWh, live.Cost with { Amount = cost },
-            live.IsEnded, Authorization, leg, live.PowerW, live.SocPermille);
+            live.IsEnded, Authorization, leg, live.PowerW, live.SocPermille,
+            isRunning ? Quote : null, isRunning && Stop is not null ? true : null);
     }
 }
 

@@ -38,6 +38,14 @@ internal static class EmspLimits
     /// <summary>A cap covers this much more time at the EVSE's full power.</summary>
     public static TimeSpan CapAhead { get; } = TimeSpan.FromMinutes(15);
 
+    /// <summary>A quote's maximum covers this much more time at full power than its energy takes,
+    /// because charging stops only after a meter reading.</summary>
+    public static TimeSpan QuoteOverrun { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>A quote's maximum covers at least this much time at full power, so that the energy
+    /// until a station's first reading is paid.</summary>
+    public static TimeSpan QuoteAtLeast { get; } = TimeSpan.FromMinutes(5);
+
     /// <summary>The allowance for the clocks of a CPO and its stations, in wall time. With a fast
     /// ledger clock, it is also the least wall time that a start window or a cap covers.</summary>
     public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(1);

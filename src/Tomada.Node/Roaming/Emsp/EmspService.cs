@@ -16,8 +16,10 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Connector">The connector's number, if the driver chose one.</param>
 /// <param name="Leg">The driver's reservation. Without one, the session is ad hoc.</param>
 /// <param name="IsUntilFull">Whether a reserved session may pass its planned energy.</param>
+/// <param name="Quote">The terms of an ad hoc session that the driver accepted.</param>
 internal sealed record RemoteStart(
-    string Driver, string Request, EvseId Evse, int? Connector, LegSecret? Leg, bool IsUntilFull);
+    string Driver, string Request, EvseId Evse, int? Connector, LegSecret? Leg, bool IsUntilFull,
+    Quote? Quote = null);
 
 /// <summary>
 /// The company's side of its drivers' sessions at every CPO, itself included: authorizations,
@@ -84,6 +86,15 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>Returns a driver's sessions, the newest first.</summary>
     public List<DriverSession> SessionsOf(string driver, int limit) =>
         _store.Read(rows => rows.OfDriver(driver, limit, isStarted: true));
+
+    /// <summary>Returns a driver's ad hoc remote starts that may still be used.</summary>
+    public List<DriverSession> WaitingOf(string driver) => _store.Read(rows =>
+        rows.OpenOfDriver(driver, _parts.Ledger.Now()).FindAll(each =>
+            each is { HasStarted: false, Stop: null, Card: null, Voucher: not null }));
+
+    /// <summary>Returns whether a driver's request to start already has a voucher.</summary>
+    public bool HasVoucher(string driver, string request) =>
+        _store.Read(rows => rows.FindRequest(driver, request) is not null);
 
     /// <inheritdoc cref="SessionRows.List"/>
     public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
@@ -225,7 +236,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
         Digest id = new(RandomNumberGenerator.GetBytes(Digest.Size));
         AuthorizeResult issued = _issuer.Issue(
-            rows, new VoucherRequest(id, [start.Evse], start.Driver, Request: start.Request));
+            rows,
+            new VoucherRequest(
+                id, [start.Evse], start.Driver, Request: start.Request, Quote: start.Quote));
         return issued.Voucher is { } signed
             ? (rows.Find(signed.Voucher.Leg), null)
             : (null, Failed(ReplyCode.Unavailable, issued.Why!));

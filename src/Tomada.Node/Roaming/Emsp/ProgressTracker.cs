@@ -98,7 +98,7 @@ internal sealed class ProgressTracker(EmspParts parts)
     {
         CapPolicy policy = new(
             [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW, parts.Config,
-            parts.Ledger.State().Clock.Factor);
+            parts.Ledger.State().Clock.Factor, session.Quote);
         string? stop = session.Stop ?? policy.WhyStop(call);
 
         // The energy until the station has stopped is still paid for.

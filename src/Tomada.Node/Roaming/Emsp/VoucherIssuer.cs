@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
@@ -12,9 +13,10 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Card">The card, if one was presented.</param>
 /// <param name="StartedAt">Present if the session has already started.</param>
 /// <param name="Request">The driver's request, for a remote start.</param>
+/// <param name="Quote">The terms that the driver accepted, if any.</param>
 internal sealed record VoucherRequest(
     Digest Id, ImmutableArray<EvseId> Evses, string? Driver, CardUse? Card = null,
-    Timestamp? StartedAt = null, string? Request = null);
+    Timestamp? StartedAt = null, string? Request = null, Quote? Quote = null);
 
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
@@ -98,6 +100,14 @@ internal sealed class VoucherIssuer(EmspParts parts)
 
         PutEvse[] evses = [.. request.Evses.Select(each => state.Evses[each].Published)];
         TariffContent[] tariffs = Accepted(state, rows, evses, unused?.Voucher!.Voucher);
+
+        // With only the quoted tariff in the voucher, the ledger accepts no CDR at another price.
+        tariffs = [.. tariffs.Where(each => request.Quote?.Tariff.Equals(each.Hash()) != false)];
+        if (tariffs.Length == 0)
+        {
+            return Rejected("the quoted tariff does not apply here; request a new quote");
+        }
+
         ImmutableArray<Digest> hashes = [.. tariffs.Select(each => each.Hash())];
         int powerW = evses.Max(EnergyCheck.PowerOf);
         int factor = state.Clock.Factor;
@@ -112,7 +122,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
                 new Timestamp(Math.Max(
                     0, start.UnixMs - ((long)EmspLimits.ClockSlack.TotalMilliseconds * factor))),
                 start.Plus(EmspLimits.Scaled(EmspLimits.StartWithin, factor))),
-            new CapPolicy(tariffs, powerW, parts.Config, factor).First(now),
+            new CapPolicy(tariffs, powerW, parts.Config, factor, request.Quote).First(now),
             now,
             // All vouchers with one id expire together, so that the ledger bills only one of them.
             unused?.Voucher!.Voucher.ReportBy ?? Vouchers.ReportBy(state.Rules, now));
@@ -127,6 +137,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
             {
                 Driver = request.Driver,
                 Request = request.Request,
+                Quote = request.Quote,
             },
             now);
         return new AuthorizeResult(signed, null, null);

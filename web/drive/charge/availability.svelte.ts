@@ -1,0 +1,80 @@
+// Live EVSE statuses. A status that has expired, or that could not be read again, is forgotten.
+import { untrack } from 'svelte';
+import type { Bounds } from '../../shared/map/geo';
+import { driver } from '../driver.svelte';
+import { readStatuses } from '../node';
+import { ChargeLimits } from './limits';
+
+/** The statuses with the wall time at which each expires. */
+const known = new Map<string, { status: string; untilMs: number }>();
+let statuses = $state.raw<ReadonlyMap<string, string>>(new Map());
+
+/** Drops expired statuses. An unchanged result is not published, so the map is not redrawn. */
+function publish(): void {
+  const nowMs = Date.now();
+  known.forEach(({ untilMs }, id) => untilMs > nowMs || known.delete(id));
+  const current = Array.from(known, ([id, { status }]) => [id, status] as const);
+  if (current.length !== statuses.size || current.some(([id, each]) => statuses.get(id) !== each)) {
+    statuses = new Map(current);
+  }
+}
+
+/** Reads the statuses in an area, and returns how many there are. */
+async function read(bounds: Bounds, signal: AbortSignal): Promise<number> {
+  const items = await readStatuses(bounds, signal);
+  const nowMs = Date.now();
+  const ledgerMs = driver.now(nowMs);
+  for (const { id, status, statusValidUntil, closed } of items) {
+    const leftMs = statusValidUntil === undefined || closed
+      ? Infinity
+      : (Date.parse(statusValidUntil) - ledgerMs) / (driver.clock?.factor ?? 1);
+    const untilMs = nowMs + Math.min(leftMs, ChargeLimits.statusAgeMaxMs);
+    known.set(id, { status: closed ? 'CLOSED' : status, untilMs });
+  }
+  publish();
+  return items.length;
+}
+
+/**
+ * Keeps the statuses in an area current while a component is shown. Returns the lookup, which gives
+ * CHECKING for an EVSE whose first status is on its way, and UNKNOWN if there is none.
+ */
+export function watchStatuses(area: () => Bounds | undefined): (evse: string) => string {
+  const key = $derived(JSON.stringify(area() ?? null));
+  let answered = $state<string>();
+  let isFirst = true;
+  untrack(publish);
+
+  $effect(() => {
+    const asked = key;
+    const bounds = JSON.parse(asked) as Bounds | null;
+    if (!bounds) {
+      return;
+    }
+    const stop = new AbortController();
+    let dueMs = Date.now() + (isFirst ? 0 : ChargeLimits.settleMs);
+    isFirst = false;
+    const poll = async () => {
+      if (document.hidden || Date.now() < dueMs) {
+        return;
+      }
+      dueMs = Infinity;
+      const count = await read(bounds, stop.signal).catch(() => 0);
+      dueMs = Date.now() + ChargeLimits.statusPeriodMs * (count > ChargeLimits.manyEvses ? 3 : 1);
+      answered = stop.signal.aborted ? answered : asked;
+    };
+    void poll();
+    const timer = setInterval(() => void poll(), ChargeLimits.settleMs);
+    return () => {
+      stop.abort();
+      clearInterval(timer);
+    };
+  });
+
+  $effect(() => {
+    const timer = setInterval(publish, 1000);
+    return () => clearInterval(timer);
+  });
+
+  return (evse) => statuses.get(evse) ?? (answered === key ? 'UNKNOWN' : 'CHECKING');
+}

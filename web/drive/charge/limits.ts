@@ -1,0 +1,30 @@
+// The limits of finding a charger and of charging by phone.
+
+export const ChargeLimits = {
+  /** Locations and tariffs are downloaded again when they are this old. */
+  catalogAgeMaxMs: 30 * 60_000,
+  /** How often the app checks whether that download is due. */
+  catalogRetryMs: 15_000,
+  /** A list of 10,000 locations must arrive over a slow mobile connection. */
+  listTimeoutMs: 60_000,
+  /** How often statuses are read. With more than `manyEvses` in view, it is three times as long. */
+  statusPeriodMs: 10_000,
+  manyEvses: 2_000,
+  /** A status that was not read again for this long is shown as unknown. */
+  statusAgeMaxMs: 60_000,
+  /** The pause after a map movement or an input, before the node is asked. */
+  settleMs: 200,
+  /** Rows of a list, and how many more each "Show more" adds. */
+  pageSize: 20,
+  /** Suggested places under the search field. */
+  placesMax: 3,
+  /** How often the sessions are read during a charge, in case an event was lost. */
+  sessionsPeriodMs: 10_000,
+  /** A session without a reading for this much ledger time no longer counts as running. */
+  silenceMaxMs: 24 * 3_600_000,
+  /** A charger waits this much ledger time for the car; with a fast clock, at least one minute. */
+  plugInMs: 5 * 60_000,
+  /** The range of the energy slider. It grows for a larger battery. */
+  energyMinKwh: 2,
+  energyMaxKwh: 120,
+} as const;

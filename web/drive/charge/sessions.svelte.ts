@@ -1,0 +1,135 @@
+// The driver's current charges. The node has the list; the stored copy is for offline display.
+import type { Reply } from '../contract';
+import { driver } from '../driver.svelte';
+import { idOf, type Progress, type SessionId, type StartRequest, type Waiting } from './contract';
+import { ChargeLimits } from './limits';
+import { load, save } from './storage';
+
+const none = { charges: [] as Progress[], waiting: [] as Waiting[], stopped: [] as string[] };
+
+class Sessions {
+  /** `charges` has the running ones, and ended ones until the driver dismisses them. */
+  private state = $state.raw(load('sessions', none));
+  /** Counts local changes, so that a list that was requested before one cannot undo it. */
+  private changes = 0;
+
+  readonly charges = $derived(this.state.charges);
+  readonly running = $derived(this.charges.filter((each) => !each.ended));
+  /** Remote starts that wait for the car. */
+  readonly waiting = $derived(this.state.waiting);
+  /** Whether ActiveCharge has anything to show. */
+  readonly isShown = $derived(this.charges.length + this.waiting.length > 0);
+
+  /** Follows the node's events. Call it once. */
+  start(): void {
+    const refresh = () => document.hidden || driver.state !== 'online' || void this.read();
+    driver.on('online', () => void this.read());
+    driver.on('progress', (progress: Progress) => this.take(progress));
+    driver.on('price', refresh);
+    driver.on('signOut', () => this.update(none));
+    document.addEventListener('visibilitychange', refresh);
+    setInterval(() => this.isShown && refresh(), ChargeLimits.sessionsPeriodMs);
+    refresh();
+  }
+
+  /** Starts a charger. A reload does not repeat the request, because the driver may have left. */
+  async begin(request: StartRequest): Promise<Reply> {
+    const reply = await driver.ask<SessionId>('start', request);
+    const id = idOf(reply.body ?? {});
+    if (reply.ok && id !== '' && !this.running.some((each) => idOf(each) === id)) {
+      const requestedAt = new Date(driver.now(Date.now())).toISOString();
+      const others = this.waiting.filter((each) => each.evse !== request.evse);
+      this.changes++;
+      this.update({
+        charges: this.running,
+        waiting: [{ ...reply.body, evse: request.evse, requestedAt }, ...others],
+      });
+    }
+    return reply;
+  }
+
+  /** Stops a charge, or cancels a start. The request is repeated until the node replies. */
+  async stop(session: SessionId): Promise<Reply> {
+    const { authorization, leg } = session;
+    const reply = await driver.order('stop', authorization ? { authorization } : { leg });
+    if (reply.ok) {
+      this.changes++;
+      this.update({
+        waiting: this.waiting.filter((each) => idOf(each) !== idOf(session)),
+        stopped: [idOf(session)],
+      });
+    }
+    void this.read();
+    return reply;
+  }
+
+  /** Whether a request to stop has no reply yet. */
+  isStopPending(session: SessionId): boolean {
+    return driver.orders.some(({ operation, body }) =>
+      operation === 'stop' && idOf(body as SessionId) === idOf(session));
+  }
+
+  isStopping(charge: Progress): boolean {
+    return charge.stopping === true || this.state.stopped.includes(idOf(charge));
+  }
+
+  /** Removes an ended charge or an unused start from the screen. */
+  dismiss(session: SessionId): void {
+    const isOther = (each: SessionId) => idOf(each) !== idOf(session);
+    this.update({ charges: this.charges.filter(isOther), waiting: this.waiting.filter(isOther) });
+  }
+
+  private async read(): Promise<void> {
+    const before = this.changes;
+    const { body } = await driver.ask<{ sessions: Progress[]; waiting?: Waiting[] }>('sessions', {});
+    if (!body) {
+      return;
+    }
+    body.sessions.forEach((each) => this.take(each));
+    if (before !== this.changes) {
+      return;
+    }
+    // The node does not list the start of a reservation, which can simply be repeated.
+    const oldestMs = driver.now(Date.now()) - plugInMs();
+    const reserved = this.waiting.filter((each) => each.leg && Date.parse(each.requestedAt) > oldestMs);
+    const listed = new Set(body.sessions.map(idOf));
+    const unused = (body.waiting ?? [])
+      .filter((start) => !this.charges.some((each) => idOf(each) === idOf(start)));
+    this.update({
+      charges: this.charges.filter((each) => listed.has(idOf(each))),
+      waiting: [...unused, ...reserved],
+    });
+  }
+
+  private take(progress: Progress): void {
+    const id = idOf(progress);
+    const known = this.charges.find((each) => idOf(each) === id);
+    const isSame = known?.startedAt === progress.startedAt;
+    const isLate = isSame && !progress.ended && (known.ended || progress.at < known.at);
+    const isSilent = driver.now(Date.now()) - Date.parse(progress.at) > ChargeLimits.silenceMaxMs;
+    // After a failed attempt, a reservation waits again although an earlier session has ended.
+    const start = this.waiting.find((each) => idOf(each) === id
+      && !(each.leg && progress.ended && progress.at < each.requestedAt));
+    if (isLate || (progress.ended && !known && !start)) {
+      return;
+    }
+    const others = this.charges.filter((each) => each !== known);
+    this.update({
+      charges: (isSilent ? others : [progress, ...others])
+        .sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
+      waiting: this.waiting.filter((each) => each !== start),
+      stopped: this.state.stopped.filter((each) => each !== id || !progress.ended),
+    });
+  }
+
+  private update(changed: Partial<typeof none>): void {
+    this.state = { ...this.state, ...changed };
+    save('sessions', this.state);
+  }
+}
+
+/** Returns how long a charger waits for the car, in ledger time. */
+export const plugInMs = (): number =>
+  Math.max(ChargeLimits.plugInMs, 60_000 * (driver.clock?.factor ?? 1));
+
+export const sessions = new Sessions();

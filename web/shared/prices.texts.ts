@@ -1,0 +1,32 @@
+import { texts } from './texts';
+
+export const t = texts({
+  ENERGY: ['Energy', 'Energia'],
+  TIME: ['Charging time', 'Tempo de recarga'],
+  FLAT: ['Session fee', 'Taxa de ativação'],
+  PARKING_TIME: ['Parking fee', 'Taxa de permanência'],
+  RESERVATION: ['Reservation fee', 'Taxa de reserva'],
+  RESERVATION_EXPIRES: ['No-show fee', 'Taxa de não comparecimento'],
+  minimum: ['Minimum price', 'Preço mínimo'],
+  maximum: ['Price cap', 'Teto de preço'],
+  beforeTax: ['before tax', 'sem impostos'],
+  free: ['Free', 'Grátis'],
+  withFees: ['{price} + fees', '{price} + taxas'],
+  otherFees: ['No price per kWh; fees apply', 'Sem preço por kWh; há taxas'],
+  parked: ['while plugged in and not charging', 'conectado sem carregar'],
+  reserved: ['while the charger waits for you', 'enquanto o carregador espera por você'],
+  otherwise: ['in all other cases', 'nos demais casos'],
+  fromDate: ['from {date}', 'a partir de {date}'],
+  beforeDate: ['before {date}', 'antes de {date}'],
+  after: ['after {amount}', 'após {amount}'],
+  first: ['up to {amount}', 'até {amount}'],
+  atLeast: ['at {amount} or more', 'a {amount} ou mais'],
+  below: ['below {amount}', 'abaixo de {amount}'],
+  step: ['billed in steps of {amount}', 'cobrado em frações de {amount}'],
+  taxed: ['Prices include tax.', 'Os preços incluem impostos.'],
+  local: ['Times are local to the charger.', 'Horários no fuso do carregador.'],
+  order: [
+    'Where conditions overlap, the price listed first applies.',
+    'Se mais de uma condição for atendida, vale o primeiro preço da lista.',
+  ],
+});
