@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { qrWorker } from './qrWorker.ts';
 import { shell } from './shell.ts';
 
 // What a built page may do: run and style itself, and read its own origin. The explorer may read
@@ -39,7 +40,7 @@ const pages = readdirSync(import.meta.dirname)
   .map((name) => join(import.meta.dirname, name));
 
 export default defineConfig({
-  plugins: [svelte(), contentSecurityPolicy, shell('index', 'drive', 'company')],
+  plugins: [svelte(), contentSecurityPolicy, qrWorker, shell('index', 'drive', 'company')],
   build: {
     outDir: '../src/Tomada.Node/wwwroot',
     emptyOutDir: true,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Tomada.Api.Public;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
 using Tomada.Node.PublicApi;
@@ -24,6 +25,48 @@ public sealed class LiveStatusTests(OneCompany company)
             ("UNKNOWN", "SILENCE", false),
             await SeenAsync(EvseStatus.Unknown, soon, StatusSource.Silence));
         Assert.Equal(("UNKNOWN", "NOBODY", false), await SeenAsync(null, soon));
+    }
+
+    [Fact]
+    public void Another_companys_EVSE_is_in_use_while_its_forecast_says_so()
+    {
+        LedgerStatus free = new("AVAILABLE", EvseStatusSource.Owner, null);
+        Believed forecast = new(EvseCondition.Working, [new TimeWindow(new(1_000), new(2_000))]);
+
+        Assert.Equal("AVAILABLE", LiveStatus.OverOther(free, forecast, new(999)).Status);
+        Assert.Equal("CHARGING", LiveStatus.OverOther(free, forecast, new(1_000)).Status);
+    }
+
+    [Fact]
+    public async Task Statuses_are_filtered_by_a_rectangle_that_includes_its_edges()
+    {
+        JsonElement location =
+            (await company.Client.ReadAsync("/v1/locations")).GetProperty("items")[0];
+        JsonElement at = location.GetProperty("coordinates");
+        string point = $"{at.GetProperty("latitude")},{at.GetProperty("longitude")}";
+
+        JsonElement here = await company.Client.ReadAsync($"/v1/statuses?bounds={point},{point}");
+        JsonElement away = await company.Client.ReadAsync("/v1/statuses?bounds=80,0,81,1");
+
+        Assert.Contains(
+            location.GetProperty("evses")[0].GetProperty("id").GetString(),
+            here.GetProperty("items").EnumerateArray().Select(each => $"{each.GetProperty("id")}"));
+        Assert.Empty(away.GetProperty("items").EnumerateArray());
+    }
+
+    [Theory]
+    [InlineData("1,2,3")]
+    [InlineData("3,0,1,1")]
+    [InlineData("0,0,NaN,x")]
+    public async Task A_malformed_rectangle_is_rejected(string bounds)
+    {
+        await using PublicApiHost host = await company.StartHostAsync(AddressRate.Default);
+        using HttpClient http = new();
+        using HttpResponseMessage response = await http.GetAsync(
+            new Uri($"http://{host.Endpoint}/v1/statuses?bounds={bounds}"),
+            TestContext.Current.CancellationToken);
+
+        Assert.Equal(400, (int)response.StatusCode);
     }
 
     private async Task<(string Status, string Source, bool HasEnd)> SeenAsync(

@@ -10,11 +10,16 @@
   import { company } from './account/company.svelte';
   import SignIn from './account/SignIn.svelte';
   import { t } from './app.texts';
+  import ActiveCharge from './charge/ActiveCharge.svelte';
+  import ChargePoint from './charge/ChargePoint.svelte';
+  import Location from './charge/Location.svelte';
+  import Nearby from './charge/Nearby.svelte';
+  import Scan from './charge/Scan.svelte';
+  import { sessions } from './charge/sessions.svelte';
   import { driver } from './driver.svelte';
   import { network } from './network.svelte';
   import Connection from './parts/Connection.svelte';
   import Open from './parts/Open.svelte';
-  import Charge from './views/Charge.svelte';
   import Plan from './views/Plan.svelte';
   import Trip from './views/Trip.svelte';
   import Trips from './views/Trips.svelte';
@@ -33,6 +38,7 @@
   const tab = $derived(tabs.find((each) => each.views.some((name) => name === view)) ?? tabs[0]);
   const isSignedIn = $derived(
     driver.credential !== null && driver.state !== 'refused' && view !== 'link' && view !== 'pair');
+  const isMap = $derived(view === 'map' || (view === '' && !sessions.isShown));
   const nav = $derived(isSignedIn
     ? tabs.map((each) => ({ ...each, label: $t(`tab.${each.name}`), isCurrent: each === tab }))
     : []);
@@ -44,8 +50,8 @@
   const receipts = () => import('./account/Receipts.svelte');
   const reserved = (trip: string) => go(link(['trips', trip]));
 
-  void network.read();
-  driver.on('online', () => void network.read());
+  network.start();
+  sessions.start();
 </script>
 
 <svelte:window ononline={driver.wake} />
@@ -57,6 +63,7 @@
   title={$t(isSignedIn ? `tab.${tab.name}` : 'signIn')}
   {nav}
   layout="bottom"
+  fill={isSignedIn && isMap}
 >
   {#if !isSignedIn}
     {#key $address}<SignIn />{/key}
@@ -70,6 +77,10 @@
     {:else if tab.name === 'activity'}<Trips />
     {:else if tab.name === 'account'}
       <Lazy script={account}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
-    {:else}<Charge evse={(view === 'charge' && id) || undefined} {reserved} />{/if}
+    {:else if isMap}<Nearby />
+    {:else if view === 'location'}<Location {id} />
+    {:else if view === 'charge' && id}<ChargePoint evse={id} />
+    {:else if view === 'scan' || view === 'charge'}<Scan />
+    {:else}<ActiveCharge />{/if}
   {/if}
 </Shell>

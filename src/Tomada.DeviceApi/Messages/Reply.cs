@@ -45,6 +45,7 @@ public enum ReplyCode
 /// <param name="RetryAfterMs">When trying again makes sense.</param>
 /// <param name="Why">For people: what and where, in English.</param>
 /// <param name="Body">What was asked for.</param>
+/// <param name="Reason">For programs: why the request was rejected, such as PRICE_CHANGED.</param>
 public sealed record Reply(
     MessageId Re,
     bool Ok,

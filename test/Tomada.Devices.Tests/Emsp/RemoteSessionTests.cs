@@ -34,6 +34,34 @@ public class RemoteSessionTests
     }
 
     [Fact]
+    public async Task A_start_needs_the_current_quote_and_is_listed_until_the_car_plugs_in()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        CarSessions sessions = world.Car.Sessions;
+        Quote quote = Quotes.TermsOf(
+            world.Ledger.State, world.Ledger.Now(), new(TripWorld.Evse, 1, 20_000));
+
+        Quote[] stale =
+        [
+            quote with { Tariff = Digest.Of([1]) },
+            quote with { Maximum = quote.Maximum with { Amount = 1 } },
+        ];
+        foreach (Quote each in stale)
+        {
+            Reply reply = await sessions.StartAsync(new(TripWorld.Evse, 1, Quote: each), Stop);
+            Assert.Equal((ReplyCode.Conflict, "PRICE_CHANGED"), (reply.Code, reply.Reason));
+        }
+
+        Assert.Null(Read<SessionsReply>(await sessions.ListAsync(Stop)).Waiting);
+        StartReply started =
+            Read<StartReply>(await sessions.StartAsync(new(TripWorld.Evse, 1, Quote: quote), Stop));
+        SessionsReply listed = Read<SessionsReply>(await sessions.ListAsync(Stop));
+        Assert.Equal(started.Authorization, Assert.Single(listed.Waiting!.Value).Authorization);
+        Assert.True((await sessions.StopAsync(new(Authorization: started.Authorization), Stop)).Ok);
+        Assert.Null(Read<SessionsReply>(await sessions.ListAsync(Stop)).Waiting);
+    }
+
+    [Fact]
     public async Task Bad_starts_and_stops_name_the_field()
     {
         await using TripWorld world = await TripWorld.StartAsync();

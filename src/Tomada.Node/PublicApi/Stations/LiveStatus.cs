@@ -75,7 +75,7 @@ internal sealed class LiveStatus
         : evse.Company == _self ? OverOwn(ledger, state, _own.GetValueOrDefault(evse))
         : OverOther(ledger, _owners.Of(evse), state.Clock.ToLedger(_wallNow));
 
-    private static LedgerStatus OverOther(LedgerStatus ledger, Believed forecast, Timestamp now) =>
+    internal static LedgerStatus OverOther(LedgerStatus ledger, Believed forecast, Timestamp now) =>
         forecast.Condition switch
         {
             // An ad hoc session reaches the ledger only after its end.
