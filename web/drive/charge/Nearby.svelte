@@ -25,7 +25,7 @@
   import { t } from './find.texts';
   import { ChargeLimits } from './limits';
   import LocationRow from './LocationRow.svelte';
-  import { groupOf, loadMap, pinOf } from './pins';
+  import { groupsOf, loadMap, pinOf } from './pins';
   import { position } from './position.svelte';
   import { boundsOf, findLocations, noFilters, summarize, type Match } from './search';
   import { load, save } from './storage';
@@ -178,7 +178,7 @@
             {points}
             {selected}
             {focus}
-            groupOf={(members) => groupOf(members, $language)}
+            groupOf={groupsOf(points, $language)}
             gather
             me={position.at}
             label={$t('title')}

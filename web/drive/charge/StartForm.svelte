@@ -72,8 +72,8 @@
   }
 
   async function reserve({ quote }: QuoteReply) {
-    const trip = await driver.request(
-      'charge', { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff });
+    const body = { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff };
+    const trip = await driver.request('charge', body);
     if (trip) {
       go(link(['trips', trip.id]));
     } else {

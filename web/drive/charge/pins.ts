@@ -21,11 +21,14 @@ export function pinOf({ id, at, name }: Location, { status }: Availability, lang
 }
 
 /** A cluster is green only if one of its locations is available. */
-export function groupOf(members: readonly MapPoint[], language: Language): MapGroup {
-  const isAvailable = members.some((each) => each.tone === 'accent');
-  return {
-    name: t.in(language)('count', { n: members.length }),
-    tone: isAvailable ? 'accent' : 'faint',
-    hollow: !isAvailable,
+export function groupsOf(pins: readonly MapPoint[], language: Language): (ids: string[]) => MapGroup {
+  const available = new Set(pins.filter((each) => each.tone === 'accent').map((each) => each.id));
+  return (ids) => {
+    const isAvailable = ids.some((id) => available.has(id));
+    return {
+      name: t.in(language)('count', { n: ids.length }),
+      tone: isAvailable ? 'accent' : 'faint',
+      hollow: !isAvailable,
+    };
   };
 }
