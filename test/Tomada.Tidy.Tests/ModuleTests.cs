@@ -22,7 +22,7 @@ public partial class ModuleTests
         ["Tomada.Node"] =
         [
             "Hosting", "Telemetry",
-            "Handlers", "PublicApi", "Control", "Backup", "Roaming", "Chain", "Peers",
+            "Handlers", "PublicApi", "Control", "DriverApp", "Backup", "Roaming", "Chain", "Peers",
             "Devices", "Storage", "Keys", "Configuration", "Common",
         ],
     };

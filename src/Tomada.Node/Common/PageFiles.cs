@@ -24,6 +24,9 @@ internal static class PageFiles
     /// <summary>Whether the program was built with its pages.</summary>
     public static bool Exist => s_files.GetFileInfo("index" + Suffix).Exists;
 
+    /// <summary>Opens one of the built files.</summary>
+    public static Stream Open(string path) => s_files.GetFileInfo(path).CreateReadStream();
+
     /// <summary>Serves these pages, and the files that pages are made of.</summary>
     /// <param name="application">The listener.</param>
     /// <param name="pages">By address: "/" is index.html, "/drive" is drive.html.</param>

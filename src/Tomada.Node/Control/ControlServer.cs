@@ -65,6 +65,7 @@ internal static class ControlServer
         routes.MapStatementFile(status);
         routes.MapDevices(status);
         routes.MapCards(status);
+        routes.MapDriverApp(status);
         routes.MapRestore(status);
         routes.MapChargers(status, dataDirectory);
         routes.MapRules(status);

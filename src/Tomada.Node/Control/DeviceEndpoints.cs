@@ -104,6 +104,7 @@ internal static class DeviceEndpoints
             : registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
         if (result is Erasure.Done or Erasure.Unknown)
         {
+            result = status.DriverApp?.Erase(id) is true ? Erasure.Done : result;
             bool hadCards = status.Cards?.Own.Erase(id) is true;
             bool hadSessions = status.Emsp is { } emsp && await emsp.ForgetAsync(id, stop);
             result = hadCards || hadSessions ? Erasure.Done : result;

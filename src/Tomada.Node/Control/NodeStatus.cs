@@ -34,6 +34,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The company's devices; null until the broker runs.</summary>
     public CompanyDevices? Devices => _devices;
 
+    /// <summary>The driver app's data; null until the broker runs.</summary>
+    public DriverApp.DriverAppService? DriverApp { get; set; }
+
     /// <summary>The company's cards; null until the ledger runs.</summary>
     public CardService? Cards { get; set; }
 

@@ -28,6 +28,9 @@ public sealed class DeviceRegistry : IDisposable
     private readonly ConcurrentDictionary<string, KeptProof> _known = new(
         StringComparer.Ordinal);
 
+    /// <summary>Devices that have not enrolled since they were issued a token.</summary>
+    private readonly ConcurrentDictionary<string, bool> _invited = new(StringComparer.Ordinal);
+
     /// <param name="company">Whose devices they are.</param>
     /// <param name="store">Where credentials are kept.</param>
     /// <param name="dataDirectory">Where the HMAC's and the authority's keys are kept, apart from
@@ -89,6 +92,7 @@ public sealed class DeviceRegistry : IDisposable
         DeviceAddress device = AddressOf(kind, id);
         DropIfHeld(device);
         string secret = NewSecret();
+        _invited.TryRemove(device.User, out _);
         Keep(device, CredentialKind.Secret, Hmac("credential", device.User, secret), 0);
         Forget(device, CredentialKind.Certificate);
         OnChanged?.Invoke(new CredentialChange.Password(device, secret));
@@ -105,6 +109,7 @@ public sealed class DeviceRegistry : IDisposable
         DeviceAddress device = AddressOf(kind, id);
         DropIfHeld(device);
         string token = NewSecret();
+        _invited[device.User] = true;
         Keep(
             device, CredentialKind.Token, Hmac("token", device.User, token),
             (_wall.GetUtcNow() + TokenValidity).ToUnixTimeMilliseconds());
@@ -128,6 +133,7 @@ public sealed class DeviceRegistry : IDisposable
             return null;
         }
 
+        _invited.TryRemove(device.User, out _);
         Keep(device, CredentialKind.Certificate, SHA256.HashData(made.RawData), 0);
         Forget(device, CredentialKind.Secret);
         OnChanged?.Invoke(new CredentialChange.Certificate(device, made));
@@ -138,6 +144,7 @@ public sealed class DeviceRegistry : IDisposable
     public bool Revoke(DeviceKind kind, string id)
     {
         DeviceAddress device = new(_company, kind, id);
+        _invited.TryRemove(device.User, out _);
         bool known = false;
         foreach (CredentialKind each in Enum.GetValues<CredentialKind>())
         {
@@ -155,6 +162,20 @@ public sealed class DeviceRegistry : IDisposable
 
     /// <summary>Returns whether a restore has suspended the device's credentials.</summary>
     public bool IsHeld(DeviceAddress device) => _store.Holds.IsHeld(HoldOf(device).Kind, device.Id);
+
+    /// <summary>Returns whether a text is a car's secret, and the car is not suspended.</summary>
+    public bool IsSecretOfCar(string id, string secret) =>
+        DeviceAddress.TryParseUser(_company, $"car/{id}", out DeviceAddress? car)
+        && Is(car!, CredentialKind.Secret, Hmac("credential", car!.User, secret))
+        && !IsHeld(car);
+
+    /// <summary>Returns a value that changes with a device's secret; null without a usable one.
+    /// </summary>
+    public string? VersionOfSecret(DeviceAddress device) =>
+        _known.TryGetValue(KeyOf(device.User, CredentialKind.Secret), out KeptProof? kept)
+        && !IsHeld(device)
+            ? Convert.ToHexStringLower(SHA256.HashData(kept.Proof))
+            : null;
 
     /// <summary>Returns whether this node knows which car reserved a trip.</summary>
     public bool HasTrip(TripId trip) => _store.FindReservation(trip) is not null;
@@ -246,10 +267,17 @@ public sealed class DeviceRegistry : IDisposable
         }
     }
 
-    /// <summary>It has its credential for sure: the token that led there is spent.</summary>
+    /// <summary>
+    /// Ends the token that led to a credential. An unused token stays valid, because a driver's old
+    /// phone may reconnect before the new one opens its link.
+    /// </summary>
     private DeviceLogin Connected(DeviceLogin login)
     {
-        Forget(login.Device, CredentialKind.Token);
+        if (!_invited.ContainsKey(login.Device.User))
+        {
+            Forget(login.Device, CredentialKind.Token);
+        }
+
         return login;
     }
 

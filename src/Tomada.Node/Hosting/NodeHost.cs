@@ -20,7 +20,10 @@ public static class NodeHost
 {
     /// <summary>The tables that the features keep in <c>node.db</c>.</summary>
     internal static ImmutableArray<StoreExtension> Extensions =>
-        [DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension];
+    [
+        DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension,
+        DriverApp.AppSettings.Extension,
+    ];
 
     /// <summary>Runs the node of a data directory until it is stopped.</summary>
     /// <param name="dataDirectory">A directory that <c>tomada init</c> created.</param>
@@ -104,6 +107,7 @@ public static class NodeHost
         .AddFeature<SignedValueFeature>()
         .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
+        .AddFeature<DriverAppFeature>()
         .AddFeature<ShippingFeature>()
         .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()

@@ -48,6 +48,12 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
         await _node.CallAsync("GET /shipping");
+        await _node.CallAsync("GET /fault-reports?open=true");
+        await _node.CallAsync("POST /fault-reports/resolved", """{"number":1}""", 404);
+        await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""", 422);
+        await _node.CallAsync("POST /driver-app/push-services", "{}");
+        await _node.CallAsync("POST /driver-app/support", """{"phone":"0800 123"}""");
+        await _node.CallAsync("GET /driver-app");
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
         await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);

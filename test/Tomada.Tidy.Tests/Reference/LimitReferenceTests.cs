@@ -25,6 +25,7 @@ public partial class LimitReferenceTests
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("Cards", "Node", "CardLimits"),
         ("Sessions of your drivers", "Node", "EmspLimits"),
+        ("Driver app", "Node", "DriverAppLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),

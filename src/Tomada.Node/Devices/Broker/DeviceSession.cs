@@ -25,6 +25,9 @@ internal sealed class DeviceSession(DeviceLogin login, string clientId, Receiver
 
     public string ClientId => clientId;
 
+    /// <summary>The version of the secret with which a car connected; otherwise null.</summary>
+    public string? Secret { get; init; }
+
     /// <summary>What the client takes.</summary>
     public ReceiverLimits Receiver => receiver;
 

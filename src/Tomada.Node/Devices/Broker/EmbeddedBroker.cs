@@ -170,9 +170,18 @@ public sealed class EmbeddedBroker : DeviceBroker
         MqttGuard.Pace(_rates.GetOrAdd(
             login!.Device.User, _ => BrokerLimits.DeviceRate(_wall, _ratePerSecond)));
         args.SessionItems[SessionItem] =
-            new DeviceSession(login, args.ClientId, ReceiverLimits.Of(args));
+            new DeviceSession(login, args.ClientId, ReceiverLimits.Of(args))
+            {
+                Secret = login is { Device.Kind: DeviceKind.Car, By: CredentialKind.Secret }
+                    ? _registry.VersionOfSecret(login.Device)
+                    : null,
+            };
         return Task.CompletedTask;
     }
+
+    /// <summary>Returns whether a car's session uses a secret that has been replaced.</summary>
+    private bool IsSignedOut(DeviceSession session) =>
+        session.Secret is { } used && used != _registry.VersionOfSecret(session.Device);
 
     private (MqttConnectReasonCode Code, string? Why) WhyNot(DeviceLogin? login, string clientId) =>
         login is null
@@ -185,7 +194,7 @@ public sealed class EmbeddedBroker : DeviceBroker
                 $"client id: expected {login.Device.User} or {login.Device.User}/NAME")
         : _sessions.Count >= BrokerLimits.SessionsMax
             ? (MqttConnectReasonCode.ServerBusy, "too many devices are connected; retry later")
-        : SessionsOf(login.Device).Count(each => each.ClientId != clientId)
+        : SessionsOf(login.Device).Count(each => each.ClientId != clientId && !IsSignedOut(each))
             >= DeviceLimits.SessionsPerDeviceMax
             ? (MqttConnectReasonCode.QuotaExceeded, "this device has too many sessions; close one")
         : (MqttConnectReasonCode.Success, null);
@@ -218,6 +227,11 @@ public sealed class EmbeddedBroker : DeviceBroker
             if (_registry.LoginOf(session.Device) is null)
             {
                 _ = DisconnectAsync(session.Device);
+            }
+            else if (session.Login.By != CredentialKind.Token)
+            {
+                // A new secret signs the driver's other devices out as soon as it is in use.
+                _ = DisconnectAsync(session.Device, IsSignedOut);
             }
         }
 
@@ -326,9 +340,9 @@ public sealed class EmbeddedBroker : DeviceBroker
     private void Send(DeviceSession session, NodeBody node) =>
         session.TrySend(Encode(session.Device, node));
 
-    private async Task DisconnectAsync(DeviceAddress device)
+    private async Task DisconnectAsync(DeviceAddress device, Func<DeviceSession, bool>? only = null)
     {
-        foreach (DeviceSession session in SessionsOf(device))
+        foreach (DeviceSession session in SessionsOf(device).Where(only ?? (_ => true)))
         {
             MqttServerClientDisconnectOptions revoked =
                 new() { ReasonCode = MqttDisconnectReasonCode.NotAuthorized };

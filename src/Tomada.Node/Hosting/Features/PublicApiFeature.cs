@@ -21,6 +21,7 @@ internal sealed partial class PublicApiFeature(
     PeerFeature peers,
     LedgerFeature ledger,
     DeviceFeature devices,
+    DriverAppFeature driverApp,
     NodeTasks tasks,
     TimeProvider clock,
     ILoggerFactory logs) : NodeFeature
@@ -58,6 +59,7 @@ internal sealed partial class PublicApiFeature(
 
     private void MapBroker(IEndpointRouteBuilder routes)
     {
+        driverApp.Service.Map(routes);
         (devices.Handlers.Broker as EmbeddedBroker)?.ServeOn(routes);
         if (DeviceListener.Find(settings.DataDirectory, config.Mqtt) is { } external)
         {

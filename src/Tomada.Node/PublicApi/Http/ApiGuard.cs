@@ -2,6 +2,7 @@ using System.Net;
 using Microsoft.AspNetCore.Http.Features;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.DriverApp;
 using Tomada.Node.PublicApi.Proofs;
 
 namespace Tomada.Node.PublicApi.Http;
@@ -67,7 +68,9 @@ internal sealed partial class ApiGuard(
         }
 
         // Without a length a body is chunked; reads have neither, and no stranger needs that.
-        long bodyBytesMax = WitnessEndpoint.BodyBytesMax(context);
+        long bodyBytesMax = context.Request.Path.StartsWithSegments(AppRoutes.Prefix)
+            ? DriverAppLimits.BodyBytesMax
+            : WitnessEndpoint.BodyBytesMax(context);
         if (context.Request.ContentLength > bodyBytesMax
             || context.Request.Headers.TransferEncoding.Count > 0)
         {

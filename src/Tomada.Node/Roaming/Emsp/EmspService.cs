@@ -96,6 +96,10 @@ internal sealed partial class EmspService : IAsyncDisposable
     public bool HasVoucher(string driver, string request) =>
         _store.Read(rows => rows.FindRequest(driver, request) is not null);
 
+    /// <inheritdoc cref="SessionRows.StartedBetween"/>
+    public List<DriverSession> StartedBetween(string driver, long from, long until, int limit) =>
+        _store.Read(rows => rows.StartedBetween(driver, from, until, limit));
+
     /// <inheritdoc cref="SessionRows.List"/>
     public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
 

@@ -55,6 +55,13 @@ internal sealed class SessionRows(SqliteConnection connection)
                 + "ORDER BY number DESC LIMIT ?3",
             Read, driver, isStarted, limit);
 
+    /// <summary>Returns a driver's sessions by their start in Unix ms, the newest first.</summary>
+    public List<DriverSession> StartedBetween(string driver, long from, long until, int limit) =>
+        connection.Select(
+            Select + " WHERE driver = ?1 AND started_ms >= ?2 AND started_ms < ?3 "
+                + "ORDER BY started_ms DESC LIMIT ?4",
+            Read, driver, from, until, limit);
+
     public List<DriverSession> OpenOfCard(long card, Timestamp now) => connection.Select(
         Select + " WHERE card = ?1 AND open_until_ms > ?2", Read, card, now.UnixMs);
 

@@ -1,0 +1,77 @@
+using System.Text.Json.Serialization;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.DriverApp;
+
+/// <summary>A charge point, by the names that a driver knows.</summary>
+internal sealed record Place(
+    string Evse, string Operator, string? Location, string? Address, string? Label)
+{
+    /// <summary>Looks the names up. An EVSE that has left the ledger has only its operator.
+    /// </summary>
+    public static Place Of(LedgerState state, EvseId id)
+    {
+        PutEvse? evse = state.Evses.GetValueOrDefault(id)?.Published;
+        PutLocation? at = evse is null ? null : state.Locations.GetValueOrDefault(evse.Location);
+        return new Place(
+            id.ToString(), state.Members.GetValueOrDefault(id.Company)?.Name ?? id.Company.Value,
+            at?.Name, at is null ? null : $"{at.Address}, {at.City}", evse?.Label);
+    }
+}
+
+internal sealed record AppProblem(string Code, string Detail);
+
+internal sealed record AppCompany(string Name, SupportContact Support, string? PushKey);
+
+internal sealed record AppCredential(string Company, string Car, string Secret);
+
+internal sealed record AppPairing(string Code, int ValidMinutes = 0);
+
+internal sealed record AppAccount(string? Name, AppCard[] Cards, AppReport[] Reports);
+
+internal sealed record AppCard(long Number, string Name, string Status, DateTimeOffset? ExpiresAt);
+
+internal sealed record AppCardChoice(long Number);
+
+internal sealed record AppReport(
+    string Id, Place Place, string Problem, string At, bool IsResolved);
+
+internal sealed record AppNewReport(Guid Id, string Evse, string Problem, string? Comment = null);
+
+internal sealed record AppSubscription(
+    string Endpoint, [property: JsonPropertyName("p256dh")] string Key, string Auth,
+    string Language);
+
+internal sealed record AppEndpoint(string Endpoint);
+
+internal sealed record AppReceipts(AppReceipt[] Items, bool IsCut);
+
+internal sealed record AppAmount(long Amount, string Currency);
+
+internal sealed record AppReceipt(
+    string Id, Place Place, string From, string Until, long EnergyWh, AppAmount Cost, string State,
+    bool IsReserved, string? Card, string? Cdr);
+
+/// <summary>The content of a push message. The app's service worker displays it.</summary>
+internal sealed record AppNotification(string Title, string Body, string Tag, string Address);
+
+/// <summary>Serializes the bodies that the node exchanges with its own driver app.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(AppAccount))]
+[JsonSerializable(typeof(AppCardChoice))]
+[JsonSerializable(typeof(AppCompany))]
+[JsonSerializable(typeof(AppCredential))]
+[JsonSerializable(typeof(AppEndpoint))]
+[JsonSerializable(typeof(AppNewReport))]
+[JsonSerializable(typeof(AppNotification))]
+[JsonSerializable(typeof(AppPairing))]
+[JsonSerializable(typeof(AppProblem))]
+[JsonSerializable(typeof(AppReceipts))]
+[JsonSerializable(typeof(AppSubscription))]
+internal sealed partial class AppJson : JsonSerializerContext;

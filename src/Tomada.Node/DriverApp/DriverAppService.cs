@@ -1,0 +1,91 @@
+using System.Text.Json.Nodes;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Devices;
+using Tomada.Node.DriverApp.Push;
+using Tomada.Node.DriverApp.Reports;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+
+namespace Tomada.Node.DriverApp;
+
+/// <summary>
+/// Serves a driver's own data to the driver app: sign-in, cards, receipts, fault reports and push
+/// subscriptions. None of it is on the ledger.
+/// </summary>
+internal sealed record DriverAppService(
+    HandlerLedger Ledger, DeviceRegistry Registry, EmspService Emsp, OwnCards Cards,
+    AppSettings Settings, FaultReports Reports, Subscriptions Subscriptions, PushSender Push,
+    TimeProvider Wall)
+{
+    private const string Manifest = "/drive.webmanifest";
+
+    private string CompanyName =>
+        Ledger.State().Members.GetValueOrDefault(Ledger.Self)?.Name ?? Ledger.Self.Value;
+
+    public void Map(IEndpointRouteBuilder builder)
+    {
+        AppRoutes routes = new(builder, Registry, Wall);
+        routes.MapSignIn(Registry, Wall);
+        new Receipts(Ledger, Emsp, Cards).Map(routes);
+        routes.Open(HttpMethods.Get, "/company", _ => new AppCompany(
+            CompanyName, Settings.Current.Support,
+            Settings.Current.Push.Enabled ? Push.PublicKey : null));
+        routes.Own(HttpMethods.Get, "/account", (driver, _) => Describe(driver.Car));
+        routes.Own<AppCardChoice>("/cards/blocked", (driver, card) => Block(driver.Car, card));
+        routes.Own<AppNewReport>("/reports", (driver, report) => Reports.Add(driver.Car, report));
+        routes.Own<AppSubscription>(
+            "/subscriptions", (driver, wanted) => Subscriptions.Add(driver.Car, wanted));
+        routes.Own<AppEndpoint>("/subscriptions/removed", (driver, unwanted) =>
+        {
+            Subscriptions.Remove(driver.Car, unwanted.Endpoint);
+            return null;
+        });
+        if (PageFiles.Exist)
+        {
+            builder.MapGet(Manifest, (RequestDelegate)WriteManifestAsync);
+        }
+    }
+
+    /// <summary>Deletes a driver's reports and subscriptions. False if there were none.</summary>
+    public bool Erase(string driver) => Reports.Erase(driver) + Subscriptions.Erase(driver) > 0;
+
+    private AppAccount Describe(string driver) => new(
+        null,
+        [
+            .. from card in Cards.List(
+                   CardFilter.OfDriver(driver), 0, DriverAppLimits.ListedMax, showsIds: false)
+               select new AppCard(card.Number, card.Label ?? card.Id, card.Status, card.ExpiresAt),
+        ],
+        [
+            .. from report in Reports.OfDriver(driver)
+               select new AppReport(
+                   report.Id, Place.Of(Ledger.State(), report.Evse), report.Problem,
+                   report.At.ToString(), report.ResolvedAt is not null),
+        ]);
+
+    private AppRejection? Block(string driver, AppCardChoice card)
+    {
+        CardFilter filter = CardFilter.OfNumber(card.Number);
+        if (Cards.List(filter, 0, 1, showsIds: false).SingleOrDefault()?.Driver != driver)
+        {
+            return AppRejection.NotFound("UNKNOWN_CARD", $"You have no card {card.Number}.");
+        }
+
+        Cards.Block(filter);
+        return null;
+    }
+
+    /// <summary>Gives the installed app the company's name.</summary>
+    private async Task WriteManifestAsync(HttpContext context)
+    {
+        await using Stream file = PageFiles.Open(Manifest);
+        JsonNode manifest =
+            (await JsonNode.ParseAsync(file, cancellationToken: context.RequestAborted))!;
+        manifest["name"] = CompanyName;
+        manifest["short_name"] = CompanyName;
+        context.Response.ContentType = "application/manifest+json";
+        context.Response.Headers.CacheControl = PageFiles.NoCache;
+        await context.Response.WriteAsync(manifest.ToJsonString(), context.RequestAborted);
+    }
+}

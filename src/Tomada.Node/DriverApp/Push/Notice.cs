@@ -1,0 +1,39 @@
+using System.Globalization;
+
+namespace Tomada.Node.DriverApp.Push;
+
+/// <summary>A notification for one driver, in both languages of the app.</summary>
+internal sealed record Notice(string Driver, AppNotification English, AppNotification Portuguese)
+{
+    public static Notice LostStop(string driver, string trip, string leg, string place) => Of(
+        driver, $"lost/{leg}", $"#/trips/{trip}",
+        ("Reserved stop unavailable",
+            $"Your reservation at {place} cannot be honored. Tap to choose another charger."),
+        ("Parada reservada indisponível",
+            $"Sua reserva em {place} não poderá ser atendida. Toque para escolher outro "
+                + "carregador."));
+
+    public static Notice Served(string driver, string trip, string place) => Of(
+        driver, $"served/{trip}", $"#/trips/{trip}",
+        ("You got a spot", $"Your reservation at {place} is confirmed. Tap to see the times."),
+        ("Você conseguiu uma vaga",
+            $"Sua reserva em {place} está confirmada. Toque para ver os horários."));
+
+    public static Notice ChargeEnded(string driver, string leg, string place, long energyWh)
+    {
+        string kwh = (energyWh / 1000m).ToString("0.0", CultureInfo.InvariantCulture);
+        return Of(
+            driver, $"ended/{leg}", $"#/receipts/{leg}",
+            ("Charging has ended", $"You charged {kwh} kWh at {place}. Tap to see your receipt."),
+            ("Recarga encerrada",
+                $"Você recarregou {kwh.Replace('.', ',')} kWh em {place}. Toque para ver o "
+                    + "recibo."));
+    }
+
+    private static Notice Of(
+        string driver, string tag, string address, (string Title, string Body) english,
+        (string Title, string Body) portuguese) => new(
+        driver,
+        new AppNotification(english.Title, english.Body, tag, address),
+        new AppNotification(portuguese.Title, portuguese.Body, tag, address));
+}
