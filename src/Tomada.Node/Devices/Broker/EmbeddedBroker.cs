@@ -137,10 +137,13 @@ public sealed class EmbeddedBroker : DeviceBroker
 
     protected override bool TrySend(DeviceAddress to, Outgoing message)
     {
+        // The secret that a token gets must not reach the device that it replaces.
+        ImmutableArray<DeviceSession> sessions = SessionsOf(to);
+        bool isEnrolling = sessions.Any(each => each.Login.By == CredentialKind.Token);
         bool taken = false;
-        foreach (DeviceSession session in SessionsOf(to))
+        foreach (DeviceSession session in sessions)
         {
-            taken |= session.TrySend(message);
+            taken |= !(isEnrolling && IsSignedOut(session)) && session.TrySend(message);
         }
 
         return taken;
