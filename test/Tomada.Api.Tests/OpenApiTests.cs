@@ -53,6 +53,7 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/transactions")]
     [InlineData("/v1/trips")]
     [InlineData("/v1/waiting")]
+    [InlineData("/v1/cdrs")]
     [InlineData("/v1/settlements")]
     [InlineData("/v1/settlements/1")]
     [InlineData("/v1/evidence")]

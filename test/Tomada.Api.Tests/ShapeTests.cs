@@ -210,6 +210,15 @@ public sealed class ShapeTests(OneCompany company)
     }
 
     [Fact]
+    public async Task CDRs_are_listed_and_filtered_by_period_and_dispute()
+    {
+        JsonElement cdr = Assert.Single(await Client.WalkAsync("/v1/cdrs?limit=1"));
+        Assert.Equal(company.Session.ToString(), Text(cdr, "id"));
+        Assert.Empty(await Client.WalkAsync("/v1/cdrs?disputed=true"));
+        Assert.Empty(await Client.WalkAsync("/v1/cdrs?period=99"));
+    }
+
+    [Fact]
     public async Task The_node_says_that_it_is_well()
     {
         Assert.Equal("UP", Text(await Client.ReadAsync("/healthz"), "status"));

@@ -1,9 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.Api.Public;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Devices;
 using Tomada.Node.PublicApi.Network;
 using Tomada.Node.Storage.History;
+using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests;
@@ -40,9 +44,9 @@ public sealed class StatisticsTests(OneCompany company)
     {
         string[] lines =
             (await company.Client.TextAsync("/v1/export/statistics.csv?days=400")).Split("\r\n");
-        Assert.Equal("day,company,measure,unit,value", lines[0]);
+        Assert.Equal("day,company,measure,unit,value,value_unit,amount,description", lines[0]);
         string revenue = Assert.Single(lines, each => each.Contains(",REVENUE,"));
-        Assert.EndsWith(",br-abc,REVENUE,BRL,3900", revenue);
+        Assert.Contains(",br-abc,REVENUE,BRL,3900,0.01 BRL,39.00,", revenue);
         Assert.Equal(10, revenue.IndexOf(',', StringComparison.Ordinal));
     }
 
@@ -78,27 +82,94 @@ public sealed class StatisticsTests(OneCompany company)
             Word(20, Availability.OutOfOrder), Word(21, Availability.Available),
             Word(30, Availability.Inoperative), Word(33, Availability.Available), Word(110, null),
         ];
-        UptimeAnswer year = Assert.Single(Uptime.Of(words, At(200)));
+        UptimeAnswer year = Assert.Single(Year(words, At(200)));
         Assert.Equal(
             new UptimeAnswer(OneCompany.Company, 1, Days(100), Days(4), BelowTarget: 1), year);
 
         // A year after the first outage ended only the second one counts.
-        UptimeAnswer later = Assert.Single(Uptime.Of(words, At(21 + 365)));
+        UptimeAnswer later = Assert.Single(Year(words, At(21 + 365)));
         Assert.Equal((Days(89), Days(3), 1), (later.OfferedMs, later.OutageMs, later.BelowTarget));
-        Assert.Empty(Uptime.Of(words, At(110 + 365)));
-        Assert.Empty(Uptime.Of(words[..1], At(5)));
+        Assert.Empty(Year(words, At(110 + 365)));
+        Assert.Empty(Year(words[..1], At(5)));
 
         // An offer that runs out counts until then.
         UptimeAnswer lapsed = Assert.Single(
-            Uptime.Of([Word(10, Availability.Available, until: 15)], At(200)));
+            Year([Word(10, Availability.Available, until: 15)], At(200)));
         Assert.Equal((Days(5), 0), (lapsed.OfferedMs, lapsed.OutageMs));
 
         // An outage lasts until its owner says that it is over.
-        UptimeAnswer broken = Assert.Single(Uptime.Of(
+        UptimeAnswer broken = Assert.Single(Year(
             [Word(10, Availability.Available), Word(20, Availability.OutOfOrder, until: 30)],
             At(110)));
         Assert.Equal((Days(100), Days(90)), (broken.OfferedMs, broken.OutageMs));
     }
+
+    [Fact]
+    public void Every_exported_measure_states_its_unit()
+    {
+        string[] rows = StatisticsCsv.Write(
+            Enum.GetValues<DayMeasure>().Select(each => new DaySum(0, null, each, "JPY", 8)))
+            .Split("\r\n");
+        Assert.Contains(rows, each => each.Contains(",DEBTS,JPY,8,count,,"));
+        Assert.Contains(rows, each => each.Contains(",PAID,JPY,8,1 JPY,8,Amount due"));
+    }
+
+    [Fact]
+    public void Time_offline_counts_once_and_only_while_the_EVSE_is_offered()
+    {
+        OfferChange[] offers =
+        [
+            Word(10, Availability.Available), Word(20, Availability.OutOfOrder),
+            Word(22, Availability.Available),
+        ];
+        Assert.Equal(
+            Days(1 + 4 + 10),
+            Year(offers, At(110), Down(0, 11), Down(19, 23), Down(100, 999))[0].OutageMs);
+
+        // The target is more than 97 %.
+        Assert.Equal(0, Year(offers, At(110))[0].BelowTarget);
+        Assert.Equal(1, Year(offers, At(110), Down(50, 51))[0].BelowTarget);
+
+        static Outage Down(int from, int until) => new(s_evse, At(from).UnixMs, At(until).UnixMs);
+    }
+
+    [Fact]
+    public async Task A_station_that_never_connected_is_down_until_it_does_even_after_a_restart()
+    {
+        DirectoryInfo directory = Directory.CreateTempSubdirectory("tomada-test-");
+        HistoryView history = new(company.Desk.State, company.Store.History);
+        Timestamp first;
+        using (OutageLog log = new(directory.FullName))
+        {
+            first = await CheckAsync(log, new Timestamp(0), StatusSource.Nobody);
+            EvseUptime uptime = new UptimeReport(log, company.Wall).ByEvse(history, 365)[s_evse];
+            Assert.Equal(uptime.OfferedMs, uptime.OutageMs);
+        }
+
+        using (OutageLog log = new(directory.FullName))
+        {
+            await CheckAsync(log, first, StatusSource.Offline);
+            Timestamp back = await CheckAsync(log, first, StatusSource.Station);
+            Assert.Equal(
+                [new Outage(s_evse, 0, back.UnixMs)],
+                log.Read(new Timestamp(0)).Where(each => each.Evse == s_evse));
+        }
+
+        directory.Delete(recursive: true);
+    }
+
+    private Task<Timestamp> CheckAsync(OutageLog log, Timestamp previous, StatusSource source)
+    {
+        EvseShown shown = new(EvseStatus.Available, null, previous, previous, source);
+        StationShown[] stations = [new("one", true, [new(s_evse, shown, [])])];
+        return new OutageWatch(
+            company.Desk, log, _ => Task.FromResult<IReadOnlyList<StationShown>>(stations),
+            () => null, company.Wall).CheckAsync(previous, TestContext.Current.CancellationToken);
+    }
+
+    private static UptimeAnswer[] Year(
+        OfferChange[] offers, Timestamp now, params Outage[] outages) => Uptime.ByCompany(
+        Uptime.ByEvse(offers, outages, new Timestamp(now.UnixMs - Days(365)), now));
 
     private static OfferChange Word(int day, Availability? said, int until = 10_000) =>
         new(s_evse, At(day), said, At(until));

@@ -40,6 +40,7 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(PageAnswer<WaitingAnswer>), TypeInfoPropertyName = "WaitingPage")]
 [JsonSerializable(typeof(PageAnswer<SettlementAnswer>), TypeInfoPropertyName = "SettlementPage")]
 [JsonSerializable(typeof(PageAnswer<EvidenceAnswer>), TypeInfoPropertyName = "EvidencePage")]
+[JsonSerializable(typeof(PageAnswer<CdrAnswer>), TypeInfoPropertyName = "CdrPage")]
 [JsonSerializable(typeof(BlockAnswer))]
 [JsonSerializable(typeof(SessionAnswer))]
 [JsonSerializable(typeof(CdrAnswer))]

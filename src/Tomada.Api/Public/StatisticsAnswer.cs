@@ -75,13 +75,14 @@ public sealed record CompanyDayAnswer(
 public sealed record CauseAnswer(string Cause, long Count);
 
 /// <summary>
-/// The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). All time that the CPO
-/// published as out of order or inoperative counts as an outage.
+/// The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). An EVSE is down while
+/// the CPO publishes it as out of order or inoperative, and while this node sees it as offline or
+/// faulty.
 /// </summary>
 /// <param name="Company">The CPO.</param>
 /// <param name="Evses">The number of EVSEs that were offered in that time.</param>
 /// <param name="OfferedMs">The total time that they were offered, in ms.</param>
 /// <param name="OutageMs">The total outage time, in ms.</param>
-/// <param name="BelowTarget">The number of EVSEs with less than 97 % uptime.</param>
+/// <param name="BelowTarget">The number of EVSEs with an uptime of 97 % or less.</param>
 public sealed record UptimeAnswer(
     CompanyId Company, int Evses, long OfferedMs, long OutageMs, int BelowTarget);

@@ -68,6 +68,7 @@ public static class BackupClasses
         ("cards.db", BackupClass.Essential),
         ("drivers.db", BackupClass.Essential),
         ("staff.db", BackupClass.Essential),
+        ("outages.db", BackupClass.Essential),
         ("ocpp/*", BackupClass.Essential),
         ("broker/*", BackupClass.Essential),
 

@@ -105,7 +105,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new EventStream(desk, chronicle, reads, wall, stopping),
             new Exports(chronicle, log, reads, stopping),
             reads,
-            new StatisticsEndpoints(chronicle, reads, wall),
+            new StatisticsEndpoints(chronicle, reads, live?.Uptime ?? new(null, wall)),
             new StateEndpoints(desk, store, log),
             new LogEndpoints(desk, log, store),
             new WitnessEndpoint(desk, log, metrics),

@@ -24,6 +24,12 @@ public static class PublicApiLimits
     /// </summary>
     public const int ScanEntriesMax = 5_000;
 
+    /// <summary>
+    /// Trips and ad hoc sessions that are read for one page of CDRs. The page then ends with a
+    /// cursor, even if it is empty.
+    /// </summary>
+    public const int CdrScanMax = 1_000;
+
     /// <summary>Block summaries in the cache. A full cache is cleared.</summary>
     public const int SummariesMax = 4_096;
 

@@ -190,6 +190,18 @@ internal sealed class PublicRoutes(
         routes.Json(
             new("/v1/sessions/{**id}", "getSession", "Get a charging session.", Id(SessionName)),
             trips.SessionAsync);
+        routes.JsonOfBlock(
+            new("/v1/cdrs", "listCdrs",
+                "List CDRs, those of the newest trip or ad hoc session first. The CDRs of a trip "
+                    + "stay on one page, even if they exceed the limit.",
+                Limit,
+                Before,
+                new("period", typeof(int), "Return only CDRs netted in this settlement period.")
+                {
+                    Min = 1,
+                },
+                new("disputed", typeof(bool), "If true, return only CDRs that were disputed.")),
+            new CdrEndpoints(chronicle, reads).ListAsync);
         routes.Json(
             new("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).", Id(SessionName)),
             trips.CdrAsync);

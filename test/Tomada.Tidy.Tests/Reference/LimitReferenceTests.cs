@@ -51,6 +51,7 @@ public partial class LimitReferenceTests
         ("Public log", "Node", "LogLimits"),
         ("Proofs", "Transparency", "TreeLimits"),
         ("History index", "Node", "HistoryLimits"),
+        ("Uptime", "Node", "OutageLimits"),
         ("State history", "Node", "StateHistoryLimits"),
         ("Evidence", "Node", "EvidenceLimits"),
     ];

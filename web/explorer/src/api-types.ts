@@ -378,6 +378,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/cdrs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List CDRs, those of the newest trip or ad hoc session first. The CDRs of a trip stay on one page, even if they exceed the limit. */
+        get: operations["listCdrs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/cdrs/{id}": {
         parameters: {
             query?: never;
@@ -951,6 +968,18 @@ export interface components {
             state: string;
             /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
+        };
+        /** @description A page of a list. */
+        CdrPage: {
+            /** @description The items, newest first unless the route specifies another order. */
+            items: components["schemas"]["Cdr"][];
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
+            next: null | string;
+            /**
+             * Format: int64
+             * @description The number of log entries that this node has applied.
+             */
+            treeSize: number;
         };
         /** @description The ledger's clock. */
         Clock: {
@@ -3397,7 +3426,7 @@ export interface components {
              */
             treeSize: number;
         };
-        /** @description The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). All time that the CPO published as out of order or inoperative counts as an outage. */
+        /** @description The uptime of a company's EVSEs over the last 365 days (23 CFR 680.116). An EVSE is down while the CPO publishes it as out of order or inoperative, and while this node sees it as offline or faulty. */
         Uptime: {
             /** @description The CPO. */
             company: string;
@@ -3418,7 +3447,7 @@ export interface components {
             outageMs: number;
             /**
              * Format: int32
-             * @description The number of EVSEs with less than 97 % uptime.
+             * @description The number of EVSEs with an uptime of 97 % or less.
              */
             belowTarget: number;
         };
@@ -4046,6 +4075,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Session"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listCdrs: {
+        parameters: {
+            query?: {
+                /** @description The page size. */
+                limit?: number;
+                /** @description The value of `next` from the previous page. */
+                before?: string;
+                /** @description Return only CDRs netted in this settlement period. */
+                period?: number;
+                /** @description If true, return only CDRs that were disputed. */
+                disputed?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CdrPage"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -32,7 +32,10 @@ internal sealed partial class PublicApiFeature(
         DeviceHandlers handlers = devices.Handlers;
         PublicApiHost api = Own(await PublicApiHost.StartAsync(
             config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
-            live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock),
+            live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock)
+            {
+                Uptime = status.Uptime,
+            },
             drivers: new DriverSide(devices.Roads, MapBroker),
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,

@@ -14,6 +14,7 @@ internal enum CursorKind
     Trips = 'p',
     Settlements = 's',
     Waiting = 'w',
+    Cdrs = 'c',
 }
 
 /// <summary>

@@ -1,31 +1,27 @@
-using System.Globalization;
-using System.Text;
 using Tomada.Api.Public;
-using Tomada.Common;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage.History;
+using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.PublicApi.Network;
 
 /// <summary>Numbers of the last days, out of sums that were made with each block.</summary>
 internal sealed class StatisticsEndpoints(
-    PublicHistory chronicle, LongReads reads, TimeProvider wall)
+    PublicHistory chronicle, LongReads reads, UptimeReport uptime)
 {
-    /// <summary>How long a year's uptime counts before it is reckoned again.</summary>
-    private static readonly TimeSpan s_uptimeFor = TimeSpan.FromMinutes(1);
-
     private readonly AddressShares _places =
         new(PublicApiLimits.ExportsMax, PublicApiLimits.ExportsPerAddressMax);
 
-    private (long At, UptimeAnswer[] Year)? _uptime;
+    // The explorer's front page reads the statistics, so many visitors may share an address.
+    private readonly AddressShares _readers =
+        new(PublicApiLimits.NarrowedMax, PublicApiLimits.NarrowedPerAddressMax);
 
     /// <summary>The last days, and a year's uptime.</summary>
     public async Task<Answer<StatisticsAnswer>> ReadAsync(HttpContext context)
     {
         int days = DaysOf(context);
-        using IDisposable place = _places.Take(context, "statistics requests");
+        using IDisposable place = _readers.Take(context, "statistics requests");
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         return await reads.RunAsync(() => Read(history, days), context.RequestAborted);
     }
@@ -38,29 +34,18 @@ internal sealed class StatisticsEndpoints(
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         List<DaySum> sums =
             await reads.RunAsync(() => Sums(history, days), context.RequestAborted);
-        StringBuilder text = new("day,company,measure,unit,value\r\n");
-        foreach (DaySum sum in sums)
-        {
-            string day = DateOf(sum.Day).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-            string measure = EnumNames.UpperSnake($"{sum.Measure}");
-            text.Append(Csv.Row(day, sum.Company, measure, sum.Unit, sum.Value));
-        }
-
         context.Response.ContentType = "text/csv; charset=utf-8; header=present";
         context.Response.Headers.CacheControl = ApiJson.NoCache;
         context.Response.Headers.ContentDisposition = "attachment; filename=\"statistics.csv\"";
         if (!HttpMethods.IsHead(context.Request.Method))
         {
-            await context.Response.WriteAsync(text.ToString(), context.RequestAborted);
+            await context.Response.WriteAsync(StatisticsCsv.Write(sums), context.RequestAborted);
         }
     }
 
     private static int DaysOf(HttpContext context) =>
         (int)(new ApiQuery(context).Number("days", 1, PublicApiLimits.DaysMax)
             ?? PublicApiLimits.DaysDefault);
-
-    private static DateOnly DateOf(int day) => DateOnly.FromDateTime(DateTime.UnixEpoch)
-        .AddDays(day);
 
     private static List<DaySum> Sums(HistoryView history, int days)
     {
@@ -76,26 +61,11 @@ internal sealed class StatisticsEndpoints(
                 .. Sums(history, days).GroupBy(each => each.Day)
                     .Select(day => Day(day.Key, [.. day])),
             ],
-            UptimeOf(history),
+            Uptime.ByCompany(uptime.ByEvse(history, Uptime.YearDays)),
             Math.Max(
                 history.Index.From(HistoryPart.Days),
                 history.Index.From(HistoryPart.Netting)) is > 1 and var from ? from : null,
             history.State.Size);
-    }
-
-    /// <summary>One reading at a time: <see cref="LongReads"/> runs this.</summary>
-    private UptimeAnswer[] UptimeOf(HistoryView history)
-    {
-        if (_uptime is not { } known || wall.GetElapsedTime(known.At) > s_uptimeFor)
-        {
-            Timestamp now = history.State.Time;
-            _uptime = known = (wall.GetTimestamp(), Uptime.Of(
-                history.Index.Read(connection => DayRows.ReadOffers(
-                    connection, new Timestamp(now.UnixMs - Uptime.YearMs))),
-                now));
-        }
-
-        return known.Year;
     }
 
     private static DayAnswer Day(int day, DaySum[] sums)

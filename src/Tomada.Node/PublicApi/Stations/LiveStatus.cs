@@ -21,6 +21,9 @@ public sealed class LiveSources(
     private Task<IReadOnlyList<StationShown>>? _seen;
     private long _seenAt;
 
+    /// <summary>The uptime with observed outages; null if none are recorded.</summary>
+    internal Storage.Outages.UptimeReport? Uptime { get; init; }
+
     internal OutlookView Owners => owners();
 
     internal Timestamp WallNow => new(wall.GetUtcNow().ToUnixTimeMilliseconds());

@@ -1,0 +1,65 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Devices;
+using Tomada.Node.Storage.Outages;
+using Tomada.Primitives;
+using Tomada.Replication;
+
+namespace Tomada.Node.Chain;
+
+/// <summary>Checks regularly whether each EVSE of the network is up, and logs outages.</summary>
+/// <param name="ledger">The ledger.</param>
+/// <param name="log">Receives the outages.</param>
+/// <param name="stationsAsync">Returns the company's own charging stations.</param>
+/// <param name="others">Returns what the other CPOs report, or null if no peer is connected.
+/// </param>
+/// <param name="wall">The wall clock.</param>
+internal sealed class OutageWatch(
+    LedgerClient ledger,
+    OutageLog log,
+    Func<CancellationToken, Task<IReadOnlyList<StationShown>>> stationsAsync,
+    Func<OutlookView?> others,
+    TimeProvider wall)
+{
+    public async Task RunAsync(CancellationToken stop)
+    {
+        Timestamp previous = Now();
+        await Task.Delay(OutageLimits.StartGrace, wall, stop);
+        using PeriodicTimer timer = new(OutageLimits.CheckPeriod, wall);
+        do
+        {
+            previous = await CheckAsync(previous, stop);
+        }
+        while (await timer.WaitForNextTickAsync(stop));
+    }
+
+    /// <summary>Checks all EVSEs once, and returns the time of the check.</summary>
+    internal async Task<Timestamp> CheckAsync(Timestamp previous, CancellationToken stop)
+    {
+        HashSet<EvseId> working =
+        [
+            .. (await stationsAsync(stop)).SelectMany(station => station.Evses)
+                .Where(each => each.Shown is { Source: StatusSource.Station, IsOut: false })
+                .Select(each => each.Evse),
+        ];
+        OutlookView? reported = others();
+        Timestamp now = new(Math.Max(Now().UnixMs, previous.UnixMs));
+        try
+        {
+            log.Record(ledger.State.Evses.Keys.ToDictionary(each => each, IsUp), previous, now);
+        }
+        catch (SqliteException)
+        {
+            // The disk is full or failing, which the health checks report. The next check retries.
+        }
+
+        return now;
+
+        // A node without peers must not count its own isolation against other companies.
+        bool? IsUp(EvseId evse) => evse.Company == ledger.Self ? working.Contains(evse)
+            : reported is { } view ? view.Of(evse).Condition == EvseCondition.Working
+            : null;
+    }
+
+    private Timestamp Now() =>
+        ledger.State.Clock.ToLedger(new(wall.GetUtcNow().ToUnixTimeMilliseconds()));
+}

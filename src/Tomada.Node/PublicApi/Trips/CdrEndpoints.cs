@@ -1,0 +1,80 @@
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.PublicApi.Trips;
+
+/// <summary>Lists the CDRs of trips and ad hoc sessions.</summary>
+internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
+{
+    private readonly AddressShares _places =
+        new(PublicApiLimits.NarrowedMax, PublicApiLimits.NarrowedPerAddressMax);
+
+    public async Task<Answer<PageAnswer<CdrAnswer>>> ListAsync(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        int limit = query.Limit();
+        long? below = query.Before(CursorKind.Cdrs);
+        long? period = query.Number("period", 1, LedgerLimits.PeriodMax);
+        bool onlyDisputed = query.Word("disputed", ["true", "false"]) == "true";
+        using IDisposable place = _places.Take(context, "CDR lists");
+        HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
+        below ??= ClosingIndex(history, period) ?? long.MaxValue;
+
+        List<CdrAnswer> found = [];
+        for (int read = 0; below is { } start && read < PublicApiLimits.CdrScanMax; read += limit)
+        {
+            (below, bool isFull) =
+                await reads.RunAsync(() => Gather(start), context.RequestAborted);
+            if (isFull)
+            {
+                break;
+            }
+        }
+
+        if (below is null && found.Count == 0)
+        {
+            // An empty result must not stand for history that this node does not have.
+            chronicle.Require(HistoryPart.Retired, 1);
+        }
+
+        return new PageAnswer<CdrAnswer>(
+            found,
+            below is { } next ? ApiQuery.Cursor(CursorKind.Cdrs, next) : null,
+            history.State.Size);
+
+        (long? Next, bool IsFull) Gather(long start)
+        {
+            TripAnswers answers = new(history, chronicle);
+            ChargePage page = ChargePage.Read(history, start, limit);
+            foreach (ChargeSource source in page.Sources)
+            {
+                Cdr[] cdrs = [.. source.Cdrs.Reverse().Where(each => Matches(source, each))];
+                // The cursor cannot point into a trip, so its CDRs stay on one page.
+                if (found.Count > 0 && found.Count + cdrs.Length > limit)
+                {
+                    return (source.Index + 1, true);
+                }
+
+                found.AddRange(cdrs.Select(each => source.Report is { } report
+                    ? answers.Cdr(report)
+                    : answers.Cdr(source.Trip!, each)));
+            }
+
+            return (page.Next, found.Count >= limit);
+        }
+
+        bool Matches(ChargeSource source, Cdr cdr) =>
+            (period is null || cdr.SettledIn == period)
+            && (!onlyDisputed
+                || source.Disputes.Any(each => each.Session == (ChargeId)cdr.Session));
+    }
+
+    /// <summary>Nothing that began after a period was closed can be in that period.</summary>
+    private long? ClosingIndex(HistoryView history, long? period) =>
+        period is { } number && history.Closing((int)number) is { } closing
+            ? chronicle.Transaction(closing)?.Entry.Index
+            : null;
+}
