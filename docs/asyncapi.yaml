@@ -417,6 +417,58 @@ channels:
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-preview:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/preview"
+    messages:
+      request-preview:
+        "$ref": "#/components/messages/request-preview"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-preview:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/preview"
+    messages:
+      reply-preview:
+        "$ref": "#/components/messages/reply-preview"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-trip:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/trip"
+    messages:
+      request-trip:
+        "$ref": "#/components/messages/request-trip"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-trip:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/trip"
+    messages:
+      reply-trip:
+        "$ref": "#/components/messages/reply-trip"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
   request-history:
     address: "tomada/1/{company}/{kind}/{id}/up/request/history"
     messages:
@@ -487,6 +539,32 @@ channels:
     messages:
       reply-charge:
         "$ref": "#/components/messages/reply-charge"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-quote:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/quote"
+    messages:
+      request-quote:
+        "$ref": "#/components/messages/request-quote"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-quote:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/quote"
+    messages:
+      reply-quote:
+        "$ref": "#/components/messages/reply-quote"
     parameters:
       company:
         description: "The id of the device's company, such as br-abc."
@@ -1118,6 +1196,46 @@ operations:
         qos: 1
         retain: false
         bindingVersion: "0.2.0"
+  request-preview:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-preview"
+    summary: "Get the terms of legs before reserving."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-preview:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-preview"
+    summary: "The reply to the preview request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  request-trip:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-trip"
+    summary: "Get a trip with its codes and itinerary."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-trip:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-trip"
+    summary: "The reply to the trip request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
   request-history:
     action: "send"
     channel:
@@ -1173,6 +1291,26 @@ operations:
     channel:
       "$ref": "#/channels/reply-charge"
     summary: "The reply to the charge request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  request-quote:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-quote"
+    summary: "Get the price of a session that starts now."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-quote:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-quote"
+    summary: "The reply to the quote request. One final reply follows PENDING."
     bindings:
       mqtt:
         qos: 1
@@ -1761,6 +1899,50 @@ components:
             properties:
               body:
                 "$ref": "#/components/schemas/reply-costs"
+    request-preview:
+      name: "request-preview"
+      summary: "Get the terms of legs before reserving."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-preview"
+    reply-preview:
+      name: "reply-preview"
+      summary: "The reply to the preview request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-preview"
+    request-trip:
+      name: "request-trip"
+      summary: "Get a trip with its codes and itinerary."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-trip"
+    reply-trip:
+      name: "reply-trip"
+      summary: "The reply to the trip request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-trip"
     request-history:
       name: "request-history"
       summary: "List the car's latest trips."
@@ -1827,6 +2009,28 @@ components:
             properties:
               body:
                 "$ref": "#/components/schemas/reply-charge"
+    request-quote:
+      name: "request-quote"
+      summary: "Get the price of a session that starts now."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-quote"
+    reply-quote:
+      name: "reply-quote"
+      summary: "The reply to the quote request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-quote"
     request-start:
       name: "request-start"
       summary: "Start a session remotely. From a station: ask whether an EVSE is free."
@@ -2318,6 +2522,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-reserve:
       type: "object"
@@ -2343,6 +2549,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-release:
       type: "object"
@@ -2368,6 +2576,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-resend:
       type: "object"
@@ -2393,6 +2603,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-start:
       type: "object"
@@ -2418,6 +2630,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-stop:
       type: "object"
@@ -2443,6 +2657,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     ack-availability:
       type: "object"
@@ -2468,6 +2684,8 @@ components:
           type: ["string","null"]
         body:
           type: "object"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-boot:
       type: "object"
@@ -2549,6 +2767,8 @@ components:
               minimum: 0
               maximum: 4503599627370496
           required: ["heartbeatMs","node"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-enroll:
       type: "object"
@@ -2594,6 +2814,8 @@ components:
               type: ["string","null"]
               minLength: 1
               maxLength: 8000
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-plan:
       type: "object"
@@ -2927,6 +3149,8 @@ components:
               minItems: 1
               maxItems: 5
           required: ["plans"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-reserve:
       type: "object"
@@ -2960,6 +3184,10 @@ components:
                 type: ["integer","null"]
                 minimum: 1
                 maximum: 8
+              tariff:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
             required: ["evse","window","energyWh"]
           minItems: 1
           maxItems: 16
@@ -3153,6 +3381,10 @@ components:
                           type: ["integer","null"]
                           minimum: 1
                           maximum: 8
+                        tariff:
+                          type: "string"
+                          pattern: "^[0-9a-f]{64}$"
+                          description: "32 bytes in lower-case hexadecimal"
                       required: ["evse","window","energyWh"]
                     minItems: 1
                     maxItems: 16
@@ -3164,6 +3396,8 @@ components:
           enum: ["EMERGENCY","NORMAL","FLEXIBLE"]
         untilFull:
           type: ["boolean","null"]
+        itinerary:
+          type: "object"
       required: ["legs"]
     reply-reserve:
       type: "object"
@@ -3481,6 +3715,8 @@ components:
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-cancel:
       type: "object"
@@ -3537,6 +3773,8 @@ components:
               minItems: 1
               maxItems: 16
           required: ["trip","state","legs"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-replace:
       type: "object"
@@ -3574,6 +3812,10 @@ components:
                 type: ["integer","null"]
                 minimum: 1
                 maximum: 8
+              tariff:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
             required: ["evse","window","energyWh"]
           minItems: 1
           maxItems: 16
@@ -3767,6 +4009,10 @@ components:
                           type: ["integer","null"]
                           minimum: 1
                           maximum: 8
+                        tariff:
+                          type: "string"
+                          pattern: "^[0-9a-f]{64}$"
+                          description: "32 bytes in lower-case hexadecimal"
                       required: ["evse","window","energyWh"]
                     minItems: 1
                     maxItems: 16
@@ -3782,6 +4028,8 @@ components:
           maximum: 16
         untilFull:
           type: ["boolean","null"]
+        itinerary:
+          type: "object"
       required: ["trip","legs"]
     reply-replace:
       type: "object"
@@ -4099,6 +4347,8 @@ components:
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-snooze:
       type: "object"
@@ -4155,6 +4405,8 @@ components:
               minItems: 1
               maxItems: 16
           required: ["trip","state","legs"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-extend:
       type: "object"
@@ -4229,6 +4481,8 @@ components:
                   description: "ISO 4217"
               required: ["amount","currency"]
           required: ["leg","window","energyWh","priceCap"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-costs:
       type: "object"
@@ -4325,10 +4579,387 @@ components:
                         pattern: "^[A-Z]{3}$"
                         description: "ISO 4217"
                     required: ["amount","currency"]
+                  moreEnergy:
+                    type: ["array","null"]
+                    items:
+                      type: "object"
+                      properties:
+                        until:
+                          type: "string"
+                          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                          description: "a time such as 2026-11-23T14:00:00.000Z"
+                        energyWh:
+                          type: "integer"
+                        atMost:
+                          type: "object"
+                          description: "minor units of the currency"
+                          properties:
+                            amount:
+                              type: "integer"
+                            currency:
+                              type: "string"
+                              pattern: "^[A-Z]{3}$"
+                              description: "ISO 4217"
+                          required: ["amount","currency"]
+                      required: ["until","energyWh","atMost"]
                 required: ["leg","more"]
               minItems: 0
               maxItems: 16
           required: ["trip","legs"]
+        reason:
+          type: ["string","null"]
+      required: ["re","ok","code"]
+    request-preview:
+      type: "object"
+      properties:
+        legs:
+          type: "array"
+          items:
+            type: "object"
+            properties:
+              evse:
+                type: "string"
+                pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+              window:
+                type: "object"
+                properties:
+                  from:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  until:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                required: ["from","until"]
+              energyWh:
+                type: "integer"
+                minimum: 1
+                maximum: 1000000
+              connector:
+                type: ["integer","null"]
+                minimum: 1
+                maximum: 8
+              tariff:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
+            required: ["evse","window","energyWh"]
+          minItems: 1
+          maxItems: 16
+      required: ["legs"]
+    reply-preview:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            legs:
+              type: "array"
+              items:
+                type: "object"
+                properties:
+                  tariff:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
+                  priceCap:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  noShowFee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  freeUntil:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                required: ["tariff","priceCap","noShowFee","freeUntil"]
+              minItems: 1
+              maxItems: 16
+          required: ["legs"]
+        reason:
+          type: ["string","null"]
+      required: ["re","ok","code"]
+    request-trip:
+      type: "object"
+      properties:
+        trip:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+      required: ["trip"]
+    reply-trip:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            trip:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+            state:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["HELD","CONFIRMED","REFUSED","EXPIRED","COMPLETED","PARTIAL","CANCELED","WAITING"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            request:
+              type: "string"
+              pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+              description: "a UUID of version 7 in lower case"
+            legs:
+              type: "array"
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  window:
+                    type: "object"
+                    properties:
+                      from:
+                        type: "string"
+                        pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
+                      until:
+                        type: "string"
+                        pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
+                    required: ["from","until"]
+                  energyWh:
+                    type: "integer"
+                  tariff:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
+                  priceCap:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  state:
+                    type: "string"
+                  connector:
+                    type: ["integer","null"]
+                  plugCode:
+                    type: ["string","null"]
+                  canceledAt:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  costs:
+                    type: ["object","null"]
+                    properties:
+                      leg:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                        description: "trip/number"
+                      more:
+                        type: "array"
+                        items:
+                          type: "object"
+                          properties:
+                            until:
+                              type: "string"
+                              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
+                            energyWh:
+                              type: "integer"
+                            atMost:
+                              type: "object"
+                              description: "minor units of the currency"
+                              properties:
+                                amount:
+                                  type: "integer"
+                                currency:
+                                  type: "string"
+                                  pattern: "^[A-Z]{3}$"
+                                  description: "ISO 4217"
+                              required: ["amount","currency"]
+                          required: ["until","energyWh","atMost"]
+                      freeUntil:
+                        type: "string"
+                        pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
+                      cancelNow:
+                        type: "object"
+                        description: "minor units of the currency"
+                        properties:
+                          amount:
+                            type: "integer"
+                          currency:
+                            type: "string"
+                            pattern: "^[A-Z]{3}$"
+                            description: "ISO 4217"
+                        required: ["amount","currency"]
+                      notCome:
+                        type: "object"
+                        description: "minor units of the currency"
+                        properties:
+                          amount:
+                            type: "integer"
+                          currency:
+                            type: "string"
+                            pattern: "^[A-Z]{3}$"
+                            description: "ISO 4217"
+                        required: ["amount","currency"]
+                      moreEnergy:
+                        type: ["array","null"]
+                        items:
+                          type: "object"
+                          properties:
+                            until:
+                              type: "string"
+                              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
+                            energyWh:
+                              type: "integer"
+                            atMost:
+                              type: "object"
+                              description: "minor units of the currency"
+                              properties:
+                                amount:
+                                  type: "integer"
+                                currency:
+                                  type: "string"
+                                  pattern: "^[A-Z]{3}$"
+                                  description: "ISO 4217"
+                              required: ["amount","currency"]
+                          required: ["until","energyWh","atMost"]
+                    required: ["leg","more"]
+                  alternatives:
+                    type: ["array","null"]
+                    items:
+                      type: "object"
+                      properties:
+                        evse:
+                          type: "string"
+                          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                        location:
+                          type: "string"
+                          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                        distanceM:
+                          type: "integer"
+                        window:
+                          type: "object"
+                          properties:
+                            from:
+                              type: "string"
+                              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
+                            until:
+                              type: "string"
+                              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                              description: "a time such as 2026-11-23T14:00:00.000Z"
+                          required: ["from","until"]
+                        energyWh:
+                          type: "integer"
+                        price:
+                          type: "object"
+                          description: "minor units of the currency"
+                          properties:
+                            amount:
+                              type: "integer"
+                            currency:
+                              type: "string"
+                              pattern: "^[A-Z]{3}$"
+                              description: "ISO 4217"
+                          required: ["amount","currency"]
+                      required: ["evse","location","distanceM","window","energyWh","price"]
+                  fee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                required: ["leg","evse","window","energyWh","tariff","priceCap","state"]
+              minItems: 0
+              maxItems: 16
+            itinerary:
+              type: "object"
+            snoozedUntil:
+              type: "string"
+              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
+          required: ["trip","state","request","legs"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-history:
       type: "object"
@@ -4386,6 +5017,8 @@ components:
               minItems: 0
               maxItems: 100
           required: ["trips"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-receipt:
       type: "object"
@@ -4429,6 +5062,8 @@ components:
               minLength: 1
               maxLength: 49152
           required: ["trip","receipt"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-charge:
       type: "object"
@@ -4447,6 +5082,10 @@ components:
           maximum: 8
         untilFull:
           type: ["boolean","null"]
+        tariff:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
       required: ["evse","energyWh"]
     reply-charge:
       type: "object"
@@ -4764,6 +5403,99 @@ components:
                         required: ["from","until"]
                     required: ["evse","window"]
               required: ["plan","replans","missed"]
+        reason:
+          type: ["string","null"]
+      required: ["re","ok","code"]
+    request-quote:
+      type: "object"
+      properties:
+        evse:
+          type: "string"
+          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+        connector:
+          type: "integer"
+          minimum: 1
+          maximum: 8
+        energyWh:
+          type: "integer"
+          minimum: 1
+          maximum: 1000000
+      required: ["evse","connector","energyWh"]
+    reply-quote:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            quote:
+              type: "object"
+              properties:
+                tariff:
+                  type: "string"
+                  pattern: "^[0-9a-f]{64}$"
+                  description: "32 bytes in lower-case hexadecimal"
+                energyWh:
+                  type: "integer"
+                  minimum: 1
+                  maximum: 1000000
+                maximum:
+                  type: "object"
+                  description: "minor units of the currency"
+                  properties:
+                    amount:
+                      type: "integer"
+                    currency:
+                      type: "string"
+                      pattern: "^[A-Z]{3}$"
+                      description: "ISO 4217"
+                  required: ["amount","currency"]
+              required: ["tariff","energyWh","maximum"]
+            estimate:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            durationMs:
+              type: "integer"
+            canStart:
+              type: "boolean"
+            leaveBy:
+              type: "string"
+              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
+            leg:
+              type: "string"
+              pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+              description: "trip/number"
+          required: ["quote","estimate","durationMs","canStart"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-start:
       type: "object"
@@ -4782,6 +5514,29 @@ components:
           description: "trip/number"
         untilFull:
           type: ["boolean","null"]
+        quote:
+          type: ["object","null"]
+          properties:
+            tariff:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+            energyWh:
+              type: "integer"
+              minimum: 1
+              maximum: 1000000
+            maximum:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+          required: ["tariff","energyWh","maximum"]
       required: ["evse"]
     reply-start:
       type: "object"
@@ -4824,6 +5579,8 @@ components:
               type: "string"
               pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
               description: "trip/number"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-stop:
       type: "object"
@@ -4879,6 +5636,8 @@ components:
               minItems: 1
               maxItems: 16
           required: ["trip","state","legs"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-sessions:
       type: "object"
@@ -4962,10 +5721,55 @@ components:
                     type: ["integer","null"]
                     minimum: 0
                     maximum: 1000
+                  quote:
+                    type: ["object","null"]
+                    properties:
+                      tariff:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
+                      energyWh:
+                        type: "integer"
+                        minimum: 1
+                        maximum: 1000000
+                      maximum:
+                        type: "object"
+                        description: "minor units of the currency"
+                        properties:
+                          amount:
+                            type: "integer"
+                          currency:
+                            type: "string"
+                            pattern: "^[A-Z]{3}$"
+                            description: "ISO 4217"
+                        required: ["amount","currency"]
+                    required: ["tariff","energyWh","maximum"]
+                  stopping:
+                    type: ["boolean","null"]
                 required: ["evse","startedAt","at","energyWh","cost","ended"]
               minItems: 0
               maxItems: 100
+            waiting:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  authorization:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
+                  requestedAt:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                required: ["evse","authorization","requestedAt"]
           required: ["sessions"]
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-authorize:
       type: "object"
@@ -5024,6 +5828,8 @@ components:
               type: "string"
               pattern: "^[0-9a-f]{64}$"
               description: "32 bytes in lower-case hexadecimal"
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     request-report:
       type: "object"
@@ -5141,6 +5947,8 @@ components:
               type: ["string","null"]
               minLength: 1
               maxLength: 200
+        reason:
+          type: ["string","null"]
       required: ["re","ok","code"]
     command-hold:
       type: "object"
@@ -5550,6 +6358,31 @@ components:
           type: ["integer","null"]
           minimum: 0
           maximum: 1000
+        quote:
+          type: ["object","null"]
+          properties:
+            tariff:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
+            energyWh:
+              type: "integer"
+              minimum: 1
+              maximum: 1000000
+            maximum:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+          required: ["tariff","energyWh","maximum"]
+        stopping:
+          type: ["boolean","null"]
       required: ["evse","startedAt","at","energyWh","cost","ended"]
     node:
       type: "object"

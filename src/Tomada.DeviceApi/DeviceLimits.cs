@@ -47,6 +47,12 @@ public static class DeviceLimits
     /// <summary>Maximum number of legs in one reservation.</summary>
     public const int LegsMax = 16;
 
+    /// <summary>
+    /// Largest itinerary that is stored with a trip, in bytes of JSON with non-ASCII characters
+    /// escaped.
+    /// </summary>
+    public const int ItineraryBytesMax = 16_384;
+
     /// <summary>Highest connector number, the same as on the ledger.</summary>
     public const int ConnectorMax = 8;
 

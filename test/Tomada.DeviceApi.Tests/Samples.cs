@@ -190,11 +190,33 @@ internal static class Samples
             seen);
     }
 
+    private static void CheckQueries(Action<object, Envelope> seen)
+    {
+        One(
+            new PreviewRequest([new LegBody(Evse, Window, 20_000)]),
+            $$"""{"legs":[{"evse":"br-bbb/dc-1","window":{{W}},"energyWh":20000}]}""",
+            seen);
+        One(
+            new PreviewReply([new LegTermsBody(Hash, Price, Price, Time)]),
+            $$"""{"legs":[{"tariff":"{{B}}","priceCap":{{M}},"noShowFee":{{M}}"""
+            + $$""","freeUntil":{{T}}}]}""",
+            seen);
+        One(new TripRequest(Trip), $$"""{"trip":"{{A}}"}""", seen);
+        One(
+            new TripReply(
+                Trip, ReservationState.Confirmed, Id,
+                [new TripLegBody(Leg, Evse, Window, 20_000, Hash, Price, "CONFIRMED")]),
+            $$"""{"trip":"{{A}}","state":"CONFIRMED","request":"{{Id}}","legs":[{{{LegJson}}"""
+            + $$""","energyWh":20000,"tariff":"{{B}}","priceCap":{{M}},"state":"CONFIRMED"}]}""",
+            seen);
+    }
+
     private static void CheckOrders(Action<object, Envelope> seen)
     {
         One(new CancelRequest(Trip, 2), $$"""{"trip":"{{A}}","leg":2}""", seen);
         One(new SnoozeRequest(Trip, 600_000), $$"""{"trip":"{{A}}","forMs":600000}""", seen);
         CheckChanges(seen);
+        CheckQueries(seen);
         One(new StopRequest(Leg), $$"""{"leg":"{{A}}/2"}""", seen);
         One(
             new ChargeRequest(Evse, 20_000, 2),

@@ -118,6 +118,10 @@ public static class DeviceContract
         Ask<CostsRequest>(
             RequestOp.Costs, s_car, "List the possible changes to a trip and their costs."),
         Answer<CostsReply>(RequestOp.Costs, s_car),
+        Ask<PreviewRequest>(RequestOp.Preview, s_car, "Get the terms of legs before reserving."),
+        Answer<PreviewReply>(RequestOp.Preview, s_car),
+        Ask<TripRequest>(RequestOp.Trip, s_car, "Get a trip with its codes and itinerary."),
+        Answer<TripReply>(RequestOp.Trip, s_car),
         Ask<HistoryRequest>(RequestOp.History, s_car, "List the car's latest trips."),
         Answer<HistoryReply>(RequestOp.History, s_car),
         Ask<ReceiptRequest>(RequestOp.Receipt, s_car, "Get the receipt of a confirmed trip."),

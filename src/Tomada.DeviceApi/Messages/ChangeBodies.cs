@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
 using Tomada.Primitives;
@@ -29,6 +30,7 @@ public sealed record CancelRequest(TripId Trip, int? Leg = null) : IDeviceBody<C
 /// <param name="Priority">As of a reservation.</param>
 /// <param name="Leg">The number of the one leg that is replaced; default: the whole trip.</param>
 /// <param name="UntilFull">As in request/reserve.</param>
+/// <param name="Itinerary">As in request/reserve.</param>
 public sealed record ReplaceRequest(
     TripId Trip,
     ImmutableArray<LegBody> Legs,
@@ -37,7 +39,8 @@ public sealed record ReplaceRequest(
     WaitBody? Wait = null,
     TripPriority? Priority = null,
     int? Leg = null,
-    bool? UntilFull = null) : IDeviceBody<ReplaceRequest>
+    bool? UntilFull = null,
+    JsonElement? Itinerary = null) : IDeviceBody<ReplaceRequest>
 {
     public static JsonTypeInfo<ReplaceRequest> Json => DeviceJson.Default.ReplaceRequest;
 
@@ -48,11 +51,12 @@ public sealed record ReplaceRequest(
         .Part("journey", x => x.Journey, JourneyBody.Rules)
         .Part("wait", x => x.Wait, WaitBody.Rules)
         .Known("priority", x => x.Priority)
+        .Also(x => Itineraries.WhyNot(x.Itinerary))
         .Long("leg", x => x.Leg, 1, DeviceLimits.LegsMax);
 
     /// <summary>The same without what is replaced.</summary>
     public ReserveRequest ToReserve() =>
-        new(Legs, DecideWithinMs, Journey, Wait, Priority, UntilFull);
+        new(Legs, DecideWithinMs, Journey, Wait, Priority, UntilFull, Itinerary);
 }
 
 /// <summary>

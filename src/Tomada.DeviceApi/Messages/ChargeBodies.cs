@@ -14,8 +14,10 @@ namespace Tomada.DeviceApi;
 /// <param name="Connector">Number of his plug, where plugs differ in price; default: any, at the
 /// EVSE's price.</param>
 /// <param name="UntilFull">Whether the session may pass energyWh, as in request/reserve.</param>
+/// <param name="Tariff">The expected tariff hash, as in a leg of request/reserve.</param>
 public sealed record ChargeRequest(
-    EvseId Evse, long EnergyWh, int? Connector = null, bool? UntilFull = null)
+    EvseId Evse, long EnergyWh, int? Connector = null, bool? UntilFull = null,
+    Digest? Tariff = null)
     : IDeviceBody<ChargeRequest>
 {
     public static JsonTypeInfo<ChargeRequest> Json => DeviceJson.Default.ChargeRequest;

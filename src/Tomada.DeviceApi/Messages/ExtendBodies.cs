@@ -62,12 +62,14 @@ public sealed record CostsReply(TripId Trip, ImmutableArray<LegCostsBody> Legs)
 /// <param name="CancelNow">What taking it back costs now; absent once the car charges.</param>
 /// <param name="NotCome">What it costs when nobody comes and nobody says so; absent likewise.
 /// </param>
+/// <param name="MoreEnergy">Higher energy limits within the same window, if any.</param>
 public sealed record LegCostsBody(
     LegId Leg,
     ImmutableArray<MoreBody> More,
     Timestamp? FreeUntil = null,
     Money? CancelNow = null,
-    Money? NotCome = null);
+    Money? NotCome = null,
+    ImmutableArray<MoreBody>? MoreEnergy = null);
 
 /// <summary>A longer stay, as <c>extend</c> asks for it.</summary>
 /// <param name="Until">The new end.</param>

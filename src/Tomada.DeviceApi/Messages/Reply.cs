@@ -45,7 +45,8 @@ public enum ReplyCode
 /// <param name="RetryAfterMs">When trying again makes sense.</param>
 /// <param name="Why">For people: what and where, in English.</param>
 /// <param name="Body">What was asked for.</param>
-/// <param name="Reason">For programs: why the request was rejected, such as PRICE_CHANGED.</param>
+/// <param name="Reason">For programs: the cause of a rejection, where it is more specific than the
+/// code. Examples are PRICE_CHANGED and WINDOW_TAKEN.</param>
 public sealed record Reply(
     MessageId Re,
     bool Ok,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
@@ -28,8 +29,10 @@ public enum ReservationState
 /// <param name="EnergyWh">How much; 1 to 1,000,000.</param>
 /// <param name="Connector">Number of the plug, as the plan says it where plugs differ in price;
 /// default: any, at the EVSE's price.</param>
+/// <param name="Tariff">The tariff hash from reply/preview. If the tariff has changed, the request
+/// is rejected with the reason PRICE_CHANGED. Default: any tariff.</param>
 public sealed record LegBody(
-    EvseId Evse, TimeWindow Window, long EnergyWh, int? Connector = null)
+    EvseId Evse, TimeWindow Window, long EnergyWh, int? Connector = null, Digest? Tariff = null)
 {
     internal static BodyRules<LegBody> Rules { get; } = new BodyRules<LegBody>()
         .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax)
@@ -47,13 +50,16 @@ public sealed record LegBody(
 /// <param name="Priority">Default: NORMAL.</param>
 /// <param name="UntilFull">Whether each session may pass its planned energy and window. The node
 /// then extends the leg while the car charges and the EVSE is free. Default: false.</param>
+/// <param name="Itinerary">Any object of up to 16,384 bytes. The node stores it with the trip, off
+/// the ledger, and returns it in reply/trip.</param>
 public sealed record ReserveRequest(
     ImmutableArray<LegBody> Legs,
     long? DecideWithinMs = null,
     JourneyBody? Journey = null,
     WaitBody? Wait = null,
     TripPriority? Priority = null,
-    bool? UntilFull = null)
+    bool? UntilFull = null,
+    JsonElement? Itinerary = null)
     : IDeviceBody<ReserveRequest>
 {
     public static JsonTypeInfo<ReserveRequest> Json => DeviceJson.Default.ReserveRequest;
@@ -64,7 +70,8 @@ public sealed record ReserveRequest(
         .Each("legs", x => x.Legs, LegBody.Rules)
         .Part("journey", x => x.Journey, JourneyBody.Rules)
         .Part("wait", x => x.Wait, WaitBody.Rules)
-        .Known("priority", x => x.Priority);
+        .Known("priority", x => x.Priority)
+        .Also(x => Itineraries.WhyNot(x.Itinerary));
 }
 
 /// <summary>A leg as reserved; its secret opens the plug and is nobody else's business.</summary>

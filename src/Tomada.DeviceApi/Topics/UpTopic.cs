@@ -23,6 +23,8 @@ public enum RequestOp
     Authorize = 15,
     Report = 16,
     Sessions = 17,
+    Preview = 18,
+    Trip = 19,
     Quote = 20,
 }
 
@@ -45,8 +47,7 @@ public abstract record UpTopic
     public const string Allowed =
         "state, evse/{uid}/state, meter/{uid}, session/{trip}-{leg}-{attempt}, heartbeat, "
         + "request/{boot|enroll|plan|reserve|cancel|replace|snooze|extend|costs|charge|start|stop"
-        + "|quote"
-        + "|history|receipt|authorize|report|sessions}, "
+        + "|quote|history|trip|preview|receipt|authorize|report|sessions}, "
         + "ack/{hold|reserve|release|start|stop|availability|resend}, position";
 
     private UpTopic()

@@ -232,6 +232,10 @@ public sealed class CarClient : IAsyncDisposable
     public Task<Reply> CostsAsync(TripId trip, CancellationToken ct) =>
         _requests.AskAsync(RequestOp.Costs, new CostsRequest(trip), ct);
 
+    /// <summary>Sends a request that changes nothing, such as preview or trip.</summary>
+    public Task<Reply> QueryAsync<T>(RequestOp op, T body, CancellationToken ct)
+        where T : class, IDeviceBody<T> => _requests.AskAsync(op, body, ct);
+
     /// <summary>A trip on the waiting list takes nothing for so long; 0 ends that.</summary>
     public Task<Reply> SnoozeAsync(TripId trip, long forMs, CancellationToken ct) =>
         _requests.AskAsync(RequestOp.Snooze, new SnoozeRequest(trip, forMs), ct);

@@ -24,6 +24,8 @@ internal sealed class RequestHandler(
     Func<DeviceAddress, long>? bootOf = null, DriverHandler? drivers = null,
     AdHocHandler? adHoc = null)
 {
+    private TripQueries Queries => new(ledger, store, own);
+
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
     {
         MessageId id = message.Envelope.Id;
@@ -117,6 +119,23 @@ internal sealed class RequestHandler(
                 break;
             case RequestOp.Extend when message.TryRead(out ExtendRequest? extend):
                 changes.On(message, extend, ct);
+                break;
+            default:
+                TakeQuery(message, op, ct);
+                break;
+        }
+    }
+
+    private void TakeQuery(Received message, RequestOp op, CancellationToken ct)
+    {
+        Envelope envelope = message.Envelope;
+        switch (op)
+        {
+            case RequestOp.Preview when message.TryRead(out PreviewRequest? preview):
+                Send(message, op, Queries.Preview(envelope.Id, preview));
+                break;
+            case RequestOp.Trip when message.TryRead(out TripRequest? trip):
+                Send(message, op, Queries.Describe(envelope.Id, message.From, trip.Trip));
                 break;
             case RequestOp.Costs when message.TryRead(out CostsRequest? costs):
                 changes.On(message, costs);

@@ -156,9 +156,10 @@ internal sealed class ChangeHandler(
                 SnoozeTrip snooze => Done(message, snooze.Trip),
                 _ => Done(message, ((CancelTrip)ended.Body).Trip),
             },
-            var refused => Reply.Refused(
-                message.Envelope.Id, ReservationMaking.CodeOf(refused.Code),
-                refused.Detail ?? refused.Code.ToString()),
+            var refused => new Reply(
+                message.Envelope.Id, Ok: false, ReservationMaking.CodeOf(refused.Code),
+                Why: refused.Detail ?? refused.Code.ToString(),
+                Reason: ReservationMaking.ReasonOf(refused)),
         });
     }
 

@@ -55,7 +55,8 @@ internal static class ChargingNow
         return new ReserveRequest(
             [
                 new LegBody(
-                    request.Evse, new TimeWindow(from, until), request.EnergyWh, request.Connector),
+                    request.Evse, new TimeWindow(from, until), request.EnergyWh, request.Connector,
+                    request.Tariff),
             ],
             Math.Min(
                 (long)HandlerLimits.NowDecidedWithin.TotalMilliseconds * state.Clock.Factor,

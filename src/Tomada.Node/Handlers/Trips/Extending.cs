@@ -8,6 +8,9 @@ namespace Tomada.Node.Handlers.Trips;
 /// <summary>How a driver's wish for more becomes the ledger's.</summary>
 internal static class Extending
 {
+    /// <summary>The additional energy that a driver can choose from, in Wh.</summary>
+    private static readonly long[] s_energyStepsWh = [10_000, 20_000, 40_000];
+
     /// <summary>What must hold before more can be priced; the rest is for the rules to judge.
     /// </summary>
     public static (ReplyCode Code, string Why)? Refuse(
@@ -81,6 +84,19 @@ internal static class Extending
                 .DistinctBy(each => each.Until),
         ];
     }
+
+    /// <summary>Returns higher energy limits within the same window, or null.</summary>
+    public static ImmutableArray<MoreBody>? EnergyOffers(
+        LedgerState state, Timestamp now, LegId id, Leg leg) => !IsPossible(state, now, leg)
+        ? null
+        :
+        [
+            .. from step in s_energyStepsWh
+               let energyWh = leg.Request.EnergyWh + step
+               where energyWh <= LedgerLimits.EnergyWhMax
+               let more = Make(state, id, leg, leg.Request.Window.Until, energyWh)!
+               select new MoreBody(more.Until, more.EnergyWh, more.PriceCap - leg.Request.PriceCap),
+        ];
 
     private static long LengthOf(TimeWindow window) => window.Until.UnixMs - window.From.UnixMs;
 

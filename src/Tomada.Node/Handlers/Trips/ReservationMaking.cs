@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Handlers.Trips;
 
@@ -12,6 +14,32 @@ internal static class ReservationMaking
 {
     /// <summary>The last line of a stored reservation whose driver charges until full.</summary>
     private const string UntilFullLine = "\nuntil full";
+
+    /// <summary>Starts the line of a stored reservation that holds its itinerary's JSON.</summary>
+    private const char ItineraryStart = '{';
+
+    /// <summary>Returns the rejection of a request that must not be proposed, or null.</summary>
+    public static Reply? Reject(MessageId id, LedgerState state, ReserveRequest request)
+    {
+        if ((Refuse(state, request) ?? WaitMaking.Refuse(state, request)) is var (code, why))
+        {
+            return Reply.Refused(id, code, why);
+        }
+
+        LegBody? changed = request.Legs
+            .Concat((request.Wait?.Others ?? []).SelectMany(choice => choice.Legs))
+            .FirstOrDefault(leg => leg.Tariff is { } expected && expected != TariffOf(state, leg));
+        return changed is null ? null : new Reply(
+            id, Ok: false, ReplyCode.Conflict,
+            Why: $"the tariff of {changed.Evse} is no longer {changed.Tariff}; send "
+                + "request/preview for the current price",
+            Reason: "PRICE_CHANGED");
+    }
+
+    /// <summary>Returns the name of the ledger rule that rejected a transaction.</summary>
+    public static string? ReasonOf(Outcome outcome) => ReasonSentences.Of(outcome) is { } reason
+        ? EnumNames.UpperSnake(reason.Code.ToString())
+        : null;
 
     /// <summary>
     /// What must hold before a leg can be priced; the rest is for the rules to judge.
@@ -97,10 +125,7 @@ internal static class ReservationMaking
     /// </summary>
     public static LegRequest Pin(LedgerState state, LegBody leg, byte[] secret)
     {
-        // Members of edition 1 cannot read a plug, and no plug has a price there.
-        Connector? own = PlugOf(state, leg) is { Tariff: not null } plug ? plug : null;
-        Digest tariff =
-            state.TariffHashes[own?.Tariff ?? state.Evses[leg.Evse].Published.Tariff];
+        Digest tariff = TariffOf(state, leg);
         return new LegRequest(
             leg.Evse,
             leg.Window,
@@ -108,8 +133,15 @@ internal static class ReservationMaking
             tariff,
             TariffBook.Most(state, tariff, leg.Window, leg.EnergyWh),
             LegRequest.HashSecret(secret),
-            own?.Number);
+            PricedConnectorOf(state, leg)?.Number);
     }
+
+    private static Digest TariffOf(LedgerState state, LegBody leg) => state.TariffHashes[
+        PricedConnectorOf(state, leg)?.Tariff ?? state.Evses[leg.Evse].Published.Tariff];
+
+    // Members on edition 1 cannot read a leg's connector, and no connector has a price there.
+    private static Connector? PricedConnectorOf(LedgerState state, LegBody leg) =>
+        PlugOf(state, leg) is { Tariff: not null } connector ? connector : null;
 
     private static Connector? PlugOf(LedgerState state, LegBody leg) => state.Evses[leg.Evse]
         .Published.Connectors.FirstOrDefault(each => each.Number == leg.Connector);
@@ -123,9 +155,26 @@ internal static class ReservationMaking
         _ => ReplyCode.Conflict,
     };
 
-    /// <summary>What is kept of a reservation: the plug code of each leg.</summary>
-    public static byte[] EncodeCodes(ImmutableArray<string> codes, bool isUntilFull = false) =>
-        Encoding.ASCII.GetBytes(string.Join('\n', codes) + (isUntilFull ? UntilFullLine : null));
+    /// <summary>
+    /// Encodes a reservation for the database: one line for the code of each leg, then the optional
+    /// itinerary, whose JSON is ASCII without line breaks.
+    /// </summary>
+    public static byte[] EncodeCodes(
+        ImmutableArray<string> codes, bool isUntilFull = false, JsonElement? itinerary = null)
+    {
+        ImmutableArray<string> lines = itinerary is { } json
+            ? codes.Add(Encoding.ASCII.GetString(Itineraries.Encode(json)))
+            : codes;
+        return Encoding.ASCII.GetBytes(
+            string.Join('\n', lines) + (isUntilFull ? UntilFullLine : null));
+    }
+
+    /// <summary>Returns the itinerary of a stored reservation, or null.</summary>
+    public static JsonElement? DecodeItinerary(byte[] kept) =>
+        Encoding.ASCII.GetString(kept).Split('\n')
+            .FirstOrDefault(line => line.StartsWith(ItineraryStart)) is { } json
+            ? JsonElement.Parse(json)
+            : null;
 
     /// <summary>Returns whether a stored reservation may pass its planned energy.</summary>
     public static bool IsUntilFull(byte[] kept) =>
@@ -139,6 +188,7 @@ internal static class ReservationMaking
     [
         .. Encoding.ASCII.GetString(kept).Replace(UntilFullLine, null, StringComparison.Ordinal)
             .Split('\n')
+            .Where(line => !line.StartsWith(ItineraryStart))
             .Select(each => each.Length == PlugCode.Length
                 ? (PlugCode.SecretOf(each), each)
                 : (Convert.FromHexString(each), (string?)null)),

@@ -8,14 +8,12 @@ namespace Tomada.Node.Handlers.Trips;
 internal static class TripCosts
 {
     public static CostsReply Of(LedgerState state, Timestamp now, Trip trip) => new(
-        trip.Id,
-        [
-            .. trip.Legs.Where(leg => leg.State is LegState.Waiting or LegState.Held
-                or LegState.Accepted or LegState.Confirmed or LegState.Charging)
-                .Select(leg => Of(state, now, trip, leg)),
-        ]);
+        trip.Id, [.. trip.Legs.Where(IsOpen).Select(leg => Of(state, now, trip, leg))]);
 
-    private static LegCostsBody Of(LedgerState state, Timestamp now, Trip trip, Leg leg)
+    public static bool IsOpen(Leg leg) => leg.State is LegState.Waiting or LegState.Held
+        or LegState.Accepted or LegState.Confirmed or LegState.Charging;
+
+    public static LegCostsBody Of(LedgerState state, Timestamp now, Trip trip, Leg leg)
     {
         LegId id = new(trip.Id, leg.Number);
         bool isConfirmed = leg.State == LegState.Confirmed;
@@ -36,6 +34,7 @@ internal static class TripCosts
             // Nothing is kept for a leg that waits; its EVSE may be gone.
             charges || leg.State == LegState.Waiting
                 ? null
-                : NoShowRules.CostOf(state, trip, leg, null));
+                : NoShowRules.CostOf(state, trip, leg, null),
+            isConfirmed || charges ? Extending.EnergyOffers(state, now, id, leg) : null);
     }
 }

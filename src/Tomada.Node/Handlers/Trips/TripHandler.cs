@@ -43,10 +43,9 @@ internal sealed class TripHandler(
             return;
         }
 
-        if ((ReservationMaking.Refuse(state, request) ?? WaitMaking.Refuse(state, request))
-            is var (code, why))
+        if (ReservationMaking.Reject(asked.Id, state, request) is { } rejection)
         {
-            Finish(asked, Reply.Refused(asked.Id, code, why));
+            Finish(asked, rejection);
             return;
         }
 
@@ -65,8 +64,8 @@ internal sealed class TripHandler(
 
         // The secrets first: a trip whose secrets are lost could never be used.
         store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);
-        store.PutReservation(
-            asked.User, asked.Id, ReservationMaking.EncodeCodes(codes, request.UntilFull == true));
+        store.PutReservation(asked.User, asked.Id, ReservationMaking.EncodeCodes(
+            codes, request.UntilFull == true, request.Itinerary));
         Send(asked, Reply.Pending(asked.Id));
         _proposing[asked.Key] = asked;
         asked.Trace?.Propose();
@@ -168,7 +167,8 @@ internal sealed class TripHandler(
                     new ReserveReply(trip, Outcome: Primitives.Encoding.EnumNames.UpperSnake(
                         refused.Code.ToString())),
                     asked.FindTaken(ledger.State()),
-                    asked.Request?.Journey);
+                    asked.Request?.Journey,
+                    ReservationMaking.ReasonOf(refused));
                 break;
             default:
                 store.SetTrip(asked.User, asked.Id, trip);
@@ -358,11 +358,11 @@ internal sealed class TripHandler(
     /// </summary>
     private void End(
         WaitingRequest asked, ReplyCode code, string why, ReserveReply body,
-        IEnumerable<LegBody> lost, JourneyBody? journey)
+        IEnumerable<LegBody> lost, JourneyBody? journey, string? reason = null)
     {
         _replanning[asked.Key] = asked;
         asked.Trace?.Replan();
-        Reply refusal = Reply.Refused(asked.Id, code, why, body);
+        Reply refusal = Reply.Refused(asked.Id, code, why, body) with { Reason = reason };
         if (replans.TryBegin(
             asked.Key, refusal, body, journey, lost, asked.Stop) is { } final)
         {

@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Devices;
+using Tomada.Node.Handlers.Conflicts;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Trips;
+
+/// <summary>Replies to the requests about trips that change nothing.</summary>
+internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTrips own)
+{
+    /// <summary>Prices legs with the same code that prices a reservation.</summary>
+    public Reply Preview(MessageId id, PreviewRequest request)
+    {
+        LedgerState state = ledger.State();
+        return ReservationMaking.Reject(id, state, new ReserveRequest(request.Legs))
+            ?? request.Legs.Select(leg => RejectWindow(id, state, leg.Window))
+                .FirstOrDefault(rejection => rejection is not null)
+            ?? Reply.Done(id, new PreviewReply([.. request.Legs.Select(TermsOf)]));
+
+        LegTermsBody TermsOf(LegBody asked)
+        {
+            Leg leg = new(
+                1, ReservationMaking.Pin(state, asked, new byte[Digest.Size]), LegState.Held, 0);
+            Trip trip = new(
+                default, ledger.Self, default, TripState.Confirmed, state.Time, state.Time, [leg]);
+            return new LegTermsBody(
+                leg.Request.Tariff,
+                leg.Request.PriceCap,
+                NoShowRules.CostOf(state, trip, leg, null),
+                new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs));
+        }
+    }
+
+    /// <summary>Returns a trip with its codes, but only to the car that reserved it.</summary>
+    public Reply Describe(MessageId id, DeviceAddress car, TripId asked)
+    {
+        if (store.FindReservation(asked) is not { } kept || kept.Device != car.User)
+        {
+            return Reply.Refused(
+                id, ReplyCode.NotFound, $"body.trip: {asked} does not belong to this car");
+        }
+
+        LedgerState state = ledger.State();
+        if (state.Trips.TryGetValue(asked, out Trip? trip))
+        {
+            var codes = ReservationMaking.DecodeCodes(kept.Legs);
+            return Done(
+                (ReservationState)trip.State,
+                [.. trip.Legs.Select((leg, i) => Describe(state, trip, leg, codes[i].Code))]);
+        }
+
+        return own.FindEnd(kept) is { } end
+            ? Done(end.State, [])
+            : Reply.Refused(
+                id, ReplyCode.Busy, "the node is catching up with the ledger; retry later",
+                (long)HandlerLimits.BehindRetry.TotalMilliseconds);
+
+        Reply Done(ReservationState now, ImmutableArray<TripLegBody> legs) => Reply.Done(
+            id,
+            new TripReply(
+                asked, now, kept.Request, legs, ReservationMaking.DecodeItinerary(kept.Legs),
+                trip?.Waiting?.SnoozedUntil));
+    }
+
+    private Reply? RejectWindow(MessageId id, LedgerState state, TimeWindow window)
+    {
+        Timestamp now = ledger.Now();
+        Timestamp horizon = new(now.UnixMs + state.Rules.HorizonMs);
+        return window.Until > now && window.Until <= horizon ? null : new Reply(
+            id, Ok: false, ReplyCode.Invalid,
+            Why: $"body.legs: the window {window} must end between {now} and {horizon}",
+            Reason: window.Until > now ? "WINDOW_TOO_FAR" : "WINDOW_BEGAN");
+    }
+
+    private TripLegBody Describe(LedgerState state, Trip trip, Leg leg, string? code)
+    {
+        Timestamp now = ledger.Now();
+        LegId id = new(trip.Id, leg.Number);
+        LegRequest request = leg.Request;
+        bool isUsable =
+            leg is { State: LegState.Charging } or { State: LegState.Confirmed, GivenUpAt: null };
+        BrokenLeg? ended = state.Of(Tables.BrokenLegs).GetValueOrDefault(id);
+        return new TripLegBody(
+            id, request.Evse, request.Window, request.EnergyWh, request.Tariff, request.PriceCap,
+            leg.State.ToString().ToUpperInvariant(),
+            request.Connector,
+            isUsable ? code : null,
+            leg.GivenUpAt,
+            TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg) : null,
+            NeedsAlternative(state, leg, now) ? Offers.Of(state, id, now) : null,
+            ended is { Reason: BreakReason.NotUsed } ? ended.Penalty : null);
+    }
+
+    private static bool NeedsAlternative(LedgerState state, Leg leg, Timestamp now) =>
+        leg is { IsReplaceable: true, GivenUpAt: null }
+        && now < leg.Request.Window.Until
+        && state.Evses.TryGetValue(leg.Request.Evse, out Evse? evse)
+        && (leg.State == LegState.Broken || evse.Availability != Availability.Available);
+}
