@@ -103,9 +103,9 @@ public sealed class PlayRun
         _world.Display.Step($"The web apps of {_world.A.Name}:");
         await _world.Pages.PrintLinksAsync(stop);
         _world.Pages.PrintLinkCommands();
-        _world.Display.Step("To charge at a stop that you reserved in the driver app:");
+        _world.Display.Step("To plug a car in after you tap Start in the driver app:");
         _world.Display.Copyable(
-            $"tomada car plug EVSE CODE --cables {ShellWord.Of(_world.Cables)} \\");
+            $"tomada car plug EVSE --cables {ShellWord.Of(_world.Cables)} \\");
         _world.Display.Copyable($"  --data {ShellWord.Of(_world.A.DataDirectory)}");
         _world.Display.Chapter($"You are driving {OwnCar}, a customer of {_world.A.Name}");
         _world.Display.Step("Try 'plan salvador recife', then 'reserve 1', then 'drive'.");
