@@ -55,6 +55,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/statuses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the current status of EVSEs, ordered by id. */
+        get: operations["listStatuses"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/tariffs": {
         parameters: {
             query?: never;
@@ -1370,6 +1387,29 @@ export interface components {
             label?: string;
             /** @description The SHA-256 hash of the meter's public key. */
             meterKey?: components["schemas"]["Digest"];
+        };
+        /** @description The current status of an EVSE. */
+        EvseStatus: {
+            /** @description The EVSE id, in the form company/name. */
+            id: string;
+            /** @description The current OCPI status, or UNKNOWN. */
+            status: string;
+            /** @description The ledger time at which the status expires. Display UNKNOWN after it. */
+            statusValidUntil?: components["schemas"]["Time"];
+            /** @description True outside the location's opening hours. Otherwise absent. */
+            closed?: boolean;
+        };
+        /** @description A page of a list. */
+        EvseStatusPage: {
+            /** @description The items, newest first unless the route specifies another order. */
+            items: components["schemas"]["EvseStatus"][];
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
+            next: null | string;
+            /**
+             * Format: int64
+             * @description The number of log entries that this node has applied.
+             */
+            treeSize: number;
         };
         /** @description The totals that an export of the same range of the log must match. */
         ExportManifest: {
@@ -3588,6 +3628,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LocationPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listStatuses: {
+        parameters: {
+            query?: {
+                /** @description Only EVSEs in this rectangle: south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2. */
+                bounds?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EvseStatusPage"];
                 };
             };
             "4XX": components["responses"]["Problem"];
