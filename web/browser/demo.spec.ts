@@ -20,7 +20,7 @@ async function opens(page: Page, read: () => Promise<string>): Promise<void> {
     expect(line).not.toContain('connect over MQTT');
   }
   await page.goto(addresses.get('explorer') ?? '');
-  await expect(page.getByRole('link', { name: 'Blocks', exact: true })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Ledger', exact: true })).toBeVisible();
   await page.goto(addresses.get('driver') ?? '');
   await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
   await page.goto(addresses.get('staff') ?? '');

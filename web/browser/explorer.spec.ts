@@ -9,12 +9,12 @@ import { expect, glance, looksWell, test } from './test';
 
 const hasRead = async (page: Page) => {
   await expect(page.locator('main h1').first()).toBeVisible();
-  await expect(page.getByText(/^(Reading|Lendo)…$/)).toHaveCount(0);
+  await expect(page.getByText(/^(Loading|Carregando)…$/)).toHaveCount(0);
 };
 
 for (const view of [
   '', 'stations', 'blocks', 'transactions', 'trips', 'companies', 'consensus', 'settlements', 'evidence',
-  'search?q=aratu', 'waiting', 'numbers', 'blocks/1', 'settlements/1',
+  'search?q=aratu', 'waiting', 'numbers', 'blocks/1', 'settlements/1', 'ledger', 'prices', 'bills',
 ]) {
   test(`page ${view || 'overview'}`, async ({ page, companies }) => {
     await looksWell(page, `${companies[0].address}/#/${view}`, hasRead);
@@ -36,7 +36,7 @@ async function newest(request: APIRequestContext, address: string, list: string)
 const isProven = async (page: Page) => {
   await hasRead(page);
   await expect(page.getByRole('main').getByText('✓').first()).toBeVisible();
-  await expect(page.getByText(/is checking|está conferindo|could not check|pôde conferir/))
+  await expect(page.getByText(/Verifying|Verificando|could not verify|conseguiu verificar/))
     .toHaveCount(0);
   await expect(page.getByRole('alert')).toHaveCount(0);
 };
@@ -51,7 +51,7 @@ for (const [view, list] of [
 }
 
 test('page of evidence', async ({ page, companies: [{ address }] }) => {
-  // Nobody lies on this network, so the guilt is that of the published vectors.
+  // This network has no misconduct, so the evidence comes from the published vectors.
   const { vectors } = JSON.parse(await readFile(join(root, 'spec/vectors/state.json'), 'utf8')) as {
     vectors: { name: string; json: object }[];
   };
@@ -71,8 +71,9 @@ const scriptBytesMax = 120_000;
 test('the first load is small, and a transaction is explained down to its bytes', async ({
   page, companies: [{ address }], request,
 }) => {
-  await page.goto(`${address}/`);
-  await expect(page.getByText(/checked the signatures of the log up to entry/)).toBeVisible();
+  // The front page has the same script, and then loads the map and the chart.
+  await page.goto(`${address}/#/ledger`);
+  await expect(page.getByText(/verified the ledger’s signatures up to entry/)).toBeVisible();
   const bytes = await scriptBytes(page, 'the explorer');
   expect(bytes).toBeGreaterThan(0);
   expect(bytes).toBeLessThanOrEqual(scriptBytesMax);
@@ -85,7 +86,7 @@ test('the first load is small, and a transaction is explained down to its bytes'
   for (const [i, id] of ids.entries()) {
     await page.goto(`${address}/#/transactions/${id}`);
     await expect(page.getByText(id, { exact: true })).toBeVisible();
-    await expect(page.getByText('checked in your browser')).toBeVisible();
+    await expect(page.getByText('Verified in your browser')).toBeVisible();
     // The first is checked while the page starts, and needs the head and its signatures as well.
     annotate(
       i === 0 ? 'first row verified after it is shown' : 'next row verified after it is shown',
@@ -95,14 +96,14 @@ test('the first load is small, and a transaction is explained down to its bytes'
       annotate('first row verified after its page is asked for', await markOf(page, 'checked'), 'ms');
     }
     await page.goto(`${address}/#/nowhere`);
-    await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
     await page.evaluate(() => performance.clearMarks());
   }
 
   await page.goBack();
-  const terms = page.getByRole('region', { name: 'What the words mean' }).getByRole('term');
-  await expect(terms).toContainText(['Trip', 'Stop', 'Lane and number']);
-  await page.getByText('Its bytes').click();
+  const terms = page.getByRole('region', { name: 'Glossary' }).getByRole('term');
+  await expect(terms).toContainText(['Trip', 'Stop', 'Stream and sequence number']);
+  await page.getByText('Raw data').click();
   const receipt = await request.get(`${address}/v1/transactions/${ids[1] ?? ''}/receipt?wait=10s`);
   const entry = Buffer.from(/^extra (\S+)$/m.exec(await receipt.text())?.[1] ?? '', 'base64');
   const shown = await page.locator('details code').innerText();
@@ -119,27 +120,27 @@ test('everybody sees a proposal with its votes, and the rules', async ({ page, c
   await looksWell(page, `${companies[0].address}/#/governance`, isProven);
   await page.getByRole('button', { name: 'EN', exact: true }).click();
   const proposal = page.getByRole('listitem').filter({ hasText: '<i>Only asked</i>' });
-  await expect(proposal).toContainText(`proposed to suspend ${companies[2].name}`);
+  await expect(proposal).toContainText(`proposed suspending ${companies[2].name}`);
   await expect(proposal).toContainText('1 of 2 needed');
-  await expect(page.getByRole('region', { name: /^The rules in force/ }))
+  await expect(page.getByRole('region', { name: /^Current rules/ }))
     .toContainText(/Speed of the clock\s*600/);
 });
 
 test('who looks for a free plug finds its site on the map and in the list', async ({ page, companies }) => {
   await page.goto(`${companies[0].address}/#/stations`);
-  const map = page.getByRole('group', { name: 'Map of these sites' });
+  const map = page.getByRole('group', { name: 'Map of locations' });
   await expect(map.getByRole('button').first()).toBeVisible();
-  await page.getByRole('searchbox', { name: 'Place' }).fill('pituba');
-  const sites = page.getByRole('region', { name: 'Sites' }).getByRole('listitem');
+  await page.getByRole('searchbox', { name: 'Name or city' }).fill('pituba');
+  const sites = page.getByRole('region', { name: 'Locations' }).getByRole('listitem');
   await expect(sites).toHaveCount(1);
   await expect(map.getByRole('button')).toHaveCount(1);
   await page.getByLabel('Power').selectOption('300 kW or more');
-  await expect(page.getByText('No site fits.')).toBeVisible();
+  await expect(page.getByText('No locations match these filters')).toBeVisible();
   // The address has what was looked for.
   await page.reload();
-  await expect(page.getByText('No site fits.')).toBeVisible();
+  await expect(page.getByText('No locations match these filters')).toBeVisible();
   await page.getByRole('link', { name: 'Clear' }).click();
-  await page.getByRole('searchbox', { name: 'Place' }).fill('pituba');
+  await page.getByRole('searchbox', { name: 'Name or city' }).fill('pituba');
   await map.getByRole('button').press('Enter');
   await expect(page.getByRole('heading', { name: /Pituba/ })).toBeVisible();
 });
@@ -158,17 +159,64 @@ test('a state changes on the map without a reload', async ({ page, companies }) 
   });
   await page.goto(`${companies[0].address}/#/stations`);
   const legend = page.getByRole('main').getByRole('listitem');
-  await expect(legend.filter({ hasText: /^free 1$/ })).toBeVisible();
+  await expect(legend.filter({ hasText: /^Available 1$/ })).toBeVisible();
   status = 'OUTOFORDER';
-  await expect(legend.filter({ hasText: /^out of order 1$/ })).toBeVisible();
-  await expect(legend.filter({ hasText: /^free/ })).toHaveCount(0);
+  await expect(legend.filter({ hasText: /^Out of order 1$/ })).toBeVisible();
+  await expect(legend.filter({ hasText: /^Available/ })).toHaveCount(0);
 });
 
 test('the companies that decide are told, and how long it takes', async ({ page, companies }) => {
   await page.goto(`${companies[0].address}/#/consensus`);
-  await expect(page.getByText('All 3 companies are here. One may fail and nothing stops.')).toBeVisible();
-  const rows = page.getByRole('region', { name: 'Who is here' }).getByRole('row');
+  await expect(page.getByText('All 3 companies are online. The network keeps working if 1 goes')).toBeVisible();
+  const rows = page.getByRole('region', { name: 'Companies' }).getByRole('row');
   await expect(rows).toHaveCount(4);
-  await expect(rows.filter({ hasText: / here .* of \d+/ }).first()).toBeVisible();
-  await expect(page.getByRole('rowheader', { name: '95 of 100 within' })).toBeVisible();
+  await expect(rows.filter({ hasText: / Online .* of \d+/ }).first()).toBeVisible();
+  await expect(page.getByRole('rowheader', { name: '95% within' })).toBeVisible();
+});
+
+test('the front page shows charging, and a hidden tab closes its stream', async ({
+  page, companies, request,
+}) => {
+  const [{ address }] = companies;
+  await newest(request, address, 'cdrs?limit=1');
+  const opening = page.waitForRequest(/\/v1\/events/);
+  await page.goto(address);
+  const main = page.getByRole('main');
+  await expect(main).toContainText(/reserve and use the chargers of 3 independent companies/);
+  await expect(page.getByRole('navigation').getByRole('link')).toHaveCount(6);
+  await expect(page.getByRole('group', { name: 'Map of locations' })).toBeVisible();
+  await expect(main.getByRole('link', { name: /Energy delivered/ })).toContainText(/[1-9]\S* kWh/);
+  for (const { name } of companies) {
+    await expect(page.getByRole('table', { name: 'Companies' }).getByRole('row', { name }))
+      .toContainText(/R\$\d.*%/);
+  }
+  await expect(main).not.toContainText(/br-(aaa|bbb|ccc)|tomada audit|genesis/);
+  await scriptBytes(page, 'the front page with its map and chart');
+
+  await opening;
+  const closing = page.waitForEvent('requestfailed', (each) => each.url().includes('/v1/events'));
+  const hide = (value: boolean) => page.evaluate((isHidden) => {
+    Object.defineProperty(document, 'hidden', { value: isHidden, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, value);
+  await hide(true);
+  await closing;
+  await Promise.all([page.waitForRequest(/\/v1\/events/), hide(false)]);
+
+  await page.getByRole('table', { name: 'Recent charging sessions' }).getByRole('link').first().click();
+  await isProven(page);
+  await glance(page, 'a CDR');
+});
+
+test('the prices of every location are verified with all their conditions', async ({
+  page, companies: [{ address }],
+}) => {
+  await page.goto(`${address}/#/prices`);
+  const links = page.getByRole('table').locator('tbody td:nth-child(3) a:first-child');
+  await expect(links.first()).toBeVisible();
+  for (const hash of await links.evaluateAll((all) => all.map((a) => a.getAttribute('href')))) {
+    await page.goto(`${address}/#/nowhere`);
+    await page.goto(`${address}/${hash ?? ''}`);
+    await expect(page.getByText('Your browser verified these prices')).toBeVisible();
+  }
 });

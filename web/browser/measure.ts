@@ -22,9 +22,9 @@ export async function watch(page: Page): Promise<void> {
     new MutationObserver(() => {
       const has = (selector: string) => document.querySelector(selector) !== null;
       const text = document.querySelector('main')?.textContent ?? '';
-      markOnce('content', has('main h1') && !/(Reading|Lendo)…/.test(text));
+      markOnce('content', has('main h1') && !/(Loading|Carregando)…/.test(text));
       markOnce('row', has('main h1.sentence'));
-      markOnce('checked', text.includes('checked in your browser'));
+      markOnce('checked', text.includes('Verified in your browser'));
     }).observe(document, { childList: true, subtree: true, characterData: true });
   });
 }

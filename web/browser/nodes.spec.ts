@@ -45,7 +45,7 @@ async function comeBack({ company: { address }, start }: Trio['nodes'][0]): Prom
 }
 
 const allShowOne = (page: Page) =>
-  expect(page.getByText('The same log is shown by Bandeirante and Caju.')).toBeVisible();
+  expect(page.getByText('It matches the copies of Bandeirante and Caju.')).toBeVisible();
 
 test('a company that shows another log is found out at the page of any other', async ({ page }) => {
   const { nodes, liar } = trio;
@@ -60,8 +60,8 @@ test('a company that shows another log is found out at the page of any other', a
     return lie;
   };
   await page.reload();
-  const alarm = page.getByRole('alert').filter({ hasText: 'signed two different logs' });
-  await expect(alarm).toContainText('Aratu shows one of them, Bandeirante the other.');
+  const alarm = page.getByRole('alert').filter({ hasText: 'signed two different ledgers' });
+  await expect(alarm).toContainText('Aratu serves one version, and Bandeirante the other.');
   await expect(alarm.getByRole('link')).toHaveCount(2);
   await hasNoViolation(page, 'an alarm about two companies');
   liar.lie = () => null;
@@ -75,7 +75,7 @@ test('a page whose node is killed goes on with another company, and comes back',
   await allShowOne(page);
   await own.kill();
   const elsewhere = page.getByText(
-    'The node of Aratu does not answer. You read that of Bandeirante; everything is checked');
+    'Aratu is not responding. The data now comes from Bandeirante, and is still verified');
   await expect(elsewhere).toBeVisible();
   await hasNoViolation(page, "another company's node");
 
@@ -90,12 +90,12 @@ test('a page whose node is killed goes on with another company, and comes back',
   await expect(row.first()).toBeVisible();
   await row.first().click();
   await expect(page).toHaveURL(new RegExp(id));
-  await expect(page.getByText('checked in your browser')).toBeVisible();
+  await expect(page.getByText('Verified in your browser')).toBeVisible();
 
   // Its files come from there as well.
   await page.goto(`${own.company.address}/#/numbers`);
   const saving = page.waitForEvent('download');
-  await page.getByRole('link', { name: 'JSON lines' }).click();
+  await page.getByRole('link', { name: 'JSON Lines' }).click();
   expect(await readFile(await (await saving).path(), 'utf8')).toContain('Posto Caju');
 
   await comeBack(own);
@@ -122,10 +122,10 @@ test('pages that are reloaded while their node is gone open, and go on', async (
 
   await own.kill();
   await Promise.all([page.reload(), staff.reload()]);
-  const elsewhere = page.getByText('The node of Aratu does not answer. You read that of Bandeirante');
+  const elsewhere = page.getByText('Aratu is not responding. The data now comes from Bandeirante');
   await expect(elsewhere).toBeVisible();
   await page.locator('main').getByRole('link', { name: '1', exact: true }).last().click();
-  await expect(page.getByText('checked in your browser').first()).toBeVisible();
+  await expect(page.getByText('Verified in your browser').first()).toBeVisible();
   const away = staff.getByRole('heading', { name: 'Your company’s node does not answer' });
   await expect(away).toBeVisible();
   await hasNoViolation(staff, 'a company without its node');

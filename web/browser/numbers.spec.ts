@@ -30,3 +30,10 @@ test('the log as Parquet has the same transactions as JSON lines', async ({
     index, id, time, body, effects,
   })));
 });
+
+test('the daily totals state their units, and money is also a decimal', async ({
+  companies: [{ address }], request,
+}) => {
+  await expect.poll(async () => (await request.get(`${address}/v1/export/statistics.csv`)).text())
+    .toMatch(/,REVENUE,BRL,(\d+)(\d\d),0\.01 BRL,\1\.\2,/);
+});

@@ -14,13 +14,13 @@ const test = base.extend<{ liar: Liar }>({
 
 const alarm = (page: Page) =>
   page.getByRole('alert').filter({ hasText: 'Do not trust this page.' });
-const checked = (page: Page) => page.getByText('checked in your browser').first();
+const checked = (page: Page) => page.getByText('Verified in your browser').first();
 const reservations = '#/transactions?kind=ProposeTrip&outcome=APPLIED';
 
 test('what an honest node shows is checked, row by row', async ({ page, liar }) => {
   await page.goto(`${liar.address}/${reservations}`);
   await expect(checked(page)).toBeVisible();
-  await expect(page.getByText(/checked the signatures of the log up to entry/)).toBeVisible();
+  await expect(page.getByText(/verified the ledger’s signatures up to entry/)).toBeVisible();
   await expect(alarm(page)).toHaveCount(0);
 });
 
@@ -29,17 +29,17 @@ test('a wrong amount', async ({ page, liar }) => {
     ? body.toString().replace(/"priceCap":\{"amount":(\d+)/g, '"priceCap":{"amount":9$1')
     : null;
   await page.goto(`${liar.address}/${reservations}`);
-  await expect(page.getByText('Not what the companies signed').first()).toBeVisible();
-  await expect(alarm(page)).toContainText('something else than what the companies signed');
+  await expect(page.getByText('Does not match the signed ledger').first()).toBeVisible();
+  await expect(alarm(page)).toContainText('differs from what the companies signed');
   await hasNoViolation(page, 'an alarm');
 });
 
 /** The page names what differs, raises the alarm, and says of nothing there that it is checked. */
 async function isCaught(page: Page, what: string): Promise<void> {
-  await expect(page.getByText(`Not what the companies signed: ${what}`)).toBeVisible();
-  await expect(alarm(page)).toContainText('something else than what the companies signed');
-  await expect(page.getByText(`Your browser checked ${what}`)).toHaveCount(0);
-  await expect(page.getByText(/This browser (checked|computed)/)).toHaveCount(0);
+  await expect(page.getByText(`Does not match the signed ledger: ${what}`)).toBeVisible();
+  await expect(alarm(page)).toContainText('differs from what the companies signed');
+  await expect(page.getByText(`Your browser verified ${what}`)).toHaveCount(0);
+  await expect(page.getByText(/Your browser (confirmed|recalculated)/)).toHaveCount(0);
 }
 
 test('a false settlement that adds up, and one whose proof is withheld', async ({ page, liar }) => {
@@ -57,12 +57,12 @@ test('a false settlement that adds up, and one whose proof is withheld', async (
     : null;
   liar.lie = (path, body) => path.startsWith('/v1/state') ? '{}' : settlement(path, body);
   await page.goto(`${liar.address}/#/settlements/1`);
-  await expect(page.getByText('could not check the positions and payments yet')).toBeVisible();
-  await expect(page.getByText('settle the positions that this node shows')).toBeVisible();
-  await expect(page.getByText('This browser checked')).toHaveCount(0);
+  await expect(page.getByText('could not verify the balances and payments yet')).toBeVisible();
+  await expect(page.getByText('settle the balances that this server reports')).toBeVisible();
+  await expect(page.getByText('Your browser confirmed')).toHaveCount(0);
   liar.lie = settlement;
   await page.reload();
-  await isCaught(page, 'the positions and payments');
+  await isCaught(page, 'the balances and payments');
   await hasNoViolation(page, 'a false settlement');
 });
 
@@ -78,11 +78,11 @@ test('a false state of a stop, a false amount, false prices', async ({ page, lia
   const { id = '', legs: [leg] = [] } = trip ?? {};
   const [site, bill] = [leg?.location, leg?.cdr?.id].map((each) => encodeURIComponent(each ?? ''));
   for (const [view, path, truth, lie, what] of [
-    [`trips/${id}`, '/v1/trips/', /"FULFILLED"/g, '"CANCELED"', 'the states, times and amounts'],
-    [`trips/${id}`, '/v1/trips/', /"total":\{"amount":/g, '$&9', 'the states, times and amounts'],
+    [`trips/${id}`, '/v1/trips/', /"FULFILLED"/g, '"CANCELED"', 'the status, times and amounts'],
+    [`trips/${id}`, '/v1/trips/', /"total":\{"amount":/g, '$&9', 'the status, times and amounts'],
     [`sites/${site ?? ''}`, '/v1/tariffs', /"priceMicros":/g, '$&9', 'these prices'],
     // A cap that is higher changes no sum.
-    [`bills/${bill ?? ''}`, '/v1/trips/', /"priceCap":\{"amount":/g, '$&9', 'this bill'],
+    [`bills/${bill ?? ''}`, '/v1/trips/', /"priceCap":\{"amount":/g, '$&9', 'this CDR'],
   ] as const) {
     liar.lie = (asked, body) => asked.startsWith(path) ? body.toString().replace(truth, lie) : null;
     await page.goto('about:blank');
@@ -100,7 +100,7 @@ test('a swapped hash', async ({ page, liar }) => {
     return null;
   };
   await page.goto(`${liar.address}/${reservations}`);
-  await expect(alarm(page)).toContainText('not in the log that the companies signed');
+  await expect(alarm(page)).toContainText('not in the signed ledger');
 });
 
 test('a dropped cosigner', async ({ page, liar }) => {
@@ -109,7 +109,7 @@ test('a dropped cosigner', async ({ page, liar }) => {
     ? body.toString().replace(/\u2014 \S+\/br-(aaa|bbb) \S+\n/g, '')
     : null;
   await page.goto(`${liar.address}/`);
-  await expect(alarm(page)).toContainText('too few companies signed');
+  await expect(alarm(page)).toContainText('signed by too few companies');
 });
 
 test('a forked log, with both heads as evidence', async ({ page, liar, companies }) => {
@@ -122,11 +122,11 @@ test('a forked log, with both heads as evidence', async ({ page, liar, companies
     return note;
   };
   await page.goto(`${liar.address}/`);
-  await expect(page.getByText(/checked the signatures of the log up to entry/)).toBeVisible();
+  await expect(page.getByText(/verified the ledger’s signatures up to entry/)).toBeVisible();
   const honest = note;
   note = forged(honest, companies);
   await page.reload();
-  await expect(alarm(page)).toContainText('signed two different logs');
+  await expect(alarm(page)).toContainText('signed two different ledgers');
   const heads: string[] = [];
   for (const link of await alarm(page).getByRole('link').all()) {
     const coming = page.waitForEvent('download');
@@ -143,9 +143,9 @@ test('nodes that are gone leave what was read', async ({ page, companies, compla
   }
   await page.goto(`${liar.address}/${reservations}`);
   await expect(checked(page)).toBeVisible();
-  await expect(page.getByText('Not reachable from this page: ')).toBeVisible();
+  await expect(page.getByText('Could not compare with ')).toBeVisible();
   await liar.end();
-  await expect(page.getByText('Try now')).toBeVisible();
+  await expect(page.getByText('Retry now')).toBeVisible();
   await expect(checked(page)).toBeVisible();
   await expect(alarm(page)).toHaveCount(0);
   // The browser itself says that nobody answers.

@@ -259,7 +259,13 @@ function answer(url) {
     case 'waiting':
       return page([], url);
     case 'cdrs':
-      return cdrOf(trips, id);
+      return id ? cdrOf(trips, id) : page(
+        url.searchParams.has('disputed') ? [] : trips.flatMap(({ legs }) =>
+          legs.flatMap(({ cdr }) => (cdr ? cdrOf(trips, cdr.id) : []))),
+        url,
+      );
+    case 'statistics':
+      return { days: [], uptime: [] };
     case 'blocks':
       return id ? find(blocks, 'height') : page(blocks.map(summaryOf).toReversed(), url);
     case 'transactions': {

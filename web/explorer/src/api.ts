@@ -1,10 +1,11 @@
-// The one place that talks to the node.
+// All requests to the node.
+import { HttpError, send, textOf, type Fetch } from '../../shared/http';
 import { Limits } from './limits';
 import { isGateway } from './nodes';
 import {
   readHead, readPolicy, readReceipt, type Head, type Policy, type Receipt,
 } from './proofs';
-import { ApiError, object, type Read } from './reading';
+import { ApiError, type Read } from './reading';
 import {
   readAnyRow, readBlock, readBlockSummary, readCdr, readCdrRow, readCompany,
   readConsensus, readEvidence, readLocation, readNetwork, readPage, readPinnedPrices, readProposal,
@@ -30,6 +31,8 @@ export interface ListQuery {
   kind?: string;
   outcome?: string;
   company?: string;
+  period?: string;
+  disputed?: boolean;
 }
 
 /** A path with its query; empty values are left out. Each part of a path is one id. */
@@ -65,21 +68,12 @@ function askedFor<T extends { id: string }>(id: string, answer: T): T {
   return answer;
 }
 
-async function refusal(response: Response): Promise<ApiError> {
-  let title = response.statusText || `HTTP ${response.status}`;
-  let detail = '';
-  try {
-    const problem = object(await response.json(), '');
-    title = typeof problem.title === 'string' ? problem.title : title;
-    detail = typeof problem.detail === 'string' ? problem.detail : '';
-  } catch {
-    // A refusal without a problem document still has its status.
-  }
-  const failure = isGateway(response.status) ? 'unreachable' : 'refused';
-  return new ApiError(failure, detail || title, response.status, title);
+function asApiError({ status, message, body }: HttpError): ApiError {
+  const failure = status === 0 || isGateway(status) ? 'unreachable' : 'refused';
+  return new ApiError(failure, message, status || null, textOf(body, 'title') || null);
 }
 
-export type Fetch = (input: string, init?: RequestInit) => Promise<Response>;
+export type { Fetch };
 
 export class Api {
   constructor(private readonly fetch: Fetch = (input, init) => globalThis.fetch(input, init)) {}
@@ -124,6 +118,10 @@ export class Api {
 
   async cdr(id: string, signal?: AbortSignal) {
     return askedFor(id, await this.get(address(['cdrs', id]), readCdr, signal));
+  }
+
+  cdrs(query: ListQuery, signal?: AbortSignal) {
+    return this.get(address(['cdrs'], query), readPage(readCdr), signal);
   }
 
   cdrRow(id: string, signal?: AbortSignal) {
@@ -261,20 +259,11 @@ export class Api {
   }
 
   private async request(url: string, accept: string, signal?: AbortSignal): Promise<Response> {
-    const limit = AbortSignal.timeout(Limits.requestTimeoutMs);
-    let response: Response;
     try {
-      response = await this.fetch(url, {
-        headers: { accept },
-        signal: signal ? AbortSignal.any([signal, limit]) : limit,
-      });
+      return await send(
+        url, { accept, signal, fetch: this.fetch, timeoutMs: Limits.requestTimeoutMs });
     } catch (cause) {
-      signal?.throwIfAborted();
-      throw new ApiError('unreachable', cause instanceof Error ? cause.message : String(cause));
+      throw cause instanceof HttpError ? asApiError(cause) : cause;
     }
-    if (!response.ok) {
-      throw await refusal(response);
-    }
-    return response;
   }
 }

@@ -30,13 +30,6 @@ export function fileName(id: string): string {
   return /^[a-z]{2}-[a-z0-9]{3}(\.\d{1,16}){3}$/.test(id) ? `evidence-${id}.json` : 'FILE';
 }
 
-/** The companies that are guilty, each once, with the first evidence against it. */
-export function guiltyOf(items: readonly Evidence[]): Map<string, Evidence> {
-  const guilty = new Map<string, Evidence>();
-  for (const item of items) {
-    if (!guilty.has(item.guilty)) {
-      guilty.set(item.guilty, item);
-    }
-  }
-  return guilty;
-}
+/** Returns the first evidence against each company. */
+export const evidenceByCompany = (items: readonly Evidence[]): Map<string, Evidence> =>
+  new Map(items.toReversed().map((item) => [item.guilty, item]));

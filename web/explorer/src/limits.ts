@@ -29,6 +29,8 @@ export const Limits = {
   restTimes: 2,
   /** All sites of the network are read again at most this often, in ms: there may be thousands. */
   sitesEveryMs: 5_000,
+  /** The front page reloads its figures at most this often, in ms. */
+  overviewEveryMs: 15_000,
   /** What changes without a block is read again after this, in ms. */
   beatMs: 10_000,
   /** A proof that is not there yet is asked for again after this, in ms, or as the node says … */

@@ -1,7 +1,7 @@
 // The lists of the page: how each is read and under which names its rows are remembered, so that a
 // thing seen in a list can be opened while the node is away.
 import type {
-  BlockSummary, Evidence, ListQuery, Page, Settlement, Transaction, Trip, Waiting,
+  BlockSummary, Cdr, Evidence, ListQuery, Page, Settlement, Transaction, Trip, Waiting,
 } from './api';
 import { Limits } from './limits';
 import { api } from './world';
@@ -32,6 +32,8 @@ export const keys = {
   bill: (id: string) => `bill ${id}`,
   dispute: (id: string) => `dispute ${id}`,
   governance: 'governance',
+  latestCdrs: 'latest cdrs',
+  prices: 'prices',
   fairness: 'fairness',
   siteRow: (id: string) => `site row ${id}`,
 };
@@ -56,6 +58,13 @@ export const tripList: List<Trip> = {
   request: (before, signal) => api.trips({ before, limit }, signal),
   each: (trip) => keys.trip(trip.id),
 };
+
+export type CdrFilter = Pick<ListQuery, 'period' | 'disputed'>;
+
+export const cdrList = (filter: CdrFilter): List<Cdr> => ({
+  key: `cdrs ${JSON.stringify(filter)}`,
+  request: (before, signal) => api.cdrs({ before, limit, ...filter }, signal),
+});
 
 export const waitingList: List<Waiting> = {
   key: 'waiting',

@@ -13,3 +13,6 @@ export function namesOf(
   ];
   return new Map(all.filter(([, name]) => name !== ''));
 }
+
+/** Removes the company from an id: "br-aaa/fast" becomes "fast". */
+export const localName = (id: string): string => id.slice(id.indexOf('/') + 1);

@@ -1,6 +1,6 @@
 // What the numbers of some days come to.
 import type { Money, Statistics } from './api';
-import { sumsOf } from '../../shared/format';
+import { sumsOf, type Language } from '../../shared/format';
 
 export type Day = Statistics['days'][number];
 type Own = Day['companies'][number];
@@ -100,18 +100,16 @@ export function saved({ owed, paid }: Netting): number | null {
 /** A day's bar, and a second number in another colour: a part of it, or one beside it. */
 export interface Bar { day: string; whole: number; part: number }
 
-/** Every day from the first to the last, so that a chart shows the quiet ones too. */
+/** A number of days, up to the one that starts at `today`. */
+export interface Range { today: number; days: number }
+
+/** Returns one bar for each day of a range, including days without activity. */
 export function filled(
-  days: readonly Day[], pick: (day: Day) => Omit<Bar, 'day'>,
+  days: readonly Day[], pick: (day: Day) => Omit<Bar, 'day'>, range: Range,
 ): Bar[] {
-  const [first] = days;
-  const last = days.at(-1);
-  if (first === undefined || last === undefined) {
-    return [];
-  }
   const known = new Map(days.map((day) => [Date.parse(day.day), day]));
   const bars = [];
-  for (let at = Date.parse(first.day); at <= Date.parse(last.day); at += dayMs) {
+  for (let at = range.today - (range.days - 1) * dayMs; at <= range.today; at += dayMs) {
     const day = known.get(at);
     const bar = day === undefined ? { whole: 0, part: 0 } : pick(day);
     bars.push({ day: new Date(at).toISOString(), ...bar });
@@ -157,3 +155,15 @@ export const debtsIn = (currency: string) => (day: Day): Omit<Bar, 'day'> => {
     part: sum(own.map((each) => each.paid.amount)),
   };
 };
+
+/** The uptime that 23 CFR 680.116 requires a charge point to exceed. */
+export const uptimeTarget = 0.97;
+
+/** Returns the share of the offered time without an outage, or null if nothing was offered. */
+export function uptimeOf(companies: Statistics['uptime']): number | null {
+  const offeredMs = sum(companies.map((each) => each.offeredMs));
+  return offeredMs === 0 ? null : 1 - sum(companies.map((each) => each.outageMs)) / offeredMs;
+}
+
+export const percent = (share: number, language: Language): string =>
+  new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 2 }).format(share);

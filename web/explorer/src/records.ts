@@ -2,6 +2,7 @@
 // demanded.
 import type { components } from './api-types';
 import type { Language } from '../../shared/format';
+import type { Tariff as Described } from '../../shared/prices';
 import {
   any, integer, list, maybe, or, part, record, text, truth, type Read, type Value,
 } from './reading';
@@ -108,7 +109,7 @@ const connector = part<Contract['Connector']>()({
 
 const evse = part<Contract['Evse']>()({
   id: text, status: maybe(text), statusSource: or(text, ''), statusValidUntil: maybe(text),
-  connectors: or(list(connector), []),
+  label: maybe(text), connectors: or(list(connector), []),
 });
 
 export const readLocation = part<Contract['Location']>()({
@@ -123,16 +124,22 @@ const price = part<Contract['PriceComponent']>()({
 
 const ocpiElement = part<Contract['LedgerOcpiElement']>()({
   components: list(part<Contract['LedgerOcpiPrice']>()({ type: text, priceMicros: integer })),
-  restrictions: maybe(part<Contract['LedgerPriceRestrictions']>()({
-    startTime: maybe(text), endTime: maybe(text),
-  })),
 });
 
-export const readTariff = part<Contract['Tariff']>()({
+/** Keeps every field, because all prices, taxes and conditions are displayed and verified. */
+const wholeOcpi: Read<unknown> = (value, path) => {
+  maybe(part<Contract['LedgerOcpiTariff']>()({ elements: list(ocpiElement) }))(value, path);
+  return value ?? null;
+};
+
+const tariff = part<Contract['Tariff']>()({
   id: text, hash: text, currency: text,
   elements: maybe(list(part<Contract['TariffElement']>()({ priceComponents: list(price) }))),
-  ocpi: maybe(part<Contract['LedgerOcpiTariff']>()({ elements: list(ocpiElement) })),
+  ocpi: wholeOcpi,
 });
+
+export const readTariff =
+  tariff as Read<Omit<Value<typeof tariff>, 'ocpi'> & { ocpi: Required<Described>['ocpi'] | null }>;
 
 const openSpan = part<Contract['LedgerOpenSpan']>()({
   day: text, fromMinute: integer, untilMinute: integer,
@@ -179,7 +186,8 @@ export const readProposal = part<Contract['Proposal']>()({
 });
 
 const payment = part<Contract['Payment']>()({
-  from: text, to: text, amount: money, state: or(text, ''), reference: maybe(text),
+  number: maybe(integer), from: text, to: text, amount: money, state: or(text, ''),
+  reference: maybe(text),
 });
 
 const position = part<Contract['LedgerPosition']>()({ company: text, net: money });

@@ -1,8 +1,13 @@
-// Addresses inside the page: everything behind '#', so that a reload or a shared link finds it.
+// Maps the explorer's addresses to its views. Released addresses must keep working.
+import { link, type Address } from '../../shared/router';
 import type { Wish } from './sites';
 
 export type Route =
   | { view: 'overview' }
+  | { view: 'ledger' }
+  | { view: 'prices' }
+  | { view: 'bills' }
+  | { view: 'disputes' }
   | { view: 'blocks' }
   | { view: 'block'; height: string }
   | { view: 'transactions'; kind: string; outcome: string; company: string }
@@ -32,35 +37,17 @@ const wishOf = (query: URLSearchParams): Wish => ({
   free: query.get('free') === 'yes',
 });
 
-/** The address of the sites that fit. */
+/** The address of the map with these filters. */
 export const linkToStations = ({ text, kw, free, ...rest }: Wish): string => link(
   ['stations'], { q: text, ...rest, kw: kw > 0 ? String(kw) : '', free: free ? 'yes' : '' },
 );
 
-/** Whether only the filters of a list changed: then the reader stays where they are. */
-export const isNarrowed = (before: Route, now: Route): boolean =>
-  before.view === now.view && (now.view === 'stations' || now.view === 'transactions');
-
-function decoded(part: string): string | null {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return null;
-  }
-}
-
-export function parseRoute(hash: string): Route {
-  const [path = '', search = ''] = hash.replace(/^#/, '').split('?', 2);
-  const parts = path
-    .split('/')
-    .filter((part) => part !== '')
-    .map(decoded);
-  const [view, id, ...rest] = parts;
-  if (parts.includes(null) || rest.length > 0) {
+export function routeOf({ parts, query }: Address): Route {
+  const [view, one, ...rest] = parts;
+  const hash = `#/${parts.join('/')}`;
+  if (rest.length > 0) {
     return { view: 'unknown', hash };
   }
-  const query = new URLSearchParams(search);
-  const one = id ?? undefined;
   switch (view) {
     case undefined:
       return { view: 'overview' };
@@ -79,6 +66,9 @@ export function parseRoute(hash: string): Route {
       return one === undefined ? { view } : { view: 'trip', id: one };
     case 'settlements':
       return one === undefined ? { view } : { view: 'settlement', period: one };
+    case 'ledger':
+    case 'prices':
+    case 'disputes':
     case 'numbers':
     case 'consensus':
     case 'governance':
@@ -91,7 +81,7 @@ export function parseRoute(hash: string): Route {
     case 'companies':
       return { view, id: one ?? '' };
     case 'bills':
-      return one === undefined ? { view: 'unknown', hash } : { view: 'bill', id: one };
+      return one === undefined ? { view } : { view: 'bill', id: one };
     case 'search':
       return one === undefined
         ? { view, text: query.get('q') ?? '' }
@@ -101,12 +91,4 @@ export function parseRoute(hash: string): Route {
     default:
       return { view: 'unknown', hash };
   }
-}
-
-/** The address of a thing: ['blocks', 12] → "#/blocks/12". */
-export function link(parts: (string | number)[], query: Record<string, string> = {}): string {
-  const filled = Object.entries(query).filter(([, value]) => value !== '');
-  const tail = new URLSearchParams(filled).toString();
-  const path = parts.map((part) => encodeURIComponent(String(part))).join('/');
-  return tail === '' ? `#/${path}` : `#/${path}?${tail}`;
 }

@@ -1,9 +1,10 @@
 // One field for everything on the ledger: what a text may mean is asked of the node, all at once.
 import { ApiError, type Api, type Page } from './api';
 import { short } from '../../shared/format';
+import { link } from '../../shared/router';
+import { fold } from '../../shared/table';
 import type { Key } from './i18n/translate';
 import { Limits } from './limits';
-import { link } from './route';
 
 export interface Hit {
   kind: Key;
@@ -14,15 +15,15 @@ export interface Hit {
 export type Node = Pick<
   Api,
   'block' | 'blocks' | 'companies' | 'locations' | 'settlement' | 'transaction' | 'transactions'
-  | 'trip' | 'trips' | 'cdr'
+  | 'trip' | 'trips' | 'cdr' | 'network' | 'settlements'
 >;
 
-/** What is not there, or what the node takes for no id, is no hit; a node that fails is told. */
+/** Returns null for a record that is missing or pruned, or an invalid id. Other errors throw. */
 async function there<T>(asked: Promise<T>): Promise<T | null> {
   try {
     return await asked;
   } catch (cause) {
-    if (cause instanceof ApiError && (cause.status === 404 || cause.status === 400)) {
+    if (cause instanceof ApiError && [400, 404, 410].includes(cause.status ?? 0)) {
       return null;
     }
     throw cause;
@@ -50,6 +51,49 @@ const transactionHit = (id: string): Hit =>
   ({ kind: 'transaction.title', title: short(id, 12), href: link(['transactions', id]) });
 const blockHit = (height: number): Hit =>
   ({ kind: 'search.block', title: String(height), href: link(['blocks', height]) });
+const periodHit = (period: string): Hit =>
+  ({ kind: 'search.period', title: period, href: link(['settlements', period]) });
+
+/** A payment reference names the network, the period and the payment's number. */
+async function byReference([, id = '', period = '', number]: string[], node: Node) {
+  const [network, found] = await Promise.all([node.network(), there(node.settlement(period))]);
+  const exists = found?.payments.some((each) => String(each.number) === number);
+  return exists && network.id.startsWith(id) ? [periodHit(period)] : [];
+}
+
+const dayMs = 86_400_000;
+
+/** Returns the start of a day in UTC, written as 2026-11-23 or 23/11/2026, or null. */
+function dayOf(text: string): number | null {
+  const iso = text.replace(/^(\d\d)\/(\d\d)\/(\d{4})$/, '$3-$2-$1');
+  const startMs = /^\d{4}-\d\d-\d\d$/.test(iso) ? Date.parse(iso) : NaN;
+  return !Number.isNaN(startMs) && new Date(startMs).toISOString().startsWith(iso) ? startMs : null;
+}
+
+/** Finds a day's first block by bisection, because block times never decrease. */
+async function firstBlock(startMs: number, node: Node): Promise<Hit[]> {
+  let [low, high] = [1, (await node.network()).height + 1];
+  let foundMs = Infinity;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    const block = await there(node.block(String(middle)));
+    if (block !== null && Date.parse(block.time) >= startMs) {
+      [high, foundMs] = [middle, Date.parse(block.time)];
+    } else {
+      low = middle + 1;
+    }
+  }
+  return foundMs < startMs + dayMs ? [{ ...blockHit(high), kind: 'search.firstBlock' }] : [];
+}
+
+async function byDay(startMs: number, node: Node): Promise<Hit[]> {
+  const [blocks, periods] = await Promise.all([
+    firstBlock(startMs, node),
+    newest((query) => node.settlements(query), ({ from, until }) =>
+      Date.parse(from ?? '') < startMs + dayMs && (until === null || Date.parse(until) > startMs)),
+  ]);
+  return [...blocks, ...periods.map(({ period }) => periodHit(period))];
+}
 
 async function byNumber(digits: string, node: Node): Promise<Hit[]> {
   const [block, period] = await Promise.all([
@@ -57,12 +101,7 @@ async function byNumber(digits: string, node: Node): Promise<Hit[]> {
   ]);
   return [
     ...(block ? [blockHit(block.height)] : []),
-    ...(period
-      ? [{
-        kind: 'search.period' as const, title: period.period,
-        href: link(['settlements', period.period]),
-      }]
-      : []),
+    ...(period ? [periodHit(period.period)] : []),
   ];
 }
 
@@ -96,13 +135,10 @@ async function byStart(start: string, node: Node): Promise<Hit[]> {
   ];
 }
 
-/** Without accents and capitals, for nobody types them into a search. */
-const plain = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-
 async function byName(text: string, node: Node): Promise<Hit[]> {
-  const wanted = plain(text);
+  const wanted = fold(text);
   const fits = (...texts: (string | null)[]) =>
-    texts.some((each) => each !== null && plain(each).includes(wanted));
+    texts.some((each) => each !== null && fold(each).includes(wanted));
   const [companies, sites] = await Promise.all([node.companies(), node.locations()]);
   return [
     ...companies.items.filter(({ id, name }) => fits(id, name)).map(({ id, name }): Hit =>
@@ -121,6 +157,14 @@ export async function search(input: string, node: Node): Promise<Hit[]> {
   const text = input.trim().slice(0, Limits.searchTextMax);
   if (text === '') {
     return [];
+  }
+  const reference = /tomada-([0-9a-f]{8})-(\d+)-(\d+)/.exec(text.toLowerCase());
+  if (reference !== null) {
+    return byReference(reference, node);
+  }
+  const day = dayOf(text);
+  if (day !== null) {
+    return byDay(day, node);
   }
   // "stop 2 of trip 407dad" and "block 1,234" end with what is meant; so do a leg and a session
   // begin with their trip.

@@ -1,10 +1,20 @@
 // Sites as a map and a list show them: narrowed to what somebody can use, each with one state.
+import type { Shape, Tone } from '../../shared/map/things';
+import { fold } from '../../shared/table';
 import type { Location } from './api';
 import { shownBy, type Shown } from './station';
 
 /** A site shows the best of its charging points; this is the order, in OCPI's words. */
 export const siteStates = ['AVAILABLE', 'CHARGING', 'RESERVED', 'OUTOFORDER', 'UNKNOWN'] as const;
 export type SiteState = (typeof siteStates)[number];
+
+export const signs: Record<SiteState, { shape: Shape; tone: Tone }> = {
+  AVAILABLE: { shape: 'disc', tone: 'accent' },
+  CHARGING: { shape: 'square', tone: 'calm' },
+  RESERVED: { shape: 'diamond', tone: 'wait' },
+  OUTOFORDER: { shape: 'cross', tone: 'bad' },
+  UNKNOWN: { shape: 'ring', tone: 'faint' },
+};
 
 const states = new Map<string, SiteState>([
   ...siteStates.map((each) => [each, each] as const),
@@ -24,6 +34,8 @@ export interface Wish {
   free: boolean;
 }
 
+export const anySite: Wish = { text: '', company: '', plug: '', kw: 0, free: false };
+
 export interface SiteNow {
   id: string;
   name: string;
@@ -42,9 +54,7 @@ export interface SiteNow {
   powerW: number;
 }
 
-const plain = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-
-function positionOf({ coordinates }: Location): SiteNow['at'] {
+export function positionOf({ coordinates }: Location): SiteNow['at'] {
   const at = {
     latitude: Number(coordinates?.latitude), longitude: Number(coordinates?.longitude),
   };
@@ -99,11 +109,11 @@ export const lastEnd = (ends: readonly number[], ledgerMs: number): number =>
 
 /** The sites that fit, in the same order. */
 export function sitesNow(sites: readonly Location[], wish: Wish, ledgerMs: number): SiteNow[] {
-  const text = plain(wish.text.trim());
+  const text = fold(wish.text.trim());
   return sites.flatMap((site) => {
     const isMeant =
       (wish.company === '' || site.company === wish.company) &&
-      (text === '' || plain(`${site.name} ${site.city ?? ''} ${site.address ?? ''}`).includes(text));
+      (text === '' || fold(`${site.name} ${site.city ?? ''} ${site.address ?? ''}`).includes(text));
     return isMeant ? (siteNow(site, wish, ledgerMs) ?? []) : [];
   });
 }
@@ -122,4 +132,11 @@ export function plugsOf(sites: readonly Location[]): string[] {
     counts.set(standard, (counts.get(standard) ?? 0) + 1);
   }
   return [...counts].sort(([, a], [, b]) => b - a).map(([standard]) => standard);
+}
+
+/** Counts charge points. One with an unknown status is neither available nor in use. */
+export function countStatuses(sites: readonly Location[], ledgerMs: number) {
+  const all = sites.flatMap((site) => site.evses.map((evse) => shownBy(evse, ledgerMs).status));
+  const count = (status: string) => all.filter((each) => each === status).length;
+  return { all: all.length, available: count('AVAILABLE'), unknown: count('UNKNOWN') };
 }

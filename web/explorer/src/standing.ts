@@ -1,6 +1,6 @@
 // What a network withstands now, by who takes part in deciding.
 import type { Consensus } from './api';
-import type { Key } from './i18n/en';
+import type { Key } from './i18n/translate';
 import { integer, type Language } from '../../shared/format';
 
 type TakingPart = Pick<Consensus['members'][number], 'here' | 'blocks' | 'voted'>;
@@ -33,10 +33,7 @@ export function standingOf(members: readonly TakingPart[], q: number): Standing 
   if (spare === 0) {
     return { text: 'standing.just', tone: 'wait', values };
   }
-  const text: Key = here === n
-    ? (spare === 1 ? 'standing.allOne' : 'standing.allMore')
-    : (spare === 1 ? 'standing.someOne' : 'standing.someMore');
-  return { text, tone: 'good', values };
+  return { text: here === n ? 'standing.all' : 'standing.some', tone: 'good', values };
 }
 
 /** Milliseconds as people say them: "25 ms", "2 s", "2.5 s". */

@@ -1,7 +1,9 @@
-// The words that a transaction's page uses, and which of them a reader of each kind needs.
-import type { terms } from './i18n/terms.en';
+// Chooses the glossary terms that explain a transaction.
+import type { KeyOf } from '../../shared/texts';
+import type { t } from './i18n/terms.texts';
 
-export type Term = keyof typeof terms;
+type NameIn<Key> = Key extends `term.${infer Name}` ? Name : never;
+export type Term = NameIn<KeyOf<typeof t>>;
 
 const members: Term[] = ['member', 'quorum'];
 const trips: Term[] = ['trip', 'stop', 'held'];

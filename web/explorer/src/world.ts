@@ -1,16 +1,17 @@
-// What the page has one of: node, live blocks, the address, the ledger's clock.
-import { derived, get, readable, writable } from 'svelte/store';
+// The state that all views share: the node, the live blocks, the address and the ledger clock.
+import { derived, get, writable } from 'svelte/store';
 import { Api } from './api';
 import { ledgerNow, visible } from '../../shared/format';
-import { language, wallMs, wordsOf, zone } from '../../shared/reader';
+import { language, wallMs, zone } from '../../shared/reader';
+import { address } from '../../shared/router';
 import type { Names, Reader } from './sentences/telling';
-import { dictionaries } from './i18n/translate';
 import { LiveBlocks, type Stream } from './live';
 import { Nodes } from './nodes';
 import { recallNodes, rememberNodes } from './visits';
-import { parseRoute, type Route } from './route';
+import { routeOf } from './route';
 
-export { chooseLanguage, during, language, utc, wallMs, when } from '../../shared/reader';
+export { t } from './i18n/translate';
+export { during, language, utc, wallMs, when } from '../../shared/reader';
 
 export const nodes = new Nodes({
   fetch: (input, init) => fetch(input, init),
@@ -43,8 +44,6 @@ nodes.subscribe((reading) => {
   }
 });
 
-export const t = wordsOf(dictionaries);
-
 /** Names of companies, sites and EVSEs, as far as they were read. */
 export const names = writable<Names>(new Map());
 
@@ -57,11 +56,7 @@ export const reader = derived(
   ([$language, $names, $zone]): Reader => ({ language: $language, names: $names, zone: $zone }),
 );
 
-export const route = readable<Route>(parseRoute(location.hash), (set) => {
-  const read = () => set(parseRoute(location.hash));
-  addEventListener('hashchange', read);
-  return () => removeEventListener('hashchange', read);
-});
+export const route = derived(address, routeOf);
 
 /** Ledger time in ms: relative times are said against it. */
 export const ledgerMs = derived([live, wallMs], ([$live, $wallMs]) =>
@@ -69,3 +64,6 @@ export const ledgerMs = derived([live, wallMs], ([$live, $wallMs]) =>
     ? $wallMs
     : ledgerNow($live.network.clock, $live.networkAtMs, Math.max($wallMs, $live.networkAtMs)),
 );
+
+/** The start of the ledger's current day in UTC, in ms. */
+export const today = derived(ledgerMs, (ms) => new Date(ms).setUTCHours(0, 0, 0, 0));

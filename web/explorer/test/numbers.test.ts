@@ -42,12 +42,14 @@ test('adds up what companies did, and says why requests were refused', () => {
 });
 
 test('a chart shows the quiet days too', () => {
-  expect(filled(days, energyOf).map((bar) => [bar.day.slice(8, 10), bar.whole, bar.part])).toEqual([
+  const range = { today: Date.parse('2026-12-04'), days: 4 };
+  const bars = filled(days, energyOf, range);
+  expect(bars.map((bar) => [bar.day.slice(8, 10), bar.whole, bar.part])).toEqual([
     ['01', 30_000, 10_000], ['02', 0, 0], ['03', 0, 0], ['04', 60_000, 10_000],
   ]);
-  expect(filled(days, debtsIn('BRL')).at(-1)).toMatchObject({ whole: 8_000, part: 2_000 });
-  expect(filled(days, debtsIn('EUR')).at(-1)).toMatchObject({ whole: 0, part: 0 });
-  expect(filled([], energyOf)).toEqual([]);
+  expect(filled(days, debtsIn('BRL'), range).at(-1)).toMatchObject({ whole: 8_000, part: 2_000 });
+  expect(filled(days, debtsIn('EUR'), range).at(-1)).toMatchObject({ whole: 0, part: 0 });
+  expect(filled([], energyOf, range).map((bar) => bar.whole)).toEqual([0, 0, 0, 0]);
   expect(totals({ days: [], uptime: [], countedFrom: null }).utilisation).toBeNull();
 });
 

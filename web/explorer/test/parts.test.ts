@@ -31,18 +31,18 @@ test('Evidence says who did what, where, and how the file is checked', async () 
   const item = readEvidence(evidence('br-abc', 2), '');
   world.language.set('en');
   const text = await show('EvidenceFacts', { item });
-  expect(text).toMatch(/br-abc E2 endorsed two different values in ballot 0\./);
-  expect(text).toMatch(/Height <a href="#\/blocks\/10"[^>]*>10/);
+  expect(text).toMatch(/br-abc E2 endorsed two different blocks in ballot 0\./);
+  expect(text).toMatch(/Block <a href="#\/blocks\/10"[^>]*>10/);
   expect(text).toContain('href="/v1/evidence/br-abc.2.10.0"');
   expect(text).toContain('tomada audit evidence evidence-br-abc.2.10.0.json');
   world.language.set('pt-BR');
-  expect(await show('EvidenceFacts', { item })).toContain('endossou dois valores diferentes');
+  expect(await show('EvidenceFacts', { item })).toContain('endossou dois blocos diferentes');
 });
 
 test('Evidence of two heads counts entries and has no ballot', async () => {
   world.language.set('en');
   const text = await show('EvidenceFacts', { item: readEvidence(evidence('br-abc', 5), '') });
-  expect(text).toContain('Entries of the smaller head 10');
+  expect(text).toContain('Entries in the smaller checkpoint 10');
   expect(text).toContain('Identity key');
   expect(text).not.toContain('#/blocks/');
 });
@@ -66,29 +66,29 @@ test('A receipt says how many of whom cosigned, and the command for its file', a
   });
   world.language.set('en');
   const text = await show('ReceiptFacts', proven(2));
-  expect(text).toContain('2 of 3 companies; 2 are needed.');
+  expect(text).toContain('2 of 3 companies. Required: 2.');
   expect(text).not.toContain('Too few');
   expect(text).toContain('href="/v1/transactions/aa/receipt" download="12.tlog-proof"');
   expect(text).toContain('tomada audit verify-receipt 12.tlog-proof --policy policy.txt');
-  expect(await show('ReceiptFacts', proven(3))).toMatch(/^ *waiting.*Too few\./);
+  expect(await show('ReceiptFacts', proven(3))).toMatch(/^ *Awaiting.*Too few signatures\./);
   world.language.set('pt-BR');
-  expect(await show('ReceiptFacts', proven(2))).toContain('2 de 3 empresas; são necessárias 2.');
+  expect(await show('ReceiptFacts', proven(2))).toContain('2 de 3 empresas. Mínimo: 2.');
 });
 
 test('A receipt that is not there yet says that it is waited for, and offers no file', async () => {
   const waiting = { answer: { state: 'waiting', retryMs: 1000 }, path: '/x' };
   world.language.set('en');
   const text = await show('ReceiptFacts', waiting);
-  expect(text).toMatch(/waiting The entry is in the log/);
+  expect(text).toMatch(/Awaiting signatures The entry is in the log/);
   expect(text).not.toContain('href');
 });
 
 test('A company is marked only with evidence against it, and the mark leads there', async () => {
   world.language.set('en');
-  expect((await show('Guilty', { evidence: undefined })).trim()).toBe('');
-  const mark = await show('Guilty', { evidence: readEvidence(evidence('br-abc', 2), '') });
+  expect((await show('Misconduct', { evidence: undefined })).trim()).toBe('');
+  const mark = await show('Misconduct', { evidence: readEvidence(evidence('br-abc', 2), '') });
   expect(mark).toContain('href="#/evidence/br-abc.2.10.0"');
-  expect(mark).toContain('proven faulty');
+  expect(mark).toContain('Misconduct proven');
 });
 
 test('Positions in two currencies are summed and drawn each by itself', async () => {
@@ -105,17 +105,17 @@ test('Positions in two currencies are summed and drawn each by itself', async ()
       net('br-def', -400, 'USD'),
     ],
   });
-  expect(text).toContain('They sum to R$0.00, $1.00.');
+  expect(text).toContain('add up to R$0.00, $1.00.');
   expect(text).toContain('+$5.00');
 });
 
 test('An empty page of a list offers the next one as long as there is one', async () => {
   world.language.set('en');
   const list = { data: [], hasMore: true, full: false, loading: false, atTop: true };
-  expect(await show('More', { list })).toContain('Older');
+  expect(await show('More', { list })).toContain('Load more');
   expect((await show('More', { list: { ...list, hasMore: false } })).trim()).toBe('');
   const end = { ...list, hasMore: false, atTop: false };
-  expect(await show('More', { list: end })).toContain('Show newer');
+  expect(await show('More', { list: end })).toContain('Back to the start');
 });
 
 test('A break names who signed it and who was removed, and a resume raises no warning', async () => {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { isNarrowed, link, linkToStations, parseRoute } from '../src/route';
+import { link, parseAddress } from '../../shared/router';
+import { linkToStations, routeOf } from '../src/route';
+
+const parseRoute = (hash: string) => routeOf(parseAddress(hash));
 
 test('Every view has an address that leads back to it', () => {
   expect(parseRoute('')).toEqual({ view: 'overview' });
@@ -30,7 +33,7 @@ test('Every view has an address that leads back to it', () => {
 });
 
 test('An address that leads nowhere says so', () => {
-  for (const hash of ['#/nothing', '#/blocks/1/2', '#/trips/%E0%A4%A']) {
+  for (const hash of ['#/nothing', '#/blocks/1/2', '#/%E0%A4%A']) {
     expect(parseRoute(hash).view).toBe('unknown');
   }
 });
@@ -43,9 +46,8 @@ test('A map is shared with what was looked for', () => {
   expect(parseRoute('#/stations?kw=-5&free=perhaps')).toEqual({ view: 'stations', wish: all });
 });
 
-test('Who narrows a list stays where they are', () => {
-  const [all, some] = [parseRoute('#/transactions'), parseRoute('#/transactions?kind=AnswerLeg')];
-  expect(isNarrowed(all, some)).toBe(true);
-  expect(isNarrowed(all, parseRoute('#/stations'))).toBe(false);
-  expect(isNarrowed(parseRoute('#/blocks/1'), parseRoute('#/blocks/2'))).toBe(false);
+test('The lists of CDRs, disputes and prices, and the ledger have addresses', () => {
+  for (const view of ['bills', 'disputes', 'prices', 'ledger']) {
+    expect(parseRoute(link([view]))).toEqual({ view });
+  }
 });

@@ -75,3 +75,21 @@ test('Nothing asked finds nothing, and a node that fails is no empty answer', as
   const away = { ...ledger, block: () => Promise.reject(new ApiError('unreachable', 'away')) };
   await expect(search('12', away)).rejects.toThrow('away');
 });
+
+test('A date leads to its first block and settlement, and a reference to its payment', async () => {
+  const times = ['22T23:59', '23T00:00', '23T10:00', '25T08:00'].map((each) => `2026-11-${each}Z`);
+  const period = { period: '2', from: times[0], until: times[2], payments: [{ number: 1 }] };
+  const node = {
+    network: () => Promise.resolve({ id: '1a2b3c4d5e', height: times.length }),
+    block: (height: string) => Promise.resolve({ time: times[Number(height) - 1] }),
+    settlement: only({ 2: period }),
+    settlements: () => page([period]),
+  } as unknown as Node;
+  const found = async (text: string) => (await search(text, node)).map((hit) => hit.href);
+
+  expect(await found('23/11/2026')).toEqual(['#/blocks/2', '#/settlements/2']);
+  expect(await found('2026-11-24')).toEqual([]);
+  expect(await found('Pix TOMADA-1A2B3C4D-2-1')).toEqual(['#/settlements/2']);
+  expect(await found('TOMADA-1a2b3c4d-2-7')).toEqual([]);
+  expect(await found('TOMADA-ffffffff-2-1')).toEqual([]);
+});

@@ -5,8 +5,7 @@ import type { Transaction } from '../src/api';
 import { namesOf } from '../src/names';
 import { deeds } from '../src/sentences/deeds';
 import { effects } from '../src/sentences/effects';
-import { en, type Phrase } from '../src/sentences/en';
-import { pt } from '../src/sentences/pt';
+import { t as phrases } from '../src/sentences/deeds.texts';
 import { sentenceOf, sentenceOfRules } from '../src/sentences/sentence';
 import type { Reader } from '../src/sentences/telling';
 
@@ -36,15 +35,15 @@ const answer = { leg: `${trip}/2` };
 describe('A transaction is a sentence', () => {
   test('with names instead of ids, and with what followed', () => {
     expect(said('AnswerLeg', answer, { effects: [{ kind: 'TripConfirmed', body: { trip } }] }))
-      .toBe('Axé Recarga accepted stop 2 of trip ab12cd: the trip is confirmed at all its stops.');
+      .toBe('Axé Recarga accepted stop 2 of trip ab12cd. The trip is confirmed.');
     const accepted = { effects: [{ kind: 'CdrAccepted', body: { session } }] };
     expect(said('AcceptCdr', { session }, accepted)).toBe(
-      'Axé Recarga accepted the bill for session ab12cd/2/1.',
+      'Axé Recarga accepted the CDR for session ab12cd/2/1.',
     );
     expect(said('ReportCharge', { evse: 'br-mar/evse-1' }))
-      .toBe('Axé Recarga reported an ad hoc session at Rio Real.');
+      .toBe('Axé Recarga reported a session without a reservation at Rio Real.');
     expect(said('AnswerLeg', { ...answer, refused: 'OCCUPIED' }, {}, portuguese)).toBe(
-      'Axé Recarga recusou a parada 2 da viagem ab12cd, porque outro carro está lá.',
+      'Axé Recarga recusou a parada 2 da viagem ab12cd porque outro carro está usando o ponto de recarga.',
     );
   });
 
@@ -53,56 +52,56 @@ describe('A transaction is a sentence', () => {
     const confirmed = { kind: 'TripConfirmed', body: { trip } };
     const late = { kind: 'LegPassedOver', body: { leg: legs[2] } };
     expect(said('AcceptLegs', { legs }, { effects: [confirmed, confirmed, late] })).toBe(
-      'Axé Recarga accepted 3 stops at once: 2 trips are confirmed at all their stops; ' +
-        'stop 3 of trip ab12cd waited for no answer any more.',
+      'Axé Recarga accepted 3 stops. 2 trips are confirmed. ' +
+        'The response for stop 3 of trip ab12cd was no longer needed.',
     );
     expect(said('AcceptLegs', { legs }, { effects: [confirmed] }, portuguese)).toBe(
-      'Axé Recarga aceitou 3 paradas de uma vez: uma viagem está confirmada em todas as paradas.',
+      'Axé Recarga aceitou 3 paradas. 1 viagem está confirmada.',
     );
-    expect(said('AcceptLegs', { legs })).toBe('Axé Recarga accepted 3 stops at once.');
+    expect(said('AcceptLegs', { legs })).toBe('Axé Recarga accepted 3 stops.');
   });
 
   test('that says what was tried where the rules refused it, and why', () => {
     const leg = { evse: 'br-mar/evse-1', window: {} };
     expect(said('ProposeTrip', { legs: [leg, leg] }, refused('WRONG_STATE'))).toBe(
-      'Axé Recarga tried to ask for a trip with 2 stops, at Rio Real and Rio Real, ' +
-        'which was refused because it is too late or too early for that.',
+      'Axé Recarga tried to request a trip with 2 stops, at Rio Real and Rio Real. ' +
+        'The transaction was rejected because it came too early or too late.',
     );
     expect(said('ExtendLeg', { ...answer, until: '2026-11-23T14:00:00Z' },
       refused('WINDOW_TAKEN'), portuguese)).toBe(
-      'Axé Recarga tentou estender a parada 2 da viagem ab12cd até 23/11, 14:00 UTC, ' +
-        'o que foi recusado porque o horário está ocupado.',
+      'Axé Recarga tentou estender a parada 2 da viagem ab12cd até 23/11, 14:00 UTC. ' +
+        'A transação foi recusada porque o horário já está reservado.',
     );
   });
 
   test('also when it is about a dispute or a limit', () => {
     const stop = 'session ab12cd/2/1';
     expect(said('DisputeCdr', { session, reason: 'LESS_ENERGY', admitted })).toBe(
-      `Axé Recarga disputed the bill for ${stop}, because the car got less energy; ` +
-        'it admits R$12.50.',
+      `Axé Recarga disputed the charge for ${stop} because the car received less energy, ` +
+        'accepting only R$12.50.',
     );
-    expect(said('WithdrawDispute', { session })).toContain(`withdrew its dispute about the bill`);
-    expect(said('CreditCdr', { session })).toContain('took back the disputed bill');
-    expect(said('UpholdCdr', { session })).toContain('stood by the disputed bill');
-    expect(said('VoteDispute', { session, upholds: true })).toContain(`for ${stop} stands.`);
-    expect(said('VoteDispute', { session, upholds: false })).toContain('is taken back.');
+    expect(said('WithdrawDispute', { session })).toContain(`withdrew its dispute of the charge`);
+    expect(said('CreditCdr', { session })).toContain('credited the disputed charge');
+    expect(said('UpholdCdr', { session })).toContain('maintained the disputed charge');
+    expect(said('VoteDispute', { session, upholds: true })).toContain('to uphold the charge');
+    expect(said('VoteDispute', { session, upholds: false })).toContain('to credit the charge');
     expect(said('SetCreditLimit', { debtor: 'br-mar', currency: 'BRL', limit: 500_000 })).toBe(
-      'Axé Recarga let Maré Elétrica owe it at most R$5,000.00.',
+      'Axé Recarga set a credit limit of R$5,000.00 for Maré Elétrica.',
     );
     expect(said('SetCreditLimit', { debtor: 'br-mar', currency: 'BRL' })).toBe(
-      'Axé Recarga lifted its own limit on what Maré Elétrica may owe it in BRL.',
+      'Axé Recarga removed its BRL credit limit for Maré Elétrica.',
     );
     expect(said('SnoozeTrip', { trip, until: '2026-11-23T14:00:00Z' })).toBe(
-      'Axé Recarga let trip ab12cd wait without a turn until 23 Nov, 14:00 UTC.',
+      'Axé Recarga paused trip ab12cd on the waiting list until 23 Nov, 14:00 UTC.',
     );
   });
 
   test('even when it or its body came later than this page', () => {
     expect(said('Later\u202eKind', {})).toBe(
-      'Axé Recarga wrote “Later\\u202eKind”, which this page does not know.',
+      'Axé Recarga submitted a transaction of the unknown type “Later\\u202eKind”.',
     );
-    expect(said('constructor', {})).toContain('wrote “constructor”');
-    expect(said('AnswerLeg', { leg: 7 })).toContain('wrote “AnswerLeg”');
+    expect(said('constructor', {})).toContain('unknown type “constructor”');
+    expect(said('AnswerLeg', { leg: 7 })).toContain('unknown type “AnswerLeg”');
     expect(said('AnswerLeg', answer, refused('A_NEW_RULE'))).toContain('because a new rule.');
   });
 });
@@ -123,11 +122,10 @@ test('Companies and places have their names, an EVSE that of its site', () => {
 test('What the rules did is told once, and bookkeeping is not', () => {
   const expired = { kind: 'TripExpired', body: { trip } };
   expect(sentenceOfRules([expired, { kind: 'Posted', body: {} }, expired], english)).toBe(
-    'By the rules, as a deadline passed: trip ab12cd was not confirmed in time, and nothing of ' +
-      'it stays held.',
+    'A deadline passed. The request for trip ab12cd expired, and its stops are released.',
   );
   expect(sentenceOfRules([{ kind: 'Posted', body: {} }], english)).toBe(
-    'The rules did their part at a deadline.',
+    'A deadline passed.',
   );
 });
 
@@ -135,16 +133,21 @@ test('For a stop that came to nothing its owner owes, or the home company when n
   const broken = { owner: 'br-mar', home: 'br-axe', penalty: { amount: 500, currency: 'BRL' } };
   const owed = (reason: string) =>
     sentenceOfRules([{ kind: 'LegBroken', body: { broken: { ...broken, reason } } }], english);
-  expect(owed('FAULTED')).toContain('Maré Elétrica owes Axé Recarga R$5.00 for it');
-  expect(owed('NOT_USED')).toContain('Axé Recarga owes Maré Elétrica R$5.00 for it');
+  expect(owed('FAULTED')).toContain('Maré Elétrica owes Axé Recarga a penalty of R$5.00');
+  expect(owed('NOT_USED')).toContain('Axé Recarga owes Maré Elétrica a penalty of R$5.00');
 });
 
-test('Both languages fill the same places, and have both forms where one has', () => {
-  const marks = (text: string) => (text.match(/\{\w+\}|\[[^|]+\|[^\]]+\]/g) ?? [])
-    .map((mark) => (mark.startsWith('[') ? 'both forms' : mark)).sort();
-  for (const key of Object.keys(en) as Phrase[]) {
-    expect(marks(pt[key]), key).toEqual(marks(en[key]));
+test('A phrase has an accepted and a rejected form in both languages or in neither', () => {
+  for (const [key, [en, pt]] of Object.entries(phrases.table)) {
+    expect(pt.split('[').length, key).toBe(en.split('[').length);
   }
+});
+
+test('Stopping reservations is not described as an outage', () => {
+  const body = { evse: 'br-mar/evse-1', availability: 'AVAILABLE' };
+  expect(said('SetEvseAvailability', body)).toContain('as available');
+  expect(said('SetEvseAvailability', { ...body, reservable: false }))
+    .toBe('Axé Recarga stopped taking reservations for a charge point at Rio Real.');
 });
 
 test('Every kind of the contract has its sentence', () => {

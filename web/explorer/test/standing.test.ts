@@ -8,12 +8,12 @@ const members = (here: number, away: number) => [
 
 describe('What a network withstands now', () => {
   test.each([
-    [3, 0, 2, 'standing.allOne', 'good'],
+    [3, 0, 2, 'standing.all', 'good'],
     [2, 1, 2, 'standing.just', 'wait'],
     [1, 2, 2, 'standing.stopped', 'bad'],
-    [10, 0, 7, 'standing.allMore', 'good'],
-    [9, 1, 7, 'standing.someMore', 'good'],
-    [8, 2, 7, 'standing.someOne', 'good'],
+    [10, 0, 7, 'standing.all', 'good'],
+    [9, 1, 7, 'standing.some', 'good'],
+    [8, 2, 7, 'standing.some', 'good'],
     [2, 0, 2, 'standing.just', 'wait'],
     [1, 0, 1, 'standing.alone', 'wait'],
   ])('%i here, %i away, %i needed: %s', (here, away, q, text, tone) => {

@@ -36,6 +36,13 @@ describe('a signature', () => {
     expect(await isSignedBy(key!, message!, signature!, check)).toBe(false);
     expect(await isSignedBy(new Uint8Array(3), message!, signature!, check)).toBe(false);
   });
+
+  test.each(Object.entries(checks))('gets the verdict of every vector %s', async (_, check) => {
+    for (const { name, key, message, signature, verdict } of vectors('signatures')) {
+      expect(await isSignedBy(unhex(key), unhex(message), unhex(signature), check), name)
+        .toBe(verdict === 'accepted');
+    }
+  });
 });
 
 describe('a head', () => {

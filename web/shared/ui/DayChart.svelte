@@ -8,6 +8,7 @@
 
   interface Props {
     title: string;
+    note?: string;
     /** Consecutive days, oldest first. */
     bars: Bar[];
     /** The label of `Bar.whole`. */
@@ -18,7 +19,7 @@
     rest?: string | undefined;
     show: (value: number) => string;
   }
-  const { title, bars, whole, part, rest, show }: Props = $props();
+  const { title, note, bars, whole, part, rest, show }: Props = $props();
 
   const beside = $derived(rest === undefined);
   let element = $state<HTMLDivElement>();
@@ -108,6 +109,7 @@
 
 <section class="card" aria-label={title}>
   <h2>{title}</h2>
+  {#if note}<p class="lead">{note}</p>{/if}
   {#if bars.some((bar) => bar.whole !== 0 || bar.part)}
     <p class="row small soft">
       <span><i class="rest"></i>{rest ?? whole}</span>
@@ -144,6 +146,10 @@
   /* The second color also differs from the first in lightness, in both themes. */
   section {
     --second: #c98a1e;
+  }
+
+  .lead {
+    margin-bottom: 0.5rem;
   }
 
   summary {

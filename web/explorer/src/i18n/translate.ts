@@ -1,42 +1,34 @@
+// The texts of the first load, as one store.
 import { visible, type Language } from '../../../shared/format';
-import { fill, type Values } from '../../../shared/words';
-import { en, type Key } from './en';
-import { pt } from './pt';
+import { texts, type KeyOf } from '../../../shared/texts';
+import { t as billing } from './billing.texts';
+import { t as charging } from './charging.texts';
+import { t as frame } from './frame.texts';
+import { t as ledger } from './ledger.texts';
+import { t as proofs } from './proofs.texts';
+import { t as states } from './states.texts';
 
-export type { Key, Values };
+export const t = texts({
+  ...billing.table, ...charging.table, ...frame.table, ...ledger.table, ...proofs.table,
+});
 
-export const dictionaries: Record<Language, Record<Key, string>> = { en: en, 'pt-BR': pt };
+export type Key = KeyOf<typeof t>;
 
-export function translate(language: Language, key: Key, values: Values = {}): string {
-  return fill(dictionaries[language][key], values);
-}
-
-/** A state in the reader's words; one that is not known is shown as the ledger spells it. */
+/** Translates a state. One that this version lacks keeps the ledger's spelling. */
 export function stateName(language: Language, state: string): string {
   const key = `state.${state}`;
-  return key in dictionaries[language]
-    ? translate(language, key as Key)
+  return states.has(key)
+    ? states.in(language)(key)
     : visible(state).toLowerCase().replaceAll('_', ' ');
 }
 
-/** "one crash", "2 crashes": a count as words where it is small. */
-export function crashes(language: Language, n: number): string {
-  const key = n <= 0 ? 'crashes.0' : n === 1 ? 'crashes.1' : 'crashes.n';
-  return translate(language, key, { n });
-}
-
-export function dishonest(language: Language, n: number): string {
-  return translate(language, n === 1 ? 'dishonest.1' : 'dishonest.n', { n });
-}
-
-/** The promise of a network in one sentence; with f = 0 it says that no liar is tolerated. */
+/** States how many offline and dishonest companies a network withstands. */
 export function tolerance(
-  language: Language,
-  network: { n: number; f: number; crashesSurvived: number },
+  language: Language, { f, crashesSurvived: n }: { f: number; crashesSurvived: number },
 ): string {
-  return translate(language, network.f === 0 ? 'tolerance.none' : 'tolerance.some', {
-    n: network.n,
-    crashes: crashes(language, network.crashesSurvived),
-    dishonest: dishonest(language, network.f),
-  });
+  const say = t.in(language);
+  return [
+    say(n > 0 ? 'tolerance.offline' : 'tolerance.allNeeded', { n }),
+    say(f > 0 ? 'tolerance.some' : 'tolerance.none', { n: f }),
+  ].join(' ');
 }

@@ -1,11 +1,10 @@
 <script lang="ts">
-  // What this browser found of the log as a whole; an alarm when the node shows another one.
+  // Follows the log's checkpoints, and warns when the node's data does not match them.
   import { integer } from '../../../shared/format';
   import { Limits } from '../limits';
   import { follow, trust, trustNewKeys, type Difference } from '../trust';
   import { language, live, nameOf, t } from '../world';
   import type { Key } from '../i18n/translate';
-  import Heads from './Heads.svelte';
 
   const sentences: Record<Difference, Key> = {
     record: 'trust.record',
@@ -62,12 +61,6 @@
       >
     {/each}
   </div>
-{:else if $trust.size > 0}
-  <p class="soft small">
-    <span aria-hidden="true">✓</span>
-    {$t('trust.size', { size: integer($trust.size, $language) })}
-    <Heads />
-  </p>
 {/if}
 
 <style>
@@ -75,7 +68,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0.2rem 1.2rem;
-    margin-top: 0.6rem;
     padding: 0.7rem 0.9rem;
     border: 2px solid var(--bad);
     border-radius: 6px;

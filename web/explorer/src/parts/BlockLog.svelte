@@ -2,7 +2,7 @@
   // The entries of a block: what companies did, what the rules did, and the seal that ends it.
   import { isRefused, type Entry } from '../api';
   import { integer, visible } from '../../../shared/format';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { sentenceOf, sentenceOfRules } from '../sentences/sentence';
   import { language, reader, t } from '../world';
   import Checked from './Checked.svelte';

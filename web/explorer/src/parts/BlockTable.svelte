@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { BlockSummary } from '../api';
   import { integer, type TimeForm } from '../../../shared/format';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { language, t } from '../world';
   import Company from './Company.svelte';
   import Time from './Time.svelte';
@@ -23,7 +23,7 @@
       <th scope="col" class="number">{$t('block.transactions')}</th>
       <th scope="col" class="number">{$t('block.refused')}</th>
       <th scope="col">{$t('block.proposer')}</th>
-      <th scope="col">{$t('block.signers')}</th>
+      <th scope="col" class="number">{$t('block.certificate')}</th>
     </tr>
   </thead>
   <tbody>
@@ -40,16 +40,10 @@
           >{block.refused > 0 ? integer(block.refused, $language) : '·'}</td
         >
         <td data-name={$t('block.proposer')}><Company id={block.proposer} /></td>
-        <td data-name={$t('block.signers')} class="signers"
-          >{#each block.signers as signer (signer)}<Company id={signer} />{/each}</td
+        <td data-name={$t('block.certificate')} class="number"
+          >{integer(block.signers.length, $language)}</td
         >
       </tr>
     {/each}
   </tbody>
 </table>
-
-<style>
-  .signers :global(.company) {
-    margin-right: 0.8em;
-  }
-</style>

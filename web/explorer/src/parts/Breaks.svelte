@@ -2,7 +2,7 @@
   // Shown on every page: after a break, the signatures alone do not prove that this is the log.
   import { integer } from '../../../shared/format';
   import type { Network } from '../records';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { language, nameOf, t } from '../world';
 
   interface Props {
@@ -28,7 +28,6 @@
 
 <style>
   .break {
-    margin-top: 0.6rem;
     padding: 0.5rem 0.9rem;
     border: 2px solid var(--wait);
     border-radius: 6px;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BlockSummary } from '../api';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { t } from '../world';
 
   interface Props {
@@ -24,7 +24,7 @@
   viewBox="0 0 {count * 10} {height}"
   preserveAspectRatio="none"
   role="group"
-  aria-label={$t('overview.chain')}
+  aria-label={$t('ledger.chain')}
 >
   <defs>
     <pattern

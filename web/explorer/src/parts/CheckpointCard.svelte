@@ -11,7 +11,7 @@
   import Cosigners from './Cosigners.svelte';
   import Download from './Download.svelte';
   import Hash from './Hash.svelte';
-  import Shell from './Shell.svelte';
+  import Result from './Result.svelte';
 
   // Browsers give text without an ending one; with it the names are what the command says.
   const [checkpointFile, policyFile] = ['checkpoint.txt', 'policy.txt'];
@@ -36,13 +36,13 @@
 
 <section class="card" aria-labelledby="checkpoint">
   <h2 id="checkpoint">{$t('proof.checkpoint')}</h2>
-  <Shell from={loaded}>
+  <Result from={loaded}>
     {#snippet children({ head, policy })}
       {#if head}
         {@const hashes = newestTile('0', head.size)}
         {@const entries = newestTile('entries', head.size)}
         <dl class="facts">
-          <dt>{$t('overview.entries')}</dt>
+          <dt>{$t('ledger.entries')}</dt>
           <dd>{integer(head.size, $language)}</dd>
           <dt>{$t('proof.root')}</dt>
           <dd><Hash value={head.root} what={$t('proof.root')} whole /></dd>
@@ -60,19 +60,19 @@
             {#if entries}<Download path={entries}>{$t('proof.entriesTile')}</Download>{/if}
           </dd>
         </dl>
-        <p class="soft small note">{$t('proof.checkNote')}</p>
+        <p class="soft small hint">{$t('proof.checkNote')}</p>
         <Command text={`tomada audit verify-checkpoint ${checkpointFile} --policy ${policyFile}`} />
-        <p class="soft small note">{$t('proof.mirrorNote')}</p>
+        <p class="soft small hint">{$t('proof.mirrorNote')}</p>
         <Command text={`tomada audit mirror ${location.origin} --out mirror`} />
       {:else}
         <p class="soft">{$t('proof.noHead')}</p>
       {/if}
     {/snippet}
-  </Shell>
+  </Result>
 </section>
 
 <style>
-  .note {
+  .hint {
     margin: 0.7rem 0 0.3rem;
   }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../world';
-  import Copy from './Copy.svelte';
+  import Copy from '../../../shared/ui/Copy.svelte';
 
   interface Props {
     text: string;

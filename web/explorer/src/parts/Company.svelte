@@ -1,17 +1,10 @@
 <script lang="ts">
-  import { visible } from '../../../shared/format';
-  import { live, names } from '../world';
+  import { link } from '../../../shared/router';
+  import { live, nameOf } from '../world';
 
-  interface Props {
-    id: string;
-    /** Shown instead of the id, where it names the company already: an EVSE. */
-    text?: string | undefined;
-    /** Whether its name stands before the id. */
-    named?: boolean;
-  }
-  const { id, text, named = false }: Props = $props();
+  const { id, linked = false }: { id: string; linked?: boolean } = $props();
 
-  // A mark beside the id, never instead of it: shape and hue by the member's place.
+  // Each member has its own shape and color next to its name.
   const place = $derived($live.network?.members.indexOf(id) ?? -1);
 </script>
 
@@ -29,21 +22,11 @@
       {#if place % 3 === 1}<path d="M1 1h8v8H1z" />
       {:else if place % 3 === 2}<path d="M5 0l5 9H0z" />
       {:else}<circle cx="5" cy="5" r="4.5" />{/if}
-    </svg>{#if named && $names.get(id)}<span class="name">{visible($names.get(id) ?? '')}</span
-      >{/if}<span class="mono" class:soft={named}>{visible(text ?? id)}</span></span
+    </svg>{#if linked}<a href={link(['companies', id])}>{$nameOf(id)}</a>{:else}{$nameOf(id)}{/if}</span
   >
 {/if}
 
 <style>
-  .company {
-    white-space: nowrap;
-  }
-
-  .name {
-    margin-right: 0.5em;
-    white-space: normal;
-  }
-
   svg {
     margin-right: 0.4em;
   }

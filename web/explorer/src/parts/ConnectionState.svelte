@@ -1,23 +1,11 @@
 <script lang="ts">
-  import { live, t, when } from '../world';
+  import { live, t } from '../world';
 
-  const connection = $derived($live.connection);
-  const text = $derived.by(() => {
-    switch (connection.state) {
-      case 'connecting':
-        return $t('connection.connecting');
-      case 'live':
-        return $t('connection.live');
-      case 'reconnecting':
-        return $t('connection.reconnecting');
-      case 'offline':
-        return $t('connection.offline', { time: $when(connection.sinceMs, 'hour') });
-    }
-  });
+  const { state } = $derived($live.connection);
 </script>
 
-<span class="connection {connection.state}" role="status"
-  ><span class="dot" aria-hidden="true"></span>{text}</span
+<span class="connection {state}" role="status"
+  ><span class="dot" aria-hidden="true"></span><span class="text">{$t(`connection.${state}`)}</span></span
 >
 
 <style>
@@ -58,6 +46,20 @@
   .reconnecting .dot,
   .connecting .dot {
     animation: beat 0.9s ease-in-out infinite;
+  }
+
+  @media (max-width: 560px) {
+    .connection {
+      padding: 0;
+      border: 0;
+    }
+
+    .text {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
   }
 
   @keyframes beat {

@@ -1,7 +1,7 @@
 <script lang="ts">
   // Who owes whom: a row for each debtor, a column for each creditor.
   import { owed, type Debt } from '../netting';
-  import { t } from '../world';
+  import { nameOf, t } from '../world';
   import Amount from './Amount.svelte';
   import Company from './Company.svelte';
 
@@ -36,7 +36,7 @@
           {#each creditors as to (to)}
             {@const amount = owed(debts, from, to, currency)}
             <td
-              data-name={$t('matrix.to', { company: to })}
+              data-name={$t('matrix.to', { company: $nameOf(to) })}
               class="number"
               class:none={amount === 0}
               >{#if amount === 0}<span class="soft">·</span>{:else}<Amount

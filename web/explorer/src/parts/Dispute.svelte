@@ -6,13 +6,13 @@
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { Telling } from '../sentences/telling';
   import { disputeClaim } from '../stateClaims';
   import { readWholeDispute } from '../wholeBill';
   import { api, language, nameOf, reader, t } from '../world';
   import Amount from './Amount.svelte';
-  import Badge from './Badge.svelte';
+  import State from './State.svelte';
   import Company from './Company.svelte';
   import Hash from './Hash.svelte';
   import Proven from './Proven.svelte';
@@ -81,7 +81,7 @@
   <section class="card" aria-label={title}>
     <div class="row spread">
       <h2>{title}</h2>
-      <Badge state={dispute.state} />
+      <State state={dispute.state} />
     </div>
     {#if result}
       <p class="result">
@@ -95,9 +95,9 @@
     {/if}
     <dl class="facts">
       <dt>{$t('dispute.by')}</dt>
-      <dd><Company id={dispute.debtor} named /></dd>
+      <dd><Company id={dispute.debtor} linked /></dd>
       <dt>{$t('dispute.reason')}</dt>
-      <dd>{new Telling($reader).why(dispute.reason)}</dd>
+      <dd class="reason">{new Telling($reader).why(dispute.reason)}</dd>
       <dt>{$t('dispute.total')}</dt>
       <dd><Amount value={dispute.total} /></dd>
       <dt>{$t('dispute.admitted')}</dt>
@@ -115,7 +115,7 @@
       <dd>
         {#each dispute.votes as { company, upholds } (company)}
           <div>
-            <Company id={company} named />: {$t(upholds ? 'dispute.stands' : 'dispute.falls')}
+            <Company id={company} linked />: {$t(upholds ? 'dispute.stands' : 'dispute.falls')}
           </div>
         {:else}<span class="soft">{$t('dispute.noVotes')}</span>{/each}
       </dd>
@@ -141,6 +141,10 @@
     max-width: 48rem;
     margin: 0.4rem 0 0.7rem;
     font-size: 1.1rem;
+  }
+
+  .reason::first-letter {
+    text-transform: uppercase;
   }
 
   dl {

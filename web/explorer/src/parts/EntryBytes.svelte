@@ -3,7 +3,7 @@
   import { integer } from '../../../shared/format';
   import { entryAt } from '../trust';
   import { language, t } from '../world';
-  import Copy from './Copy.svelte';
+  import Copy from '../../../shared/ui/Copy.svelte';
 
   interface Props {
     index: number;

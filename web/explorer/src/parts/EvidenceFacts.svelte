@@ -3,7 +3,7 @@
   import { paths, type Evidence } from '../api';
   import { fileName, isOfHeads, kindOf } from '../evidence';
   import { integer, visible } from '../../../shared/format';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { language, t } from '../world';
   import Command from './Command.svelte';
   import Company from './Company.svelte';

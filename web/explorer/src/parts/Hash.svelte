@@ -1,6 +1,6 @@
 <script lang="ts">
   import { short, visible } from '../../../shared/format';
-  import Copy from './Copy.svelte';
+  import Copy from '../../../shared/ui/Copy.svelte';
 
   interface Props {
     value: string;

@@ -1,39 +1,30 @@
 <script lang="ts">
-  import type { LoadedList } from '../load.svelte';
   import { Limits } from '../limits';
+  import type { LoadedList } from '../load.svelte';
   import { t } from '../world';
 
-  interface Props {
-    list: LoadedList<unknown>;
-    /** Of a list that is not by age. */
-    onward?: boolean;
-  }
-  const { list, onward = false }: Props = $props();
+  const { list }: { list: LoadedList<unknown> } = $props();
 </script>
 
-<!-- A page of a narrowed list may be empty and still have a next one. -->
-{#if (list.data?.length ?? 0) > 0 || list.hasMore || !list.atTop}
-  <div class="row more">
+<!-- A page of a filtered list can be empty and still have a next one. -->
+{#if list.hasMore || !list.atTop}
+  <div class="actions">
     {#if list.hasMore}
-      <button
-        type="button"
-        class="button"
-        disabled={list.loading && !list.atTop}
-        onclick={list.more}>{$t(onward ? 'list.onward' : 'list.more')}</button
-      >
-    {:else}
-      <span class="soft small"
-        >{list.full ? $t('list.full', { n: Limits.listRowsMax }) : $t('list.end')}</span
-      >
+      <button type="button" class="button" disabled={list.loading && !list.atTop} onclick={list.more}>
+        {$t('list.more')}
+      </button>
+    {:else if list.full}
+      <span class="soft small">{$t('list.full', { n: Limits.listRowsMax })}</span>
     {/if}
     {#if !list.atTop}
-      <button type="button" class="button" onclick={list.top}>{$t(onward ? 'list.first' : 'list.newer')}</button>
+      <button type="button" class="button" onclick={list.top}>{$t('list.first')}</button>
     {/if}
   </div>
 {/if}
 
 <style>
-  .more {
+  .actions {
+    justify-content: center;
     margin-top: 0.8rem;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isRefused, type Outcome } from '../api';
   import { t } from '../world';
-  import Badge from './Badge.svelte';
+  import State from './State.svelte';
 
   interface Props {
     outcome: Outcome;
@@ -10,7 +10,7 @@
   const refused = $derived(isRefused({ outcome }));
 </script>
 
-<Badge
+<State
   state={refused ? 'REFUSED' : 'ACCEPTED'}
   text={$t(refused ? 'outcome.refused' : 'outcome.accepted')}
 />

@@ -49,7 +49,8 @@
     color: inherit;
     font-size: inherit;
     border-bottom: 1px solid var(--faint);
-    width: 1%;
+    width: 30%;
+    white-space: normal;
   }
 
   tbody tr:last-child th {
@@ -66,6 +67,6 @@
   }
 
   .bar {
-    min-width: 7rem;
+    width: 50%;
   }
 </style>

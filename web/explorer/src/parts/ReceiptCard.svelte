@@ -5,7 +5,7 @@
   import { load } from '../load.svelte';
   import { api, t } from '../world';
   import ReceiptFacts from './ReceiptFacts.svelte';
-  import Shell from './Shell.svelte';
+  import Result from './Result.svelte';
 
   interface Props {
     id: string;
@@ -29,9 +29,9 @@
 
 <section class="card" aria-labelledby="receipt">
   <h2 id="receipt">{$t('receipt.title')}</h2>
-  <Shell from={loaded}>
+  <Result from={loaded}>
     {#snippet children(answer)}
       <ReceiptFacts {answer} path={paths.receipt(id)} />
     {/snippet}
-  </Shell>
+  </Result>
 </section>

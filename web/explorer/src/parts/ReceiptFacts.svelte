@@ -3,7 +3,7 @@
   import { integer } from '../../../shared/format';
   import { counted } from '../proofs';
   import { language, t } from '../world';
-  import Badge from './Badge.svelte';
+  import State from './State.svelte';
   import Command from './Command.svelte';
   import Cosigners from './Cosigners.svelte';
   import Download from './Download.svelte';
@@ -26,7 +26,7 @@
 </script>
 
 <div role="status" class="row">
-  <Badge
+  <State
     state={enough ? 'CONFIRMED' : 'WAITING'}
     text={$t(enough ? 'receipt.cosigned' : 'receipt.waiting')}
   />
@@ -53,7 +53,7 @@
       <Download path={paths.policy} name="policy.txt">{$t('proof.policy')}</Download>
     </dd>
   </dl>
-  <p class="soft small note">{$t('proof.checkNote')}</p>
+  <p class="soft small hint">{$t('proof.checkNote')}</p>
   <Command text={`tomada audit verify-receipt ${file} --policy policy.txt`} />
 {/if}
 
@@ -62,7 +62,7 @@
     margin-top: 0.6rem;
   }
 
-  .note {
+  .hint {
     margin: 0.7rem 0 0.3rem;
   }
 </style>

@@ -1,49 +1,51 @@
 <script lang="ts">
+  import Search from '@lucide/svelte/icons/search';
+  import { go, link } from '../../../shared/router';
   import { Limits } from '../limits';
-  import { link } from '../route';
   import { route, t } from '../world';
 
-  const asked = $derived($route.view === 'search' ? $route.text : '');
+  /** A phone's header has only a link to the search page, which then shows the field. */
+  const { inHeader = false }: { inHeader?: boolean } = $props();
 
-  function go(event: SubmitEvent & { currentTarget: HTMLFormElement }) {
+  function submit(event: SubmitEvent & { currentTarget: HTMLFormElement }) {
     event.preventDefault();
     const text = new FormData(event.currentTarget).get('text');
     if (typeof text === 'string') {
-      location.hash = link(['search'], { q: text.trim() });
+      go(link(['search'], { q: text.trim() }));
     }
   }
 </script>
 
-<form role="search" onsubmit={go}>
+<form role="search" class={inHeader ? 'wide' : 'narrow'} onsubmit={submit}>
   <input
     type="search"
     name="text"
-    value={asked}
+    value={$route.view === 'search' ? $route.text : ''}
     aria-label={$t('search.label')}
     placeholder={$t('search.hint')}
     maxlength={Limits.searchTextMax}
     autocomplete="off"
     spellcheck="false"
   />
-  <button type="submit" class="button">{$t('search.do')}</button>
+  <button class="button" aria-label={$t('search.do')}><Search aria-hidden="true" /></button>
 </form>
+{#if inHeader}
+  <a class="narrow" href="#/search" aria-label={$t('search.do')}><Search aria-hidden="true" /></a>
+{/if}
 
 <style>
   form {
     display: flex;
-    flex: 1 1 16rem;
-    max-width: 30rem;
+    gap: 0.4rem;
+  }
+
+  .wide {
+    width: 22rem;
   }
 
   input {
-    flex: 1 1 auto;
+    flex: 1;
     min-width: 0;
-    height: 34px;
-    padding: 0 0.7rem;
-    border: 1px solid var(--line);
-    border-right: 0;
-    border-radius: 5px 0 0 5px;
-    background: var(--card);
   }
 
   input::placeholder {
@@ -51,26 +53,23 @@
     opacity: 1;
   }
 
-  button {
-    height: 34px;
-    border-radius: 0 5px 5px 0;
+  a {
+    display: grid;
+    place-items: center;
+    width: 36px;
+    height: 40px;
+    color: var(--ink);
   }
 
-  @media (max-width: 860px) {
-    form {
-      order: 3;
-      flex-basis: 100%;
-      max-width: none;
+  @media (max-width: 799px) {
+    .wide {
+      display: none;
     }
+  }
 
-    input,
-    button {
-      height: 40px;
-    }
-
-    /* Phones zoom into fields with smaller text. */
-    input {
-      font-size: 16px;
+  @media (min-width: 800px) {
+    .narrow {
+      display: none;
     }
   }
 </style>

@@ -1,25 +1,21 @@
 <script lang="ts">
   import type { Transaction } from '../api';
-  import { terms as en } from '../i18n/terms.en';
-  import { terms as pt } from '../i18n/terms.pt';
+  import { t } from '../i18n/terms.texts';
   import { termsOf } from '../terms';
-  import { language, t } from '../world';
 
   interface Props {
     transaction: Transaction;
   }
   const { transaction }: Props = $props();
-
-  const words = $derived($language === 'en' ? en : pt);
 </script>
 
 <section class="card" aria-labelledby="terms">
-  <h2 id="terms">{$t('transaction.terms')}</h2>
+  <h2 id="terms">{$t('title')}</h2>
   <dl>
     {#each termsOf(transaction) as each (each)}
       <div>
-        <dt>{words[each][0]}</dt>
-        <dd class="soft">{words[each][1]}</dd>
+        <dt>{$t(`term.${each}`)}</dt>
+        <dd class="soft">{$t(`meaning.${each}`)}</dd>
       </div>
     {/each}
   </dl>

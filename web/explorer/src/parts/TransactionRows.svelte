@@ -2,7 +2,7 @@
   // Transactions as sentences; technical names, bytes and proofs stand on the page of each.
   import { isRefused, type Transaction } from '../api';
   import { integer } from '../../../shared/format';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { language, reader, t } from '../world';
   import Checked from './Checked.svelte';

@@ -1,6 +1,7 @@
 // What a company did, by the kind of its transaction.
 import type { components } from '../api-types';
-import { any, integer, list, maybe, part, text, truth, type Read } from '../reading';
+import { localName } from '../names';
+import { any, integer, list, maybe, part, record, text, truth, type Read } from '../reading';
 import { member, money } from './shapes';
 import type { Phrase, Telling, Values } from './telling';
 
@@ -31,6 +32,11 @@ const announcements: Record<string, Phrase> = {
   IdentityKey: 'announceIdentity', RecoveryKey: 'announceRecovery',
 };
 
+/** The changes that name only one company. */
+const ofOne: Record<string, Phrase> = {
+  Suspend: 'suspend', Remove: 'remove', Depart: 'depart', Rotate: 'rotate',
+};
+
 function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): Said {
   switch (proposed.kind) {
     case 'Admit': {
@@ -50,16 +56,12 @@ function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): S
         { company: tell.name(keys.member.company) },
       ];
     }
-    case 'Suspend':
-    case 'Remove':
-    case 'Depart':
-    case 'Rotate':
-      return [
-        proposed.kind.toLowerCase() as Phrase,
-        { company: tell.name(leaver(proposed.body, 'change').company) },
-      ];
-    default:
-      return ['change'];
+    default: {
+      const phrase = Object.hasOwn(ofOne, proposed.kind) ? ofOne[proposed.kind] : undefined;
+      return phrase === undefined
+        ? ['change']
+        : [phrase, { company: tell.name(leaver(proposed.body, 'change').company) }];
+    }
   }
 }
 
@@ -70,7 +72,7 @@ const ofPayment = (phrase: Phrase) =>
   deed(payment, ({ period, number }) => [phrase, { period, number }]);
 
 const tariff = deed(part<Contract['LedgerPutTariff']>()({ id: text }), (body, tell) =>
-  ['putTariff', { name: tell.name(body.id) }]);
+  ['putTariff', { name: tell.name(localName(body.id)) }]);
 
 const availabilities: Record<string, Phrase> = {
   AVAILABLE: 'available', INOPERATIVE: 'inoperative',
@@ -116,9 +118,12 @@ export const deeds: Record<string, Deed> = {
   PutTariff: tariff,
   PutOcpiTariff: tariff,
   SetEvseAvailability: deed(
-    part<Contract['LedgerSetEvseAvailability']>()({ evse: text, availability: text }),
-    (body, tell) => [
-      availabilities[body.availability] ?? 'outOfOrder', { place: tell.name(body.evse) },
+    record({ evse: text, availability: text, reservable: any }),
+    ({ evse, availability, reservable }, tell) => [
+      availability === 'AVAILABLE' && reservable === false
+        ? 'notReservable'
+        : availabilities[availability] ?? 'outOfOrder',
+      { place: tell.name(evse) },
     ],
   ),
   WithdrawEvse: deed(part<Contract['LedgerWithdrawEvse']>()({ evse: text }), (body, tell) =>
@@ -128,11 +133,11 @@ export const deeds: Record<string, Deed> = {
     (body, tell) => ['withdrawLocation', { place: tell.name(body.location) }],
   ),
   WithdrawTariff: deed(part<Contract['LedgerWithdrawTariff']>()({ id: text }), (body, tell) =>
-    ['withdrawTariff', { name: tell.name(body.id) }]),
+    ['withdrawTariff', { name: tell.name(localName(body.id)) }]),
 
   ProposeTrip: deed(
     part<Contract['LedgerProposeTrip']>()({ legs: list(request) }),
-    ({ legs }, tell) => [legs.length === 1 ? 'tripOfOne' : 'tripOfMany', {
+    ({ legs }, tell) => ['proposeTrip', {
       n: legs.length, places: tell.all(legs.map((leg) => tell.name(leg.evse))),
     }],
   ),

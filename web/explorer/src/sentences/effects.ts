@@ -87,7 +87,7 @@ export const effects: Record<string, Consequence> = {
         home: text, evse: text, energyWh: integer, total: money,
       }),
     }),
-    ({ cdr }, tell) => tell.say('cdrIssued', {
+    ({ cdr }, tell) => tell.say(cdr.evse.startsWith(`${cdr.home}/`) ? 'ownCdrIssued' : 'cdrIssued', {
       energy: tell.energy(cdr.energyWh), amount: tell.money(cdr.total),
       debtor: tell.name(cdr.home), creditor: tell.name(cdr.evse.split('/')[0] ?? ''),
     }),

@@ -1,4 +1,4 @@
-// A transaction, or what the rules did at a deadline, as one sentence for people.
+// A transaction, or what the rules did at a deadline, in plain sentences.
 import { isRefused, type Effect, type Transaction } from '../api';
 import { ApiError } from '../reading';
 import { deeds } from './deeds';
@@ -33,7 +33,7 @@ function consequences(list: readonly Effect[], tell: Telling): string[] {
 function ofManyTrips(list: readonly Effect[], tell: Telling): string[] {
   const others = list.filter((each) => each.kind !== 'TripConfirmed');
   const n = list.length - others.length;
-  const confirmed = tell.say(n === 1 ? 'oneConfirmed' : 'manyConfirmed', { n });
+  const confirmed = tell.say('manyConfirmed', { n });
   return [...(n === 0 ? [] : [confirmed]), ...consequences(others, tell)];
 }
 
@@ -55,15 +55,11 @@ export function sentenceOf(
   }
   const news = transaction.effects.filter((each) => !saidByDeed.includes(each.kind));
   const told = phrase === 'acceptLegs' ? ofManyTrips(news, tell) : consequences(news, tell);
-  const then = told.join('; ');
-  return then === '' ? `${did}.` : `${did}: ${then}.`;
+  return `${[did, ...told].join('. ')}.`;
 }
 
 /** What the rules did by themselves. */
 export function sentenceOfRules(list: readonly Effect[], reader: Reader): string {
   const tell = new Telling(reader);
-  const told = consequences(list, tell);
-  return told.length === 0
-    ? `${tell.say('quietly')}.`
-    : `${tell.say('byRules', { effects: told.join('; ') })}.`;
+  return `${[tell.say('byRules'), ...consequences(list, tell)].join('. ')}.`;
 }

@@ -1,11 +1,15 @@
 // How things are named in sentences: companies and places by their names, trips by the start of
 // their id. The ledger's own spelling of each stands one click below.
 import { energy, money, time, visible, type Language } from '../../../shared/format';
-import { en, type Phrase } from './en';
-import { pt } from './pt';
+import { texts, type KeyOf } from '../../../shared/texts';
+import { fill, type Values } from '../../../shared/words';
+import { t as deeds } from './deeds.texts';
+import { t as effects } from './effects.texts';
 
-export type { Phrase };
-export type Values = Record<string, string | number>;
+const phrases = texts({ ...deeds.table, ...effects.table });
+
+export type Phrase = KeyOf<typeof phrases>;
+export type { Values };
 
 /** Names of companies, sites and EVSEs by id. */
 export type Names = ReadonlyMap<string, string>;
@@ -17,24 +21,18 @@ export interface Reader {
   zone?: string | undefined;
 }
 
-const phrases: Record<Language, Record<Phrase, string>> = { en, 'pt-BR': pt };
-
-/** A phrase with its values; `done` chooses between what was done and what was tried. */
-export function phrase(language: Language, key: Phrase, values: Values = {}, done = true): string {
-  return phrases[language][key]
-    .replace(/\[([^|\]]*)\|([^\]]*)\]/g, done ? '$1' : '$2')
-    .replace(/\{(\w+)\}/g, (whole, name: string) =>
-      name in values ? String(values[name]) : whole);
-}
-
 /** Enough of an id to tell two trips apart; a mark of omission would read as the sentence's end. */
 const startOf = (id: string) => visible(id.slice(0, 6));
 
 export class Telling {
   constructor(readonly reader: Reader) {}
 
-  say(key: Phrase, values?: Values, done?: boolean): string {
-    return phrase(this.reader.language, key, values, done);
+  /** Fills a phrase. `done` chooses between its accepted and its rejected form. */
+  say(key: Phrase, values?: Values, done = true): string {
+    const { language } = this.reader;
+    const template = phrases.in(language)(key)
+      .replace(/\[([^|\]]*)\|([^\]]*)\]/g, done ? '$1' : '$2');
+    return fill(template, values, language);
   }
 
   /** A company, site or EVSE; one without a name by its id. */
@@ -82,8 +80,7 @@ export class Telling {
     if (!/^[A-Z_]+$/.test(reason)) {
       return visible(reason);
     }
-    return Object.hasOwn(en, reason)
-      ? this.say(reason as Phrase)
-      : reason.toLowerCase().replaceAll('_', ' ');
+    const key = `why.${reason}`;
+    return phrases.has(key) ? this.say(key) : reason.toLowerCase().replaceAll('_', ' ');
   }
 }

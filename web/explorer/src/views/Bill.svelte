@@ -1,19 +1,20 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { costMicros, type Line } from '../bill';
   import type { Finding } from '../claims';
   import { exactEnergy, money, unitPrice, visible } from '../../../shared/format';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
   import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
   import JsonTree from '../parts/JsonTree.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
-  import { link } from '../route';
+  import Result from '../parts/Result.svelte';
+  import { link } from '../../../shared/router';
   import { billClaim } from '../stateClaims';
   import { isIssued, readBill } from '../wholeBill';
   import { api, during, language, nameOf, t } from '../world';
@@ -53,8 +54,8 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('bill.title')}</h1>
-  <Shell from={loaded}>
+  <PageHeader title={$t('bill.title')} />
+  <Result from={loaded}>
     {#snippet children(bill)}
       {@const { cdr, check, issued } = bill}
       {@const currency = cdr.total.currency}
@@ -75,9 +76,9 @@
       <section class="card">
         <dl class="facts">
           <dt>{$t('bill.payer')}</dt>
-          <dd><Company id={cdr.home} named /></dd>
+          <dd><Company id={cdr.home} linked /></dd>
           <dt>{$t('bill.payee')}</dt>
-          <dd><Company id={cdr.owner} named /></dd>
+          <dd><Company id={cdr.owner} linked /></dd>
           <dt>{$t('bill.where')}</dt>
           <dd>
             {#if cdr.location}<a href={link(['sites', cdr.location])}
@@ -86,8 +87,10 @@
           </dd>
           <dt>{$t('trip.window')}</dt>
           <dd>{$during(cdr.period.from, cdr.period.until)}</dd>
+          <dt>{$t('trip.energy')}</dt>
+          <dd>{exactEnergy(cdr.energyWh, $language)}</dd>
           <dt>{$t('trip.state')}</dt>
-          <dd><Badge state={cdr.state} /></dd>
+          <dd><State state={cdr.state} /></dd>
           {#if cdr.voucher === null}
             <dt>{$t('trip.title')}</dt>
             <dd>
@@ -159,12 +162,13 @@
         </dl>
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>
   .total {
     font-size: 2rem;
+    font-weight: 650;
     line-height: 1.2;
     letter-spacing: -0.02em;
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { integer, visible } from '../../../shared/format';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
@@ -6,9 +7,9 @@
   import Company from '../parts/Company.svelte';
   import Hash from '../parts/Hash.svelte';
   import JsonTree from '../parts/JsonTree.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { api, language, live, t } from '../world';
 
   interface Props {
@@ -25,24 +26,19 @@
 </script>
 
 <div class="stack">
-  <div class="row spread">
-    <h1 tabindex="-1">
-      {$t('block.title', {
-        height: /^\d+$/.test(height) ? integer(Number(height), $language) : visible(height),
-      })}
-    </h1>
-    {#if loaded.data}
-      <nav class="row small" aria-label={$t('block.height')}>
-        {#if loaded.data.height > 1}<a href={link(['blocks', loaded.data.height - 1])}
-            >← {$t('block.older')}</a
-          >{/if}
-        {#if loaded.data.height < tip}<a href={link(['blocks', loaded.data.height + 1])}
-            >{$t('block.newer')} →</a
-          >{/if}
-      </nav>
+  <PageHeader
+    title={$t('block.title', {
+      height: /^\d+$/.test(height) ? integer(Number(height), $language) : visible(height),
+    })}
+  >
+    {#if loaded.data && loaded.data.height > 1}
+      <a class="button" href={link(['blocks', loaded.data.height - 1])}>{$t('block.previous')}</a>
     {/if}
-  </div>
-  <Shell from={loaded}>
+    {#if loaded.data && loaded.data.height < tip}
+      <a class="button" href={link(['blocks', loaded.data.height + 1])}>{$t('block.next')}</a>
+    {/if}
+  </PageHeader>
+  <Result from={loaded}>
     {#snippet children(block)}
       <section class="card">
         <dl class="facts">
@@ -83,11 +79,9 @@
                   q: network.q,
                 })
               : $t('block.certificateNoteBare', { signed: block.signers.length })}
-            {$t('block.ballot')}
-            {block.ballot}:
             {block.ballot === 0
               ? $t('block.ballotNote')
-              : $t('block.ballotLater', { n: block.ballot })}.
+              : $t('block.ballotLater', { n: block.ballot })}
           </p>
         {/if}
       </section>
@@ -119,7 +113,7 @@
         {/if}
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>

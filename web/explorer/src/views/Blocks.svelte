@@ -1,17 +1,18 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { blockList } from '../lists';
   import { loadList } from '../load.svelte';
   import BlockTable from '../parts/BlockTable.svelte';
   import More from '../parts/More.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import { t } from '../world';
 
   const list = loadList(() => blockList);
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.blocks')}</h1>
-  <Shell from={list}>
+  <PageHeader title={$t('nav.blocks')} />
+  <Result from={list}>
     {#snippet children(blocks)}
       <section class="card">
         {#if blocks.length > 0}<BlockTable {blocks} caption={$t('nav.blocks')} />
@@ -19,5 +20,5 @@
         <More {list} />
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>

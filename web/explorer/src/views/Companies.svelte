@@ -1,18 +1,19 @@
 <script lang="ts">
+  import { integer, share, visible } from '../../../shared/format';
+  import { link } from '../../../shared/router';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { rates } from '../conduct';
-  import { guiltyOf } from '../evidence';
-  import { integer, power, share, visible } from '../../../shared/format';
-  import { statusName } from '../../../shared/station';
+  import { evidenceByCompany } from '../evidence';
   import { evidenceList, keys } from '../lists';
   import { load, loadList } from '../load.svelte';
-import { originOf } from '../nodes';
-  import Badge from '../parts/Badge.svelte';
+  import { originOf } from '../nodes';
   import Company from '../parts/Company.svelte';
-  import Guilty from '../parts/Guilty.svelte';
   import Hash from '../parts/Hash.svelte';
-  import Shell from '../parts/Shell.svelte';
-  import { link } from '../route';
-  import { api, language, t } from '../world';
+  import Misconduct from '../parts/Misconduct.svelte';
+  import Result from '../parts/Result.svelte';
+  import { api, language, nameOf, t } from '../world';
 
   interface Props {
     /** One company's id; all where it is empty. */
@@ -25,188 +26,98 @@ import { originOf } from '../nodes';
     (signal) => api.companies(signal),
     { follow: true },
   );
-  const locations = load(
-    () => keys.locations,
-    (signal) => api.locations(signal),
-  );
   const evidences = loadList(() => evidenceList);
-  const guilty = $derived(guiltyOf(evidences.data ?? []));
+  const against = $derived(evidenceByCompany(evidences.data ?? []));
 </script>
 
-<div class="stack">
-  <h1 tabindex="-1">{$t('nav.companies')}</h1>
-  <Shell from={companies}>
-    {#snippet children(page)}
-      {#each page.items.filter(({ id }) => only === '' || id === only) as company (company.id)}
-        {@const own = locations.data?.items.filter((each) => each.company === company.id) ?? []}
-        <section class="card" aria-labelledby="company-{company.id}">
-          <div class="row spread">
-            <p class="row">
-              <strong class="name" id="company-{company.id}"
-                >{visible(company.name) || company.id}</strong
-              >
-              <Company id={company.id} />
-              <Badge
-                state={company.member ? 'AVAILABLE' : 'EXPIRED'}
-                text={company.member ? $t('company.members') : $t('company.left')}
-              />
-              <Guilty evidence={guilty.get(company.id)} />
-            </p>
-            <span class="row">
-              {#if originOf(company.page)}<a class="small" href={company.page}
-                  >{$t('nodes.page')}</a
-                >{/if}
-              <a class="small" href={link(['transactions'], { company: company.id })}
-                >{$t('company.transactions')}</a
-              >
-            </span>
+{#snippet figure(label: string, value: string)}
+  <div><dt class="soft small">{label}</dt><dd>{value}</dd></div>
+{/snippet}
+
+{#if only === ''}<PageHeader title={$t('nav.companies')} subtitle={$t('company.lead')} />
+{:else}
+  <PageHeader title={$nameOf(only)} back={{ href: '#/companies', label: $t('nav.companies') }} />
+{/if}
+<Result from={companies}>
+  {#snippet children(page)}
+    {#each page.items.filter(({ id }) => only === '' || id === only) as company (company.id)}
+      <section class="card stack" aria-labelledby="company-{company.id}">
+        <div class="row spread">
+          <div class="row">
+            <h2 id="company-{company.id}"><Company id={company.id} /></h2>
+            <Badge
+              tone={company.member ? 'good' : 'calm'}
+              text={$t(company.member ? 'company.member' : 'company.left')}
+            />
+            <Misconduct evidence={against.get(company.id)} />
           </div>
-          <div class="columns">
-            <dl class="counts">
-              <div>
-                <dt>{$t('company.locations')}</dt>
-                <dd>{integer(company.locations, $language)}</dd>
-              </div>
-              <div>
-                <dt>{$t('company.evses')}</dt>
-                <dd>{integer(company.evses, $language)}</dd>
-              </div>
-              {#if company.legsAccepted !== null}<div>
-                  <dt>{$t('company.accepted')}</dt>
-                  <dd>{integer(company.legsAccepted, $language)}</dd>
-                </div>{/if}
-              {#if company.legsRefused !== null}<div>
-                  <dt>{$t('company.refused')}</dt>
-                  <dd>{integer(company.legsRefused, $language)}</dd>
-                </div>{/if}
-              {#each rates(company.conduct) as rate (rate.name)}<div>
-                  <dt>{$t(rate.name)}</dt>
-                  <dd>{share(rate.part, rate.of, $language)}</dd>
-                </div>{/each}
-            </dl>
-            <dl class="facts keys">
-              <dt>{$t('company.identityKey')}</dt>
-              <dd>
-                <Hash value={company.identityKey} what={$t('company.identityKey')} length={16} />
-              </dd>
-              <dt>{$t('company.votingKey')}</dt>
-              <dd><Hash value={company.votingKey} what={$t('company.votingKey')} length={16} /></dd>
-              <dt>{$t('company.tlsKeyHash')}</dt>
-              <dd>
-                <Hash value={company.tlsKeyHash} what={$t('company.tlsKeyHash')} length={16} />
-              </dd>
-            </dl>
+          <div class="actions">
+            <a class="button" href={link(['stations'], { company: company.id })}>
+              {$t('company.locations')}
+            </a>
+            <a class="button" href={link(['prices'], { q: company.name })}>{$t('nav.prices')}</a>
+            <a class="button" href={link(['transactions'], { company: company.id })}>
+              {$t('nav.transactions')}
+            </a>
+            {#if originOf(company.page)}
+              <a class="button" href={company.page}>{$t('company.page')}</a>
+            {/if}
           </div>
-          {#if own.length > 0}
-            <details open={only !== ''}>
-              <summary
-                >{$t('company.locations')}
-                <span class="soft">{integer(own.length, $language)}</span></summary
-              >
-              <ul>
-                {#each own as location (location.id)}
-                  <li>
-                    <div class="row">
-                      <a href={link(['sites', location.id])}>{visible(location.name)}</a
-                      >{#if location.city}<span class="soft"
-                          >{visible(location.city)}</span
-                        >{/if}
-                    </div>
-                    <ul class="evses">
-                      {#each location.evses as evse (evse.id)}
-                        <li class="row small">
-                          <span class="mono">{visible(evse.id)}</span>
-                          {#each evse.connectors as connector, i (i)}
-                            <span class="soft"
-                              >{visible(
-                                connector.standard,
-                              )}{#if connector.maxPowerW !== null}&nbsp;{power(
-                                  connector.maxPowerW,
-                                  $language,
-                                )}{/if}</span
-                            >
-                          {/each}
-                          {#if evse.status}<Badge
-                              state={evse.status}
-                              text={statusName(evse.status, $language)}
-                            />{/if}
-                        </li>
-                      {/each}
-                    </ul>
-                  </li>
-                {/each}
-              </ul>
-            </details>
+        </div>
+        <dl class="grid figures">
+          {@render figure($t('company.locations'), integer(company.locations, $language))}
+          {@render figure($t('company.evses'), integer(company.evses, $language))}
+          {#if company.legsAccepted !== null}
+            {@render figure($t('company.accepted'), integer(company.legsAccepted, $language))}
           {/if}
-        </section>
-      {:else}
-        <p class="soft">{$t(only === '' ? 'list.empty.companies' : 'problem.notFound')}</p>
-      {/each}
-    {/snippet}
-  </Shell>
-</div>
+          {#if company.legsRefused !== null}
+            {@render figure($t('company.refused'), integer(company.legsRefused, $language))}
+          {/if}
+          {#each rates(company.conduct) as rate (rate.name)}
+            {@render figure($t(rate.name), share(rate.part, rate.of, $language))}
+          {/each}
+        </dl>
+        <details open={only !== ''}>
+          <summary>{$t('company.keys')}</summary>
+          <dl class="facts">
+            <dt>{$t('transaction.id')}</dt>
+            <dd class="mono">{visible(company.id)}</dd>
+            {#each ['identityKey', 'votingKey', 'tlsKeyHash'] as const as key (key)}
+              <dt>{$t(`company.${key}`)}</dt>
+              <dd><Hash value={company[key]} what={$t(`company.${key}`)} whole /></dd>
+            {/each}
+          </dl>
+        </details>
+      </section>
+    {:else}
+      <Empty title={$t(only === '' ? 'list.empty.companies' : 'problem.notFound')} />
+    {/each}
+  {/snippet}
+</Result>
 
 <style>
-  .name {
-    font-size: 1.06rem;
-  }
-
-  .columns {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: 0.8rem 2.5rem;
-    margin-top: 0.7rem;
-  }
-
-  .counts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.4rem 2rem;
+  .figures {
+    grid-template-columns: repeat(auto-fill, minmax(8rem, 1fr));
     margin: 0;
   }
 
-  .counts dt {
-    font-size: 0.8rem;
-    color: var(--soft);
+  .figures div {
+    display: grid;
+    align-content: space-between;
   }
 
-  .counts dd {
+  .figures dd {
     margin: 0;
-    font-size: 1.3rem;
-  }
-
-  .keys {
-    font-size: 0.93rem;
-  }
-
-  details {
-    margin-top: 0.8rem;
-    padding-top: 0.6rem;
-    border-top: 1px solid var(--faint);
+    font-size: 1.35rem;
+    font-weight: 650;
   }
 
   summary {
+    color: var(--accent);
     cursor: pointer;
   }
 
-  ul {
-    list-style: none;
-    margin: 0.4rem 0 0;
-    padding: 0;
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr));
-    gap: 0.7rem 1.5rem;
-  }
-
-  .evses {
-    display: block;
-    margin: 0;
-  }
-
-  @media (max-width: 560px) {
-    .keys {
-      width: 100%;
-    }
+  .facts {
+    margin-top: 0.5rem;
   }
 </style>

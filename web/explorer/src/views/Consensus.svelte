@@ -6,8 +6,8 @@
   import { load } from '../load.svelte';
   import Company from '../parts/Company.svelte';
   import DecisionChart from '../parts/DecisionChart.svelte';
-  import Shell from '../parts/Shell.svelte';
-  import { link } from '../route';
+  import Result from '../parts/Result.svelte';
+  import { link } from '../../../shared/router';
   import { duration, isMute, over, promisesMs, standingOf } from '../standing';
   import { api, language, live, nameOf, t, wallMs, when } from '../world';
 
@@ -33,13 +33,12 @@
 {#snippet block(height: number | null)}
   {#if height === null}<span class="soft">—</span>
   {:else}<a href={link(['blocks', height])}
-      >{$t('consensus.block', { height: integer(height, $language) })}</a
+      >{$t('block.title', { height: integer(height, $language) })}</a
     >{/if}
 {/snippet}
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.consensus')}</h1>
-  <Shell from={loaded}>
+  <Result from={loaded}>
     {#snippet children({ members, decisions })}
       {#if network}
         {@const standing = standingOf(members, network.q)}
@@ -51,7 +50,7 @@
         </div>
       {/if}
       <section class="card" aria-labelledby="who">
-        <h2 id="who">{$t('consensus.who')}</h2>
+        <h2 id="who">{$t('nav.companies')}</h2>
         <table class="folds">
           <thead>
             <tr>
@@ -66,7 +65,7 @@
             {#each members as member (member.company)}
               {@const missed = member.blocks - member.voted}
               <tr>
-                <td data-name={$t('consensus.company')}><Company id={member.company} named /></td>
+                <td data-name={$t('consensus.company')}><Company id={member.company} linked /></td>
                 <td
                   data-name={$t('consensus.now')}
                   class:here={member.here && !isMute(member)}
@@ -90,7 +89,7 @@
           </tbody>
         </table>
         {#if network && network.n > 1}
-          <p class="soft small note">{$t('consensus.how', { q: network.q, n: network.n })}</p>
+          <p class="soft small hint">{$t('consensus.how', { q: network.q, n: network.n })}</p>
         {/if}
       </section>
       <section class="card" aria-labelledby="took">
@@ -100,7 +99,7 @@
         {:else}
           <p>
             {$t('took.text', {
-              n: integer(decisions.count, $language), minutes: decisions.minutes,
+              n: decisions.count, minutes: decisions.minutes,
             })}
           </p>
           <div class="both">
@@ -136,7 +135,7 @@
         {/if}
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>
@@ -170,7 +169,7 @@
     color: var(--accent);
   }
 
-  .note {
+  .hint {
     max-width: 46rem;
     margin-top: 0.7rem;
   }

@@ -1,10 +1,11 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Command from '../parts/Command.svelte';
   import EvidenceFacts from '../parts/EvidenceFacts.svelte';
   import JsonTree from '../parts/JsonTree.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import { fileName } from '../evidence';
   import { api, t } from '../world';
 
@@ -20,27 +21,27 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('evidence.title')}</h1>
-  <Shell from={loaded}>
+  <PageHeader title={$t('evidence.title')} />
+  <Result from={loaded}>
     {#snippet children(item)}
       <section class="card">
         <EvidenceFacts {item} />
-        <p class="soft small note">{$t('evidence.keyNote')}</p>
+        <p class="soft small hint">{$t('evidence.keyNote')}</p>
         <Command text={`tomada audit mirror ${location.origin} --out mirror`} />
         <p class="gap"></p>
         <Command text={`tomada audit evidence ${fileName(item.id)} --mirror mirror`} />
-        <p class="soft small note">{$t('evidence.votersNote')}</p>
+        <p class="soft small hint">{$t('evidence.votersNote')}</p>
       </section>
       <section class="card" aria-labelledby="words">
         <h2 id="words">{$t('evidence.words')}</h2>
         <JsonTree value={item.evidence} />
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>
-  .note {
+  .hint {
     margin: 0.7rem 0 0.3rem;
   }
 

@@ -1,19 +1,19 @@
 <script lang="ts">
-  import { link } from '../route';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { link } from '../../../shared/router';
   import { evidenceList } from '../lists';
   import { loadList } from '../load.svelte';
   import EvidenceFacts from '../parts/EvidenceFacts.svelte';
   import More from '../parts/More.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import { t } from '../world';
 
   const list = loadList(() => evidenceList);
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.evidence')}</h1>
-  <p class="soft">{$t('evidence.intro')}</p>
-  <Shell from={list}>
+  <PageHeader title={$t('nav.evidence')} subtitle={$t('evidence.intro')} />
+  <Result from={list}>
     {#snippet children(items)}
       {#each items as item (item.id)}
         <article class="card" aria-label={`${$t('evidence.title')} ${item.id}`}>
@@ -28,7 +28,7 @@
       {/each}
       <More {list} />
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>

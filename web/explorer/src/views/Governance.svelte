@@ -1,24 +1,20 @@
 <script lang="ts">
   import { visible } from '../../../shared/format';
-  import { wordsOf } from '../../../shared/reader';
   import { changesOf, ruleName, ruleValue } from '../../../shared/rules';
   import type { Proposal } from '../api';
   import { askedFor, governanceClaim, readGovernance } from '../governance';
-  import { governance as en } from '../i18n/governance.en';
-  import { governance as pt } from '../i18n/governance.pt';
+  import { t } from '../i18n/governance.texts';
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import Company from '../parts/Company.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { api, language, reader } from '../world';
-
-  const t = wordsOf({ en, 'pt-BR': pt });
 
   const loaded = load(
     () => keys.governance,
@@ -50,14 +46,14 @@
 {#snippet counted(companies: readonly string[], needed: number)}
   <dd class="row">
     <strong>{$t('governance.votesOf', { n: companies.length, needed })}</strong>
-    {#each companies as id (id)}<Company {id} named />{/each}
+    {#each companies as id (id)}<Company {id} linked />{/each}
   </dd>
 {/snippet}
 
-<Shell from={loaded}>
+<Result from={loaded}>
   {#snippet children(shown)}
     {@const asked = askedFor(shown)}
-    <p class="lead">{$t('governance.lead', { needed: shown.needed, n: shown.members.length })}</p>
+    <p class="lead soft">{$t('governance.lead', { needed: shown.needed, n: shown.members.length })}</p>
     <Proven
       what={$t('governance.proven')}
       claim={governanceClaim}
@@ -76,9 +72,9 @@
               <div class="row spread">
                 <h3>{told(proposal)}</h3>
                 {#if proposal.notBefore !== null}
-                  <Badge state="WAITING" text={$t('governance.announced')} />
+                  <State state="WAITING" text={$t('governance.announced')} />
                 {:else}
-                  <Badge
+                  <State
                     state={proposal.approved ? 'ACCEPTED' : 'WAITING'}
                     text={$t(proposal.approved ? 'governance.approved' : 'governance.voting')}
                   />
@@ -101,7 +97,7 @@
                   {#if proposal.awaited.length > 0}
                     <dt>{$t('governance.awaited')}</dt>
                     <dd class="row">
-                      {#each proposal.awaited as id (id)}<Company {id} named />{/each}
+                      {#each proposal.awaited as id (id)}<Company {id} linked />{/each}
                     </dd>
                   {/if}
                 {/if}
@@ -113,7 +109,7 @@
     </section>
     <section class="card" aria-labelledby="asked">
       <h2 id="asked">{$t('governance.asked')}</h2>
-      {#if asked.length === 0}<p class="soft">{$t('governance.noneAsked')}</p>
+      {#if asked.length === 0}<p class="soft">{$t('governance.none')}</p>
       {:else}
         <ul class="rows">
           {#each asked as { rules, votes } (votes[0])}
@@ -146,7 +142,7 @@
       </dl>
     </section>
   {/snippet}
-</Shell>
+</Result>
 <section class="card" aria-labelledby="past">
   <h2 id="past">{$t('governance.past')}</h2>
   <p class="row">

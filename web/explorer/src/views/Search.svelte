@@ -1,7 +1,9 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { visible } from '../../../shared/format';
   import { load } from '../load.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
+  import SearchField from '../parts/SearchField.svelte';
   import { search } from '../search';
   import { api, t } from '../world';
 
@@ -25,10 +27,11 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">
-    {text === '' ? $t('search.label') : $t('search.title', { text: visible(text) })}
-  </h1>
-  <Shell from={found}>
+  <PageHeader
+    title={text === '' ? $t('search.label') : $t('search.title', { text: visible(text) })}
+  />
+  <SearchField />
+  <Result from={found}>
     {#snippet children(hits)}
       {#if hits.length > 0}
         <section class="card">
@@ -42,16 +45,18 @@
           </ul>
         </section>
       {:else}
-        <div role="status">
-          {#if text !== ''}<p>{$t('search.none')}</p>{/if}
+        <div class="card" role="status">
+          {#if text !== ''}<p><strong>{$t('search.none')}</strong></p>{/if}
           <p>{$t('search.try')}</p>
           <ul>
             <li>{$t('search.tryName')}</li>
             <li>{$t('search.tryNumber')}</li>
+            <li>{$t('search.tryDate')}</li>
+            <li>{$t('search.tryReference')}</li>
             <li>{$t('search.tryId')}</li>
           </ul>
         </div>
       {/if}
     {/snippet}
-  </Shell>
+  </Result>
 </div>

@@ -1,20 +1,22 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { visible } from '../../../shared/format';
   import type { Finding } from '../claims';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
+  import CdrList from '../parts/CdrList.svelte';
   import Company from '../parts/Company.svelte';
   import Hash from '../parts/Hash.svelte';
   import Netting from '../parts/Netting.svelte';
   import Positions from '../parts/Positions.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { settlementClaim } from '../stateClaims';
-  import { api, t } from '../world';
+  import { api, live, t } from '../world';
 
   interface Props {
     period: string;
@@ -27,11 +29,16 @@
     { follow: true },
   );
   let finding = $state.raw<Finding | null>(null);
+
+  /** The text that the bank transfer carries, as Settlement/Banks/PaymentReference.cs builds it. */
+  const reference = (number: number | null) => $live.network === null || number === null
+    ? ''
+    : `TOMADA-${$live.network.id.slice(0, 8)}-${period}-${number}`;
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('settlement.title', { period: visible(period) })}</h1>
-  <Shell from={loaded}>
+  <PageHeader title={$t('settlement.title', { period: visible(period) })} />
+  <Result from={loaded}>
     {#snippet children(settlement)}
       <Proven
         what={$t('proven.settlement')}
@@ -44,7 +51,7 @@
       <section class="card">
         <dl class="facts">
           <dt>{$t('settlement.state')}</dt>
-          <dd><Badge state={settlement.state} /></dd>
+          <dd><State state={settlement.state} /></dd>
           {#if settlement.currencies.length > 0}
             <dt>{$t('settlement.currency')}</dt>
             <dd>{visible(settlement.currencies.join(', '))}</dd>
@@ -95,13 +102,10 @@
                   <td data-name={$t('settlement.amount')} class="number"
                     ><Amount value={payment.amount} /></td
                   >
-                  <td data-name={$t('settlement.state')}><Badge state={payment.state} /></td>
-                  <td data-name={$t('settlement.reference')}
-                    ><Hash
-                      value={payment.reference ?? ''}
-                      what={$t('settlement.reference')}
-                    /></td
-                  >
+                  <td data-name={$t('settlement.state')}><State state={payment.state} /></td>
+                  <td data-name={$t('settlement.reference')}>
+                    <Hash value={reference(payment.number)} what={$t('settlement.reference')} whole />
+                  </td>
                 </tr>
               {/each}
             </tbody>
@@ -110,6 +114,15 @@
           <p class="soft">{$t('list.empty.payments')}</p>
         {/if}
       </section>
+      {#if settlement.state !== 'OPEN'}
+        <section class="card stack" aria-labelledby="cdrs">
+          <div>
+            <h2 id="cdrs">{$t('cdrs.inPeriod')}</h2>
+            <p class="soft small">{$t('cdrs.periodNote')}</p>
+          </div>
+          <CdrList filter={{ period }} label={$t('cdrs.inPeriod')} empty={$t('cdrs.noneInPeriod')} />
+        </section>
+      {/if}
     {/snippet}
-  </Shell>
+  </Result>
 </div>

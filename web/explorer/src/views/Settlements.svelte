@@ -1,14 +1,15 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Settlement } from '../api';
   import { sumsOf, visible } from '../../../shared/format';
   import { settlementList } from '../lists';
   import { loadList } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import More from '../parts/More.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { t } from '../world';
 
   const list = loadList(() => settlementList);
@@ -16,8 +17,8 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.settlements')}</h1>
-  <Shell from={list}>
+  <PageHeader title={$t('nav.settlements')} subtitle={$t('settlements.lead')} />
+  <Result from={list}>
     {#snippet children(settlements)}
       <section class="card">
         {#if settlements.length > 0}
@@ -38,12 +39,12 @@
                 <tr>
                   <td data-name={$t('settlement.period')}
                     ><a href={link(['settlements', settlement.period])}
-                      >{visible(settlement.period)}</a
+                      >{$t('settlement.title', { period: visible(settlement.period) })}</a
                     ></td
                   >
-                  <td data-name={$t('settlement.state')}><Badge state={settlement.state} /></td>
-                  <td data-name={$t('settlement.from')}><Time value={settlement.from} /></td>
-                  <td data-name={$t('settlement.until')}><Time value={settlement.until} /></td>
+                  <td data-name={$t('settlement.state')}><State state={settlement.state} /></td>
+                  <td data-name={$t('settlement.from')}><Time value={settlement.from} form="minute" /></td>
+                  <td data-name={$t('settlement.until')}><Time value={settlement.until} form="minute" /></td>
                   <td data-name={$t('settlement.payments')} class="number"
                     >{settlement.payments.length}</td
                   >
@@ -62,5 +63,5 @@
         <More {list} />
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>

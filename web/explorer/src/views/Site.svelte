@@ -1,17 +1,23 @@
 <script lang="ts">
+  import Navigation from '@lucide/svelte/icons/navigation';
   import { power, visible } from '../../../shared/format';
-  import { plugName, statusName } from '../../../shared/station';
+  import { navigateUrl } from '../../../shared/map/geo';
+  import { evseLabel, plugName, statusName, statusTone } from '../../../shared/station';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import Badge from '../parts/Badge.svelte';
   import Company from '../parts/Company.svelte';
   import Hours from '../parts/Hours.svelte';
   import PriceList from '../parts/PriceList.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
+  import { positionOf } from '../sites';
   import { pricesClaim, pricesOf } from '../stateClaims';
   import { shownBy, withCity } from '../station';
-  import { api, language, ledgerMs, t, when } from '../world';
+  import { api, language, ledgerMs, t } from '../world';
 
   interface Props {
     id: string;
@@ -21,7 +27,7 @@
   const locations = load(
     () => keys.locations,
     (signal) => api.locations(signal),
-    { follow: true },
+    { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs },
   );
   const tariffs = load(
     () => keys.tariffs,
@@ -31,13 +37,17 @@
   const points = $derived(
     site?.evses.map((evse) => ({ ...evse, shown: shownBy(evse, $ledgerMs) })) ?? [],
   );
-  const free = $derived(points.filter(({ shown }) => shown.status === 'AVAILABLE').length);
-  /** Price lists, each with the plugs that have it. */
+  const at = $derived(site && positionOf(site));
+  /** The tariffs, each with its connectors and the power of the slowest one. */
   const prices = $derived.by(() => {
     const all = points.flatMap((each) => each.connectors);
     return [...new Set(all.map(({ tariff }) => tariff))].map((tariff) => {
-      const plugs = all.filter((each) => each.tariff === tariff).map((each) => each.standard);
-      return { tariff, plugs: [...new Set(plugs)].map((plug) => visible(plugName(plug))) };
+      const own = all.filter((each) => each.tariff === tariff);
+      return {
+        tariff,
+        plugs: [...new Set(own.map(({ standard }) => visible(plugName(standard))))],
+        powerW: Math.min(...own.map(({ maxPowerW }) => maxPowerW ?? 0)),
+      };
     });
   });
 
@@ -47,93 +57,79 @@
   }
 </script>
 
-<div class="stack">
-  <h1 tabindex="-1">{visible(site?.name ?? id)}</h1>
-  <Shell from={locations}>
-    {#if site}
-      <p class="lead">{$t('site.free', { free, all: points.length })}</p>
-      <section class="card">
-        <dl class="facts">
-          <dt>{$t('site.address')}</dt>
-          <dd>{visible(withCity(site.address ?? '', site.city))}</dd>
-          <dt>{$t('site.company')}</dt>
-          <dd><Company id={site.company} named /></dd>
-        </dl>
-      </section>
-
-      <section class="card" aria-labelledby="points">
-        <h2 id="points">{$t('site.points')}</h2>
-        <ul class="rows">
-          {#each points as { id: evse, connectors, shown } (evse)}
-            <li>
-              <div class="row">
-                <Badge state={shown.status} text={statusName(shown.status, $language)} />
-                {#each connectors as connector, i (i)}
-                  <span
-                    >{connector.maxPowerW === null
-                      ? visible(plugName(connector.standard))
-                      : $t('site.upTo', {
-                          plug: visible(plugName(connector.standard)),
-                          power: power(connector.maxPowerW, $language),
-                        })}</span
-                  >
+<PageHeader
+  title={visible(site?.name ?? id)}
+  subtitle={site && visible(withCity(site.address ?? '', site.city))}
+>
+  {#if site && at}
+    <a class="button primary" href={navigateUrl(at, site.name)} target="_blank" rel="noreferrer">
+      <Navigation aria-hidden="true" />{$t('site.navigate')}
+    </a>
+  {/if}
+</PageHeader>
+<Result from={locations}>
+  {#if site}
+    <p>{$t('site.company')} <Company id={site.company} linked /></p>
+    <div class="grid" style:--column="24rem">
+      <div class="stack">
+        <section class="card" aria-labelledby="points">
+          <h2 id="points">{$t('site.points')}</h2>
+          <ul class="rows">
+            {#each points as point (point.id)}
+              {@const { status, why } = point.shown}
+              <li>
+                <div class="row spread">
+                  <strong>{evseLabel(point)}</strong>
+                  <Badge tone={statusTone(status)} text={statusName(status, $language)} />
+                </div>
+                {#each point.connectors as { standard, maxPowerW }, i (i)}
+                  {@const plug = visible(plugName(standard))}
+                  <p>
+                    {maxPowerW === null
+                      ? plug
+                      : $t('site.upTo', { plug, power: power(maxPowerW, $language) })}
+                  </p>
                 {/each}
-              </div>
-              <p class="soft small">
-                {#if shown.why}{$t(shown.why)}{/if}
-                {#if shown.until}{$t('site.until', { time: $when(shown.until, 'minute') })}{/if}
-              </p>
-              <p class="soft small mono">{visible(evse)}</p>
-            </li>
-          {/each}
-        </ul>
-      </section>
-
-      <section class="card" aria-labelledby="prices">
+                {#if why}<p class="soft small">{$t(why)}</p>{/if}
+              </li>
+            {/each}
+          </ul>
+        </section>
+        <section class="card" aria-labelledby="hours">
+          <h2 id="hours">{$t('site.hours')}</h2>
+          <Hours site={id} zone={site.timeZone} />
+        </section>
+      </div>
+      <section class="card stack" aria-labelledby="prices">
         <h2 id="prices">{$t('price.title')}</h2>
         {#each prices as price (price.tariff)}
           {@const tariff = tariffs.data?.items.find((each) => each.id === price.tariff)}
           {#if prices.length > 1}<h3>{price.plugs.join(', ')}</h3>{/if}
-          {#if tariff}<PriceList {tariff} />
+          {#if tariff}<PriceList {tariff} powerW={price.powerW} />
           {:else}<p class="soft">{$t(tariffs.loading ? 'loading' : 'site.noPrices')}</p>{/if}
         {/each}
         {#if tariffs.data && prices.length > 0}
-          <div class="proven">
-            <Proven
-              what={$t('proven.prices')}
-              claim={pricesClaim(id)}
-              shown={pricesOf(site, tariffs.data.items)}
-              read={readPrices}
-              again={tariffs.again}
-            />
-          </div>
+          <Proven
+            what={$t('proven.prices')}
+            claim={pricesClaim(id)}
+            shown={pricesOf(site, tariffs.data.items)}
+            read={readPrices}
+            again={tariffs.again}
+          />
         {/if}
       </section>
-
-      <section class="card" aria-labelledby="hours">
-        <h2 id="hours">{$t('site.hours')}</h2>
-        <Hours site={id} zone={site.timeZone} />
-      </section>
-    {:else}
-      <p>{$t('problem.notFound')}</p>
-    {/if}
-  </Shell>
-</div>
+    </div>
+  {:else}
+    <Empty title={$t('problem.notFound')} />
+  {/if}
+</Result>
 
 <style>
-  .lead {
-    font-size: 1.1rem;
+  .grid {
+    align-items: start;
   }
 
-  .proven {
-    margin-top: 0.7rem;
-  }
-
-  h3 {
-    font-size: 1rem;
-  }
-
-  h3:not(:first-of-type) {
-    margin-top: 1.2rem;
+  #prices {
+    margin: 0;
   }
 </style>

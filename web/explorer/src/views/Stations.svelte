@@ -1,32 +1,26 @@
 <script lang="ts">
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { integer, power, visible } from '../../../shared/format';
   import Sign from '../../../shared/map/Sign.svelte';
-  import type { Shape, Tone } from '../../../shared/map/things';
   import { plugName, statusName } from '../../../shared/station';
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Company from '../parts/Company.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import SiteFilter from '../parts/SiteFilter.svelte';
-  import { link } from '../route';
+  import SiteMap from '../parts/SiteMap.svelte';
+  import { link } from '../../../shared/router';
   import {
-    byName, endsOf, lastEnd, sitesNow, siteStates, type SiteNow, type SiteState, type Wish,
+    byName, endsOf, lastEnd, signs, sitesNow, siteStates, type SiteNow, type Wish,
   } from '../sites';
-  import { api, language, ledgerMs, t, when } from '../world';
+  import { api, language, ledgerMs, t } from '../world';
 
   interface Props {
     wish: Wish;
   }
   const { wish }: Props = $props();
-
-  const signs: Record<SiteState, { shape: Shape; tone: Tone }> = {
-    AVAILABLE: { shape: 'disc', tone: 'accent' },
-    CHARGING: { shape: 'square', tone: 'calm' },
-    RESERVED: { shape: 'diamond', tone: 'wait' },
-    OUTOFORDER: { shape: 'cross', tone: 'bad' },
-    UNKNOWN: { shape: 'ring', tone: 'faint' },
-  };
 
   const locations = load(
     () => keys.locations,
@@ -50,46 +44,21 @@
     state === 'AVAILABLE'
       ? $t('stations.points', { free, n: points })
       : statusName(state, $language));
-  const points = $derived(
-    sites.flatMap((site) =>
-      site.at === null
-        ? []
-        : [{ id: site.id, at: site.at, name: `${site.name}: ${say(site)}`, ...signs[site.state] }],
-    ),
-  );
-  const freeIds = $derived(
-    new Set(sites.flatMap((site) => (site.state === 'AVAILABLE' ? [site.id] : []))),
-  );
-  const groupOf = $derived((ids: string[]) => {
-    const own = ids.filter((id) => freeIds.has(id)).length;
-    return {
-      name: $t('stations.group', { free: own, n: ids.length }),
-      tone: own > 0 ? ('accent' as const) : ('calm' as const),
-      hollow: own === 0,
-    };
-  });
-
-  const soonMs = 12 * 3_600_000;
-  /** How fresh it is: until when it holds, or by whose word if that is far away. */
-  const freshness = $derived(({ until, why }: SiteNow) =>
-    until !== null && Date.parse(until) - $ledgerMs < soonMs
-      ? $t('stations.until', { time: $when(until, 'hour') })
-      : why === null ? '' : $t(why));
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.stations')}</h1>
+  <PageHeader title={$t('stations.title')} />
   <SiteFilter {wish} sites={all} />
-  <Shell from={locations}>
+  <Result from={locations}>
     {#if all.length === 0}
-      <p class="card soft">{$t('stations.empty')}</p>
+      <Empty title={$t('stations.empty')} />
     {:else if sites.length === 0}
-      <p class="card soft">{$t('stations.nothing')}</p>
+      <Empty title={$t('stations.nothing')} />
     {:else}
       <div class="row spread">
         <p class="lead">
-          {$t(free > 0 ? 'stations.some' : 'stations.none', {
-            free: integer(free, $language), n: integer(sites.length, $language),
+          {$t(free > 0 ? 'stations.some' : 'stations.count', {
+            free: integer(free, $language), n: sites.length,
           })}
         </p>
         <ul class="legend">
@@ -101,17 +70,7 @@
         </ul>
       </div>
       <div class="both">
-        <div class="map">
-          {#await import('../../../shared/map/Map.svelte') then { default: Map }}
-            <Map
-              {points}
-              {groupOf}
-              gather
-              label={$t('stations.map')}
-              choose={(id) => (location.hash = link(['sites', id]))}
-            />
-          {/await}
-        </div>
+        <div class="map"><SiteMap {sites} /></div>
         <section class="card" aria-labelledby="sites">
           <h2 id="sites">{$t('stations.list')}</h2>
           <ul class="rows">
@@ -128,12 +87,11 @@
                   <span class={signs[site.state].tone}>{say(site)}</span>
                 </div>
                 <div class="row spread soft small">
-                  <span
-                    ><Company id={site.company} />
+                  <Company id={site.company} />
+                  <span>
                     {site.plugs.map((plug) => visible(plugName(plug))).join(', ')}
-                    {power(site.powerW, $language)}</span
-                  >
-                  <span>{freshness(site)}</span>
+                    {site.powerW > 0 ? `· ${power(site.powerW, $language)}` : ''}
+                  </span>
                 </div>
               </li>
             {/each}
@@ -150,9 +108,8 @@
           {/if}
         </section>
       </div>
-      <p class="soft small">{$t('stations.untilNote')}</p>
     {/if}
-  </Shell>
+  </Result>
 </div>
 
 <style>
@@ -186,9 +143,6 @@
     position: sticky;
     top: 1rem;
     height: min(38rem, calc(100vh - 2rem));
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    overflow: hidden;
   }
 
   section.card > h2 {

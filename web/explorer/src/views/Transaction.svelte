@@ -10,9 +10,9 @@
   import JsonTree from '../parts/JsonTree.svelte';
   import OutcomeBadge from '../parts/OutcomeBadge.svelte';
   import ReceiptCard from '../parts/ReceiptCard.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { tripsOf } from '../tripsOf';
   import { prepare } from '../trust';
@@ -45,7 +45,7 @@
   <h1 tabindex="-1" class:sentence={loaded.data !== null}>
     {loaded.data ? sentenceOf(loaded.data, $reader) : $t('transaction.title')}
   </h1>
-  <Shell from={loaded}>
+  <Result from={loaded}>
     {#snippet children(transaction)}
       {@const refused = isRefused(transaction)}
       {@const trips = tripsOf(transaction)}
@@ -63,7 +63,7 @@
             <dd>{visible(reasonOf(transaction.outcome, $language) ?? '')}</dd>
           {/if}
           <dt>{$t('transaction.company')}</dt>
-          <dd><Company id={transaction.company} named /></dd>
+          <dd><Company id={transaction.company} linked /></dd>
           <dt>{$t('transaction.time')}</dt>
           <dd>
             <Time value={transaction.time} />
@@ -124,7 +124,7 @@
         {/each}
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>

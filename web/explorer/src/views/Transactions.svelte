@@ -1,12 +1,13 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { isRefused } from '../api';
   import { transactionList } from '../lists';
   import { loadList } from '../load.svelte';
   import More from '../parts/More.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import TransactionRows from '../parts/TransactionRows.svelte';
-  import { link } from '../route';
-  import { live, t } from '../world';
+  import { link } from '../../../shared/router';
+  import { live, nameOf, t } from '../world';
 
   interface Props {
     kind: string;
@@ -71,13 +72,13 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.transactions')}</h1>
+  <PageHeader title={$t('nav.transactions')} />
   <form
-    class="filters"
+    class="fields"
     aria-label={$t('filter.label')}
     onsubmit={(event) => event.preventDefault()}
   >
-    <label>
+    <label class="field">
       <span>{$t('filter.kind')}</span>
       <input
         list="kinds"
@@ -91,7 +92,7 @@
         >{#each kinds as each (each)}<option value={each}></option>{/each}</datalist
       >
     </label>
-    <label>
+    <label class="field">
       <span>{$t('filter.outcome')}</span>
       <select value={outcome} onchange={(event) => narrow({ outcome: event.currentTarget.value })}>
         <option value="">{$t('filter.any')}</option>
@@ -99,18 +100,18 @@
         <option value="REFUSED">{$t('outcome.refused')}</option>
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{$t('filter.company')}</span>
       <select value={company} onchange={(event) => narrow({ company: event.currentTarget.value })}>
         <option value="">{$t('filter.any')}</option>
-        {#each members as member (member)}<option value={member}>{member}</option>{/each}
-        {#if company !== '' && !members.includes(company)}<option value={company}>{company}</option
+        {#each members as member (member)}<option value={member}>{$nameOf(member)}</option>{/each}
+        {#if company !== '' && !members.includes(company)}<option value={company}>{$nameOf(company)}</option
           >{/if}
       </select>
     </label>
     {#if filtered}<a class="button" href={link(['transactions'])}>{$t('filter.clear')}</a>{/if}
   </form>
-  <Shell from={list}>
+  <Result from={list}>
     {#snippet children(all)}
       {@const transactions = all.filter(fits)}
       <section class="card">
@@ -126,44 +127,15 @@
         <More {list} />
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>
-  .filters {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: flex-end;
-    gap: 0.6rem 1rem;
+  .field {
+    flex: 0 1 10rem;
   }
 
-  label span {
-    display: block;
-    font-size: 0.8rem;
-    color: var(--soft);
-  }
-
-  input,
-  select {
-    min-width: 9rem;
-    height: 34px;
-    padding: 0 0.5rem;
-    border: 1px solid var(--line);
-    border-radius: 5px;
-    background: var(--card);
-  }
-
-  @media (max-width: 560px) {
-    label {
-      flex: 1 1 40%;
-    }
-
-    input,
-    select {
-      width: 100%;
-      min-width: 0;
-      height: 40px;
-      font-size: 16px;
-    }
+  .field > :is(input, select) {
+    width: 100%;
   }
 </style>

@@ -1,19 +1,21 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { isRefused, reasonOf, type Leg, type Trip } from '../api';
   import { energy, money, visible } from '../../../shared/format';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
+  import { localName } from '../names';
   import Amount from '../parts/Amount.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
   import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
   import LegTimeline from '../parts/LegTimeline.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { Telling } from '../sentences/telling';
   import { fitsRefusal, tripClaim } from '../stateClaims';
@@ -69,8 +71,8 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('trip.title')}</h1>
-  <Shell from={loaded}>
+  <PageHeader title={$t('trip.title')} />
+  <Result from={loaded}>
     {#snippet children(trip)}
       {@const total = charged(trip)}
       {#if proposal.data}<p class="lead">
@@ -91,8 +93,8 @@
         <dl class="facts">
           <dt>{$t('trip.state')}</dt>
           <dd>
-            <Badge state={trip.state} />
-            {#if trip.reason}<span class="bad">{why(trip.reason)}</span>{/if}
+            <State state={trip.state} />
+            {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
           </dd>
           <dt>{$t('trip.home')}</dt>
           <dd><Company id={trip.home} /></dd>
@@ -101,11 +103,11 @@
           {#if trip.decideBy}<dt>{$t('trip.decideBy')}</dt>
             <dd><Time value={trip.decideBy} /></dd>{/if}
           {#if trip.transaction !== ''}
-            <dt>{$t('trip.proposal')}</dt>
+            <dt>{$t('transaction.title')}</dt>
             <dd>
               <Hash
                 value={trip.transaction}
-                what={$t('trip.proposal')}
+                what={$t('transaction.title')}
                 href={link(['transactions', trip.transaction])}
                 whole
               />
@@ -131,11 +133,13 @@
                     ></span
                   >{/if}
               </h3>
-              <Badge state={leg.state} />
+              <State state={leg.state} />
             </div>
             <dl class="facts">
               <dt>{$t('trip.evse')}</dt>
-              <dd><Company id={leg.owner} text={leg.evse} /></dd>
+              <dd>{visible(localName(leg.evse))}</dd>
+              <dt>{$t('bill.payee')}</dt>
+              <dd><Company id={leg.owner} linked /></dd>
               <dt>{$t('trip.window')}</dt>
               <dd>
                 {$during(leg.window.from, leg.window.until)}
@@ -152,7 +156,7 @@
                 {@const session = leg.session}
                 <dt>{$t('trip.session')}</dt>
                 <dd class="row">
-                  <Badge state={session.state} />
+                  <State state={session.state} />
                   {#if session.startedAt && session.endedAt}<span
                       >{$during(session.startedAt, session.endedAt)}</span
                     >{:else if session.startedAt}<Time
@@ -176,7 +180,7 @@
                   >
                   {#if leg.cdr.energyWh !== null}<span>{energy(leg.cdr.energyWh, $language)}</span
                     >{/if}
-                  {#if leg.cdr.state}<Badge state={leg.cdr.state} />{/if}
+                  {#if leg.cdr.state}<State state={leg.cdr.state} />{/if}
                 </dd>
               {/if}
               {#if leg.transactions.length > 0}
@@ -197,7 +201,7 @@
         <Dispute id="{id}/{number}" title={$t('dispute.ofLeg', { number })} />
       {/each}
     {/snippet}
-  </Shell>
+  </Result>
 </div>
 
 <style>
@@ -205,6 +209,14 @@
     max-width: 48rem;
     font-size: 1.1rem;
     overflow-wrap: anywhere;
+  }
+
+  .reason {
+    display: inline-block;
+  }
+
+  .reason::first-letter {
+    text-transform: uppercase;
   }
 
   .legs {

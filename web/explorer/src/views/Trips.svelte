@@ -1,13 +1,14 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Trip } from '../api';
   import { tripList } from '../lists';
   import { loadList } from '../load.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import Company from '../parts/Company.svelte';
   import More from '../parts/More.svelte';
-  import Shell from '../parts/Shell.svelte';
+  import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
-  import { link } from '../route';
+  import { link } from '../../../shared/router';
   import { nameOf, t } from '../world';
 
   const list = loadList(() => tripList);
@@ -18,8 +19,8 @@
 </script>
 
 <div class="stack">
-  <h1 tabindex="-1">{$t('nav.trips')}</h1>
-  <Shell from={list}>
+  <PageHeader title={$t('nav.trips')} subtitle={$t('trips.lead')} />
+  <Result from={list}>
     {#snippet children(trips)}
       <section class="card">
         {#if trips.length > 0}
@@ -28,7 +29,7 @@
               <li>
                 <a href={link(['trips', trip.id])}>{way(trip)}</a>
                 <div class="row soft small">
-                  <Badge state={trip.state} />
+                  <State state={trip.state} />
                   <Company id={trip.home} />
                   <Time value={trip.proposedAt} />
                 </div>
@@ -41,5 +42,5 @@
         <More {list} />
       </section>
     {/snippet}
-  </Shell>
+  </Result>
 </div>

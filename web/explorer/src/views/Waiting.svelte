@@ -1,23 +1,19 @@
 <script lang="ts">
   import { share, visible } from '../../../shared/format';
-  import { wordsOf } from '../../../shared/reader';
   import type { Waiting } from '../api';
-  import { waiting as en } from '../i18n/waiting.en';
-  import { waiting as pt } from '../i18n/waiting.pt';
+  import { t } from '../i18n/waiting.texts';
   import { Limits } from '../limits';
   import { keys, waitingList } from '../lists';
   import { load, loadList } from '../load.svelte';
-  import Badge from '../parts/Badge.svelte';
+  import State from '../parts/State.svelte';
   import Company from '../parts/Company.svelte';
   import Meter from '../parts/Meter.svelte';
   import More from '../parts/More.svelte';
   import Proven from '../parts/Proven.svelte';
-  import Shell from '../parts/Shell.svelte';
-  import { link } from '../route';
+  import Result from '../parts/Result.svelte';
+  import { link } from '../../../shared/router';
   import { readFairness, waitingClaim, type Fairness } from '../waiting';
   import { api, during, language, nameOf, when } from '../world';
-
-  const t = wordsOf({ en, 'pt-BR': pt });
 
   const list = loadList(() => waitingList);
   const fairness = load(
@@ -29,10 +25,10 @@
   const waitedIn = (all: Fairness[]) => all.reduce((sum, each) => sum + each.waited, 0);
 </script>
 
-<p class="lead">{$t('waiting.lead')}</p>
+<p class="lead soft">{$t('waiting.lead')}</p>
 <section class="card" aria-labelledby="list">
   <h2 id="list">{$t('waiting.list')}</h2>
-  <Shell from={list}>
+  <Result from={list}>
     {#snippet children(all)}
       {#if all.length === 0}<p class="soft">{$t('waiting.none')}</p>
       {:else}
@@ -46,11 +42,11 @@
                   <a href={link(['trips', each.trip])}
                     >{$t('waiting.trip', { trip: visible(each.trip.slice(0, 6)) })}</a
                   >
-                  <Company id={each.home} named />
+                  <Company id={each.home} linked />
                   {#if each.class === 'EMERGENCY'}
-                    <Badge state="WAITING" text={$t('waiting.EMERGENCY')} />
+                    <State state="WAITING" text={$t('waiting.EMERGENCY')} />
                   {:else if each.class === 'FLEXIBLE'}
-                    <Badge state={each.class} text={$t('waiting.FLEXIBLE')} />
+                    <State state={each.class} text={$t('waiting.FLEXIBLE')} />
                   {/if}
                 </p>
                 {#each each.legs as leg, i (i)}
@@ -81,14 +77,14 @@
           read={async () => first((await waitingList.request(null)).items)}
           again={list.top}
         />
-        {#if list.hasMore || !list.atTop}<More {list} onward />{/if}
+        <More {list} />
       {/if}
     {/snippet}
-  </Shell>
+  </Result>
 </section>
 <section class="card" aria-labelledby="fairness">
   <h2 id="fairness">{$t('waiting.fairness')}</h2>
-  <Shell from={fairness}>
+  <Result from={fairness}>
     {#snippet children(companies)}
       {#if companies.length === 0}<p class="soft">{$t('waiting.noSample')}</p>
       {:else}
@@ -108,7 +104,7 @@
               {@const ended = waited - waiting}
               <tr>
                 <td data-name={$t('waiting.company')} class="company"
-                  ><Company id={company} named /></td
+                  ><Company id={company} linked /></td
                 >
                 <td data-name={$t('waiting.waited')} class="number">{waited}</td>
                 <td data-name={$t('waiting.served')} class="number">{served}</td>
@@ -125,11 +121,11 @@
             {/each}
           </tbody>
         </table>
-        <p class="soft small note">{$t('waiting.sample', { n: waitedIn(companies) })}</p>
+        <p class="soft small hint">{$t('waiting.sample', { n: waitedIn(companies) })}</p>
       {/if}
     {/snippet}
-  </Shell>
-  <p class="note"><a href={link(['numbers'])}>{$t('waiting.numbers')}</a></p>
+  </Result>
+  <p class="hint"><a href={link(['numbers'])}>{$t('waiting.numbers')}</a></p>
 </section>
 
 <style>
@@ -163,7 +159,7 @@
     align-items: center;
   }
 
-  .note {
+  .hint {
     margin-top: 0.5rem;
   }
 </style>

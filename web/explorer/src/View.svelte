@@ -1,0 +1,68 @@
+<script lang="ts">
+  // Renders the view of the current address.
+  import { visible } from '../../shared/format';
+  import Lazy from '../../shared/ui/Lazy.svelte';
+  import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import Bill from './views/Bill.svelte';
+  import Block from './views/Block.svelte';
+  import Blocks from './views/Blocks.svelte';
+  import Cdrs from './views/Cdrs.svelte';
+  import Companies from './views/Companies.svelte';
+  import Evidence from './views/Evidence.svelte';
+  import Evidences from './views/Evidences.svelte';
+  import Ledger from './views/Ledger.svelte';
+  import Overview from './views/Overview.svelte';
+  import Search from './views/Search.svelte';
+  import Settlement from './views/Settlement.svelte';
+  import Settlements from './views/Settlements.svelte';
+  import Site from './views/Site.svelte';
+  import Stations from './views/Stations.svelte';
+  import Transaction from './views/Transaction.svelte';
+  import Transactions from './views/Transactions.svelte';
+  import Trip from './views/Trip.svelte';
+  import Trips from './views/Trips.svelte';
+  import { route, t } from './world';
+
+  const onDemand = {
+    consensus: ['consensus.title', () => import('./views/Consensus.svelte')],
+    governance: ['nav.governance', () => import('./views/Governance.svelte')],
+    numbers: ['nav.numbers', () => import('./views/Numbers.svelte')],
+    prices: ['nav.prices', () => import('./views/Prices.svelte')],
+    waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
+  } as const;
+</script>
+
+{#if $route.view === 'overview'}<Overview />
+{:else if $route.view === 'ledger'}<Ledger />
+{:else if $route.view === 'blocks'}<Blocks />
+{:else if $route.view === 'block'}<Block height={$route.height} />
+{:else if $route.view === 'transactions'}
+  <Transactions kind={$route.kind} outcome={$route.outcome} company={$route.company} />
+{:else if $route.view === 'transaction'}<Transaction id={$route.id} />
+{:else if $route.view === 'companies'}<Companies only={$route.id} />
+{:else if $route.view === 'search'}<Search text={$route.text} />
+{:else if $route.view === 'bills'}<Cdrs />
+{:else if $route.view === 'disputes'}<Cdrs disputed />
+{:else if $route.view === 'bill'}<Bill id={$route.id} />
+{:else if $route.view === 'stations'}<Stations wish={$route.wish} />
+{:else if $route.view === 'site'}<Site id={$route.id} />
+{:else if $route.view === 'trips'}<Trips />
+{:else if $route.view === 'trip'}<Trip id={$route.id} />
+{:else if $route.view === 'settlements'}<Settlements />
+{:else if $route.view === 'settlement'}<Settlement period={$route.period} />
+{:else if $route.view === 'evidences'}<Evidences />
+{:else if $route.view === 'evidence'}<Evidence id={$route.id} />
+{:else if $route.view === 'unknown'}
+  <PageHeader
+    title={$t('unknown.title')}
+    subtitle={$t('unknown.text', { hash: visible($route.hash) })}
+  >
+    <a class="button primary" href="#/">{$t('unknown.home')}</a>
+  </PageHeader>
+{:else}
+  {#key $route.view}
+    {@const [title, script] = onDemand[$route.view]}
+    <PageHeader title={$t(title)} />
+    <Lazy {script}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
+  {/key}
+{/if}

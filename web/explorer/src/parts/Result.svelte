@@ -1,0 +1,25 @@
+<script lang="ts" generics="T">
+  // Adapts the explorer's cached requests to the shared loading and error states.
+  import type { Snippet } from 'svelte';
+  import { HttpError } from '../../../shared/http';
+  import Shown from '../../../shared/ui/Loaded.svelte';
+  import type { Loaded } from '../load.svelte';
+  import { live, t } from '../world';
+
+  const { from, children }: { from: Loaded<T>; children: Snippet<[T]> } = $props();
+
+  const error = $derived.by(() => {
+    const cause = from.error;
+    if (cause === null) {
+      return null;
+    }
+    if (cause.failure === 'unreachable') {
+      // One notice at the top of the page covers all cached data.
+      return from.data !== null && 'sinceMs' in $live.connection ? null : new HttpError(0, '');
+    }
+    const key = cause.failure === 'refused' ? 'problem.refused' : 'problem.shape';
+    return new Error($t(cause.status === 404 ? 'problem.notFound' : key, { detail: cause.message }));
+  });
+</script>
+
+<Shown from={{ data: from.data ?? undefined, error, refresh: from.again }} {children} />

@@ -1,0 +1,54 @@
+<script lang="ts">
+  // Locations on a map that fills its parent. The map's script loads after the page is shown.
+  import { go, link } from '../../../shared/router';
+  import { statusName } from '../../../shared/station';
+  import Lazy from '../../../shared/ui/Lazy.svelte';
+  import { signs, type SiteNow } from '../sites';
+  import { language, t } from '../world';
+
+  const { sites }: { sites: readonly SiteNow[] } = $props();
+
+  const script = () => import('../../../shared/map/Map.svelte');
+  const points = $derived(sites.flatMap(({ id, at, name, state }) =>
+    at ? [{ id, at, name: `${name}: ${statusName(state, $language)}`, ...signs[state] }] : []));
+  const available = $derived(
+    new Set(sites.flatMap((site) => (site.state === 'AVAILABLE' ? [site.id] : []))),
+  );
+  const groupOf = $derived((ids: string[]) => {
+    const free = ids.filter((id) => available.has(id)).length;
+    return {
+      name: $t('stations.group', { free, n: ids.length }),
+      tone: free > 0 ? ('accent' as const) : ('calm' as const),
+      hollow: free === 0,
+    };
+  });
+</script>
+
+<div>
+  <Lazy {script}>
+    {#snippet children(Map)}
+      <Map
+        {points}
+        {groupOf}
+        gather
+        label={$t('stations.map')}
+        choose={(id: string) => go(link(['sites', id]))}
+      />
+    {/snippet}
+  </Lazy>
+</div>
+
+<style>
+  div {
+    height: 100%;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--faint);
+    isolation: isolate;
+  }
+
+  div > :global(p) {
+    padding: 1rem;
+  }
+</style>
