@@ -220,3 +220,37 @@ test('the prices of every location are verified with all their conditions', asyn
     await expect(page.getByText('Your browser verified these prices')).toBeVisible();
   }
 });
+
+test('a settlement names its companies and leads to its CDRs', async ({
+  page, companies, request,
+}) => {
+  const [{ address }] = companies;
+  interface Listed { id: string; state: string; period: string; settledIn?: string }
+  const list = async (path: string) =>
+    (await (await request.get(`${address}/v1/${path}`)).json() as { items: Listed[] }).items;
+  let settled: Listed | undefined;
+  await expect.poll(async () => {
+    const cdrs = await list('cdrs?limit=100');
+    settled = cdrs.find((each) => each.settledIn);
+    if (!settled && cdrs.some((each) => each.state === 'ACCEPTED')) {
+      const period = Number((await list('settlements?limit=1'))[0]?.period);
+      // Another test may close the period first.
+      await ask(companies[0], '/transactions', { kind: 'ClosePeriod', body: { period } })
+        .catch(() => null);
+    }
+    return settled;
+  }, 'a settled CDR').toBeDefined();
+  const { id = '', settledIn = '' } = settled ?? {};
+  const inPeriod = await list(`cdrs?period=${settledIn}`);
+  expect(new Set(inPeriod.map((each) => each.settledIn))).toEqual(new Set([settledIn]));
+
+  await page.goto(`${address}/#/settlements/${settledIn}`);
+  const cdr = page.getByRole('table', { name: 'CDRs in this settlement' })
+    .locator(`a[href$="${encodeURIComponent(id)}"]`);
+  await expect(cdr).toBeVisible();
+  await isProven(page);
+  await expect(page.getByRole('main')).not.toContainText(/br-(aaa|bbb|ccc)/);
+  await glance(page, 'a settlement with CDRs');
+  await cdr.click();
+  await expect(page.getByRole('heading', { name: 'Charge detail record (CDR)' })).toBeVisible();
+});

@@ -136,3 +136,33 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   await expect(staff.getByRole('navigation')).toBeVisible();
   expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
 });
+
+test('a charge point whose station never connects is down', async ({ page, request }) => {
+  const { company } = trio.nodes[2];
+  const [location, evse, tariff] = ['br-ccc/posto-1', 'br-ccc/posto-1-1', 'br-ccc/ac'];
+  const components = [{ type: 'ENERGY', priceMicros: 150_000, stepSize: 1 }];
+  const connectors = [
+    { number: 1, standard: 'IEC_62196_T2', powerType: 'AC_3_PHASE', maxPowerW: 22_000 },
+  ];
+  const stationKey = 'e91011f31e4660980ddbc5dc8b7fddaac824b7bb48b18d072b124b427f3c794b';
+  const validUntil = new Date(Date.now() + 86_400_000).toISOString();
+  for (const [kind, body] of Object.entries({
+    PutTariff: { id: tariff, tariff: { currency: 'BRL', elements: [{ components }] } },
+    PutEvse: { evse, location, stationKey, connectors, tariff },
+    SetEvseAvailability: { evse, availability: 'AVAILABLE', validUntil },
+  })) {
+    await ask(company, '/transactions', { kind, body });
+  }
+
+  await expect.poll(async () => {
+    const answer = await request.get(`${company.address}/v1/statistics`);
+    const { uptime } = await answer.json() as { uptime: { offeredMs: number; outageMs: number }[] };
+    return uptime.map(({ offeredMs, outageMs }) => outageMs / offeredMs);
+  }, { message: 'the share of the outage', timeout: startLimitMs }).toEqual([1]);
+  await page.goto(company.address);
+  await expect(page.getByRole('link', { name: /^Uptime/ })).toContainText(/Uptime\s+0%/);
+  await expect(page.getByRole('link', { name: /^Available now/ }))
+    .toContainText(/—\s*of 1 charge point, 1 with unknown status/);
+  await page.goto(`${company.address}/#/sites/${encodeURIComponent(location)}`);
+  await expect(page.getByText('30.0 kWh in 82 min')).toBeVisible();
+});

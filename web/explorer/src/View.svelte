@@ -1,8 +1,10 @@
 <script lang="ts">
   // Renders the view of the current address.
+  import type { Component } from 'svelte';
   import { visible } from '../../shared/format';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import type { Key } from './i18n/translate';
   import Bill from './views/Bill.svelte';
   import Block from './views/Block.svelte';
   import Blocks from './views/Blocks.svelte';
@@ -23,13 +25,14 @@
   import Trips from './views/Trips.svelte';
   import { route, t } from './world';
 
+  type OnDemand = [title: Key, script: () => Promise<{ default: Component }>];
   const onDemand = {
     consensus: ['consensus.title', () => import('./views/Consensus.svelte')],
     governance: ['nav.governance', () => import('./views/Governance.svelte')],
     numbers: ['nav.numbers', () => import('./views/Numbers.svelte')],
     prices: ['nav.prices', () => import('./views/Prices.svelte')],
     waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
-  } as const;
+  } satisfies Record<string, OnDemand>;
 </script>
 
 {#if $route.view === 'overview'}<Overview />
@@ -61,7 +64,7 @@
   </PageHeader>
 {:else}
   {#key $route.view}
-    {@const [title, script] = onDemand[$route.view]}
+    {@const [title, script] = onDemand[$route.view] as OnDemand}
     <PageHeader title={$t(title)} />
     <Lazy {script}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
   {/key}

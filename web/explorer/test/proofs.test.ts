@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Api, ApiError, readEvidence } from '../src/api';
-import { fileName, guiltyOf, isOfHeads, kindOf } from '../src/evidence';
+import { fileName, evidenceByCompany, isOfHeads, kindOf } from '../src/evidence';
 import { counted, newestTile, readHead, readPolicy, readReceipt } from '../src/proofs';
 import { cosignature, evidence, note, origin, policy, receipt } from './proofs';
 
@@ -127,10 +127,10 @@ describe('evidence', () => {
     }
   });
 
-  test('names each guilty company once', () => {
+  test('names the first evidence against each company', () => {
     const items = [evidence('br-abc', 2), evidence('br-abc', 3), evidence('br-def', 1)]
       .map((each) => readEvidence(each, ''));
-    expect([...guiltyOf(items).values()].map((each) => each.id)).toEqual([
+    expect([...evidenceByCompany(items).values()].map((each) => each.id).sort()).toEqual([
       'br-abc.2.10.0',
       'br-def.1.10.0',
     ]);

@@ -47,7 +47,6 @@ export const t = texts({
   'block.stateRoot': ['State root', 'Raiz do estado'],
   'block.transactionRoot': ['Transaction root', 'Raiz das transações'],
   'block.ballot': ['Ballot', 'Rodada'],
-  'block.signers': ['Signed by', 'Assinado por'],
   'block.certificate': ['Signatures', 'Assinaturas'],
   'block.certificateNote': [
     'Signed by {signed} of {n|# company|# companies}. Required: {q}.',
