@@ -35,7 +35,7 @@ public partial class ArchitectureTests
                 ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Common"],
             ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
             ["Audit"] = [.. s_pure, "Common"],
-            ["Node"] = [.. s_pure, "Common", "Api", "Settlement", "Ocpp"],
+            ["Node"] = [.. s_pure, "Common", "Api", "Settlement", "Ocpp", "Import"],
             ["Demo"] = ["Audit", "Import", "Node"],
             ["Cli"] = ["Audit", "Demo", "Devices", "Node", "Ocpp"],
         };

@@ -71,8 +71,7 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
     /// <exception cref="UserException">It is not a feed.</exception>
     public static OcpiFeed Parse(ReadOnlyMemory<byte> bytes, string source)
     {
-        ReadOnlyMemory<byte> plain =
-            bytes.Span is [0x1F, 0x8B, ..] ? Decompress(bytes.Span, source) : bytes;
+        ReadOnlyMemory<byte> plain = Unzip(bytes, source, BytesMax);
         try
         {
             List<JsonNode?> roots = [];
@@ -101,6 +100,12 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
         }
     }
 
+    /// <summary>Decompresses gzip, and returns any other content as it is.</summary>
+    /// <exception cref="UserException">It is damaged, or expands beyond the limit.</exception>
+    public static ReadOnlyMemory<byte> Unzip(
+        ReadOnlyMemory<byte> bytes, string source, int bytesMax) =>
+        bytes.Span is [0x1F, 0x8B, ..] ? Decompress(bytes.Span, source, bytesMax) : bytes;
+
     /// <summary>Returns the source as an HTTP URL; null if it is a file.</summary>
     internal static Uri? AddressOf(string source) =>
         Uri.TryCreate(source, UriKind.Absolute, out Uri? address)
@@ -109,7 +114,7 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
     internal static UserException TooLarge(string source, long bytesMax = BytesMax) =>
         UserException.Failed($"{source} is larger than {bytesMax >> 20} MiB. Split it into parts.");
 
-    private static byte[] Decompress(ReadOnlySpan<byte> compressed, string source)
+    private static byte[] Decompress(ReadOnlySpan<byte> compressed, string source, int bytesMax)
     {
         try
         {
@@ -119,9 +124,9 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
             byte[] part = new byte[81_920];
             for (int read = gzip.Read(part); read > 0; read = gzip.Read(part))
             {
-                if (text.Length + read > BytesMax)
+                if (text.Length + read > bytesMax)
                 {
-                    throw TooLarge(source);
+                    throw TooLarge(source, bytesMax);
                 }
 
                 text.Write(part, 0, read);

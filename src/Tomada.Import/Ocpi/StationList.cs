@@ -54,10 +54,13 @@ public sealed class StationList
     private readonly HashSet<TariffId> _priceNames = [];
     private readonly HashSet<LocationId> _siteNames = [];
     private readonly HashSet<EvseId> _evseNames = [];
+    private readonly SortedSet<CompanyId> _others = [];
+    private readonly CompanyId? _adopter;
 
-    private StationList()
-    {
-    }
+    private StationList(CompanyId? adopter) => _adopter = adopter;
+
+    /// <summary>The owners of records, other than the company that is read.</summary>
+    public IReadOnlyCollection<CompanyId> OtherCompanies => _others;
 
     /// <summary>How many items were skipped, by reason.</summary>
     public IReadOnlyDictionary<string, int> LeftOut => _leftOut;
@@ -83,7 +86,16 @@ public sealed class StationList
         }
 
         import.Add(OcpiFeed.ReadFile(locations));
-        StationList list = new();
+        return Of(import, company, adopts: false);
+    }
+
+    /// <summary>Finishes an import and reads its records.</summary>
+    /// <param name="import">The import, with all its feeds.</param>
+    /// <param name="company">The only company to read; null reads all.</param>
+    /// <param name="adopts">Whether the records of other companies become that company's.</param>
+    public static StationList Of(OcpiImport import, CompanyId? company, bool adopts)
+    {
+        StationList list = new(adopts ? company : null);
         (JsonArray sites, JsonArray prices) = import.Finish();
         foreach ((string reason, long count, _) in import.Report.LeftOut)
         {
@@ -115,12 +127,21 @@ public sealed class StationList
         return IdRules.IsName(name) ? name : null;
     }
 
-    private static CompanyId CompanyOf(JsonObject record) => CompanyId.Parse(
-        $"{record.Text("country_code")}-{record.Text("party_id")}".ToLowerInvariant());
+    private CompanyId CompanyOf(JsonObject record, CompanyId? only)
+    {
+        CompanyId owner = CompanyId.Parse(
+            $"{record.Text("country_code")}-{record.Text("party_id")}".ToLowerInvariant());
+        if (owner != only)
+        {
+            _others.Add(owner);
+        }
+
+        return _adopter ?? owner;
+    }
 
     private void AddPrices(JsonObject tariff, OcpiImport import, CompanyId? only)
     {
-        CompanyId company = CompanyOf(tariff);
+        CompanyId company = CompanyOf(tariff, only);
         string id = tariff.Text("id")!;
         OcpiTariff prices = import.PricesOf(tariff);
         if (WhyNotTariff(company, NameOf(id), prices, only) is { } reason)
@@ -135,7 +156,7 @@ public sealed class StationList
 
     private void AddSite(JsonObject location, CompanyId? only)
     {
-        CompanyId company = CompanyOf(location);
+        CompanyId company = CompanyOf(location, only);
         string? name = NameOf(location.Text("id"));
         if (WhyNotSite(company, name, only) is { } reason)
         {

@@ -26,6 +26,9 @@ public sealed record FolderEvse(
 /// </summary>
 public sealed class FolderStations
 {
+    /// <summary>The reason in <see cref="LeftOut"/> that a default price removes.</summary>
+    public const string NoTariff = "EVSE: no tariff; set a default with --price";
+
     /// <summary>The EVSEs of one location share a station and its key.</summary>
     private const int EvsesPerSiteMax = 64;
 
@@ -35,9 +38,9 @@ public sealed class FolderStations
     private readonly StationList _list;
     private readonly List<Body> _first = [];
     private readonly List<FolderEvse> _evses = [];
-    private readonly TariffId? _usual;
     private readonly TimeWindow _time;
     private readonly Edition _edition;
+    private TariffId? _usual;
 
     private FolderStations(
         StationList list, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition)
@@ -83,21 +86,32 @@ public sealed class FolderStations
     /// <param name="time">From now until the last reservation that an offer allows ends.</param>
     /// <param name="edition">The network's edition.</param>
     public static FolderStations Read(
-        string folder, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition)
+        string folder, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition) =>
+        new FolderStations(StationList.Read(folder, company), company, pricePerKwh, time, edition)
+            .AddAll();
+
+    /// <summary>Converts a list. EVSEs without a tariff get the given one, or are skipped.
+    /// </summary>
+    public static FolderStations Of(
+        StationList list, CompanyId company, TariffId? tariff, Timestamp now, Edition edition) =>
+        new FolderStations(list, company, null, new(now, now.Plus(s_bookingHorizon)), edition)
+        {
+            _usual = tariff,
+        }.AddAll();
+
+    private FolderStations AddAll()
     {
-        FolderStations stations =
-            new(StationList.Read(folder, company), company, pricePerKwh, time, edition);
-        foreach (PriceList each in stations._list.Prices)
+        foreach (PriceList each in _list.Prices)
         {
-            stations.AddPrices(each);
+            AddPrices(each);
         }
 
-        foreach (StationSite each in stations._list.Sites)
+        foreach (StationSite each in _list.Sites)
         {
-            stations.AddSite(each);
+            AddSite(each);
         }
 
-        return stations;
+        return this;
     }
 
     private void AddPrices(PriceList prices)
@@ -180,7 +194,7 @@ public sealed class FolderStations
         StationPlug[] priced = [.. supported.Where(each => TariffOf(each) is not null)];
         if (priced.Length == 0)
         {
-            _list.Count("EVSE: no tariff; set a default with --price");
+            _list.Count(NoTariff);
             return null;
         }
 

@@ -55,6 +55,7 @@ public static class BackupClasses
         ("ocpp/chargers/*/first-transaction", BackupClass.Excluded),
 
         // Kept for diagnosis only.
+        ("last-import.json", BackupClass.Excluded),
         ("damaged/*", BackupClass.Excluded),
         ("replaced/*", BackupClass.Excluded),
         ("lost+found/*", BackupClass.Excluded),

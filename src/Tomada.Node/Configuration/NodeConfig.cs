@@ -31,7 +31,7 @@ namespace Tomada.Node.Configuration;
 /// <param name="KeepBlocksFor">How long to keep blocks, measured by block time. Older blocks are
 /// pruned. Default: keep every block.</param>
 /// <param name="Ocpp">The listener of the built-in gateway for OCPP charging stations. Default: the
-/// gateway is off.</param>
+/// gateway is off until staff start it in the staff app.</param>
 /// <param name="Page">The public URL of the company's web apps behind a reverse proxy, such as
 /// https://aratu.example. The node publishes it on the ledger. Default: the address of http.listen,
 /// if that is a single IPv4 address that other machines can reach.</param>

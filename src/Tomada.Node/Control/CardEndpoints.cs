@@ -83,7 +83,10 @@ internal static class CardEndpoints
         }
         catch (FormatException invalid)
         {
-            throw ControlProblem.BadRequest(invalid.Message);
+            throw ControlProblem.BadRequest(
+                invalid.Message,
+                "O cartão não foi aceito. Confira os dados e se ele já está cadastrado. "
+                + $"Detalhe técnico: {invalid.Message}");
         }
         catch (StoreFailedException failure)
         {
@@ -144,7 +147,7 @@ internal static class CardEndpoints
     private static async Task ImportAsync(NodeStatus status, HttpContext context)
     {
         CardImportOptions options =
-            new(Flag(s_replace, context), Flag(s_ignore, context), s_dateOrder.Text(context));
+            new(s_replace.Flag(context), s_ignore.Flag(context), s_dateOrder.Text(context));
         if (options.DateOrder is not (null or "dmy" or "mdy"))
         {
             throw ControlProblem.Invalid(s_dateOrder.Name, options.DateOrder, "dmy or mdy");
@@ -172,12 +175,4 @@ internal static class CardEndpoints
             throw;
         }
     }
-
-    private static bool Flag(ControlParameter parameter, HttpContext context) =>
-        parameter.Text(context) switch
-        {
-            null or "false" => false,
-            "true" => true,
-            var other => throw ControlProblem.Invalid(parameter.Name, other, "true or false"),
-        };
 }

@@ -4,6 +4,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control;
@@ -68,6 +69,7 @@ internal static class ControlServer
         routes.MapDriverApp(status);
         routes.MapRestore(status);
         routes.MapChargers(status, dataDirectory);
+        routes.MapSetup(status, dataDirectory, config, app.Lifetime.ApplicationStopping);
         routes.MapRules(status);
         routes.MapSignedValues(status);
         routes.MapMembership(status);

@@ -105,6 +105,7 @@ internal static class DeviceEndpoints
         if (result is Erasure.Done or Erasure.Unknown)
         {
             result = status.DriverApp?.Erase(id) is true ? Erasure.Done : result;
+            registry.Names.Forget(id);
             bool hadCards = status.Cards?.Own.Erase(id) is true;
             bool hadSessions = status.Emsp is { } emsp && await emsp.ForgetAsync(id, stop);
             result = hadCards || hadSessions ? Erasure.Done : result;
@@ -119,7 +120,9 @@ internal static class DeviceEndpoints
                 $"Cannot erase car/{id} while it has a credential; revoke it first."),
             Erasure.UnderWay => throw ControlProblem.Unprocessable(
                 $"Cannot erase car/{id} while it has an open request or trip, or a running "
-                + "session. Try again when that has ended."),
+                + "session. Try again when that has ended.",
+                "Não é possível apagar o motorista enquanto houver uma reserva aberta ou uma "
+                + "sessão em andamento. Tente novamente depois que ela terminar."),
             _ => throw new UnreachableException(result.ToString()),
         };
     }

@@ -42,6 +42,7 @@ public sealed class DeviceRegistry : IDisposable
         _company = company;
         _store = store;
         _wall = wall;
+        Names = new DriverNames(store);
         IEnumerable<KeptProof> secrets = store.ReadCredentials().Select(
             each => new KeptProof(each.Device, CredentialKind.Secret, each.Hmac, 0));
         foreach (KeptProof each in secrets.Concat(store.ReadProofs()))
@@ -59,6 +60,9 @@ public sealed class DeviceRegistry : IDisposable
 
     /// <summary>Whose devices they are.</summary>
     public CompanyId Company => _company;
+
+    /// <summary>The names of the cars' drivers.</summary>
+    public DriverNames Names { get; }
 
     /// <summary>Signs device certificates and the broker's.</summary>
     public DeviceAuthority Authority { get; }

@@ -46,11 +46,9 @@ public static class NodeHost
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
-        Task gateway = config.Ocpp is { } ocpp
-            ? new EmbeddedGateway(
-                dataDirectory, ocpp.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"))
-                .RunAsync(ending.Token)
-            : Task.CompletedTask;
+        Task gateway = new EmbeddedGateway(
+            dataDirectory, config.Ocpp?.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"))
+            .RunAsync(ending.Token);
         try
         {
             // The features restart after a change of the identity or TLS key, and when the node is

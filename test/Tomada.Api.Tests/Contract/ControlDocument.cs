@@ -80,7 +80,7 @@ internal static class ControlDocument
 
     private static string SchemaName(Type? type)
     {
-        if (type is null || type == typeof(string))
+        if (type is null || type == typeof(string) || type == typeof(Stream))
         {
             return type is null ? "none" : "a file";
         }
@@ -120,7 +120,9 @@ internal static class ControlDocument
         if (bodies.Request is not null)
         {
             string type = bodies.Request == typeof(string) ? "text/csv" : ApiJson.MediaType;
-            metadata.Add(new AcceptsMetadata([type], bodies.Request));
+            metadata.Add(bodies.Request == typeof(Stream)
+                ? new AcceptsMetadata(["application/octet-stream"], typeof(string))
+                : new AcceptsMetadata([type], bodies.Request));
         }
 
         return new RouteEndpoint(

@@ -29,6 +29,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await PublishAsync();
         await UseDevicesAsync();
         await UseCardsAsync();
+        await SetUpAsync();
         string trip = await ProposeRejectedTripAsync();
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
         foreach (string path in (string[])
@@ -149,6 +150,21 @@ public sealed class ControlRouteTests : IAsyncLifetime
     private static PutTariff Tariff(long priceMicros) => new(
         TariffId.Parse("br-aaa/dc"),
         new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, priceMicros, 1)])]));
+
+    private async Task SetUpAsync()
+    {
+        await _node.CallAsync("GET /setup");
+        await _node.CallAsync("GET /tariffs");
+        await _node.CallAsync("GET /ocpp/gateway");
+        await _node.CallAsync("POST /ocpp/gateway", """{"listen":null}""");
+        await _node.CallAsync("POST /ocpp/keys", """{"charger":"B"}""");
+        JsonElement driver = await _node.CallAsync("POST /drivers", """{"name":"Caio"}""");
+        await _node.CallAsync("POST /drivers/links", $$"""{"id":"{{driver.GetProperty("id")}}"}""");
+        await _node.CallAsync("POST /drivers/search", "{}");
+        JsonElement preview = await _node.CallAsync("POST /import/preview", "[1]");
+        await _node.CallAsync("POST /import", $$"""{"preview":"{{preview.GetProperty("id")}}"}""");
+        await _node.CallAsync("GET /import");
+    }
 
     private async Task ManageStaffAsync()
     {

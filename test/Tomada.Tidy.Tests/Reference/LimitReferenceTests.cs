@@ -29,6 +29,7 @@ public partial class LimitReferenceTests
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
+        ("Drivers and imports in the staff app", "Node", "SetupLimits"),
         ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),

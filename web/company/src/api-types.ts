@@ -1116,6 +1116,194 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/setup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the steps that the company has completed toward its first charge.
+         * @description Role: `look`.
+         */
+        get: operations["getSetup"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/tariffs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List this company's tariffs, with the number of EVSEs that use each.
+         * @description Role: `look`.
+         */
+        get: operations["listOwnTariffs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/gateway": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get where the OCPP gateway runs and listens.
+         * @description Role: `look`.
+         */
+        get: operations["getGateway"];
+        put?: never;
+        /**
+         * Start, move or stop the OCPP gateway in the node, without a restart.
+         * @description Role: `operate`.
+         */
+        post: operations["setGateway"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpp/keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the `stationKey` for an OCPP station's EVSEs, and create it if necessary.
+         * @description Role: `operate`.
+         */
+        post: operations["createChargerKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/drivers/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the company's drivers.
+         * @description Role: `look`.
+         */
+        post: operations["listDrivers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/drivers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add or rename a driver.
+         * @description Role: `operate`.
+         */
+        post: operations["saveDriver"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/drivers/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a link that signs a driver in to the driver app.
+         * @description Role: `operate`.
+         */
+        post: operations["createDriverLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/import/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Compare OCPI locations and tariffs with the ledger, without publishing them.
+         * @description Role: `operate`.
+         */
+        post: operations["previewImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the progress or result of the latest import.
+         * @description Role: `look`.
+         */
+        get: operations["getImport"];
+        put?: never;
+        /**
+         * Publish the latest preview in the background.
+         * @description Role: `operate`.
+         */
+        post: operations["startImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/rules": {
         parameters: {
             query?: never;
@@ -2242,6 +2430,11 @@ export interface components {
             /** @description Whether they do. */
             on: boolean;
         };
+        /** @description An OCPP charging station whose EVSEs are about to be published. */
+        ChargerKeyRequest: {
+            /** @description The identity that it sends when it connects. */
+            charger: string;
+        };
         /** @description The settings to read from an OCPP charging station. */
         ChargerReadRequest: {
             /** @description Its identity. */
@@ -2489,6 +2682,35 @@ export interface components {
         };
         /** @description A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits. */
         Digest: string;
+        /** @description One of the company's drivers. */
+        Driver: {
+            /** @description The car ID. */
+            id: string;
+            /** @description The name that staff see; null if none was entered. */
+            name: null | string;
+            /** @description SIGNED_IN, INVITED (a sign-in link is unused) or NONE. */
+            access: string;
+            /**
+             * Format: int32
+             * @description The number of the driver's cards.
+             */
+            cards: number;
+        };
+        /** @description A driver who needs a sign-in link. */
+        DriverLinkRequest: {
+            /** @description The driver's car ID. */
+            id: string;
+        };
+        /** @description The first drivers that match a search, in the order of their IDs. */
+        DriverList: {
+            /** @description The drivers. */
+            drivers: components["schemas"]["Driver"][];
+            /**
+             * Format: int32
+             * @description The number of all matches.
+             */
+            total: number;
+        };
         /** @description An ad hoc session of one of the company's drivers, at any CPO. */
         DriverSession: {
             /** @description The ID of its voucher. */
@@ -2565,6 +2787,20 @@ export interface components {
             /** @description Its cost, including taxes. */
             total: components["schemas"]["Money"];
         };
+        /** @description The OCPP gateway of this company. */
+        Gateway: {
+            /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json) or SEPARATE (it has charging stations, but this node does not run it). */
+            mode: string;
+            /** @description Its address and port; null while it is off. */
+            listen: null | string;
+            /** @description Whether that port is open on this machine. */
+            isListening: boolean;
+        };
+        /** @description Starts, moves or stops the OCPP gateway in the node. */
+        GatewayRequest: {
+            /** @description An IPv4 address and a port from 1024, such as 0.0.0.0:9000. Null stops the gateway. */
+            listen?: string;
+        };
         /** @description The results of the node's health checks. */
         Health: {
             /** @description This node's company. */
@@ -2635,6 +2871,122 @@ export interface components {
             unchanged: number;
             /** @description Things to check, one sentence each. */
             warnings: string[];
+        };
+        /** @description How the records of one kind compare with the ledger. */
+        ImportCounts: {
+            /**
+             * Format: int32
+             * @description The records that are not on the ledger.
+             */
+            added: number;
+            /**
+             * Format: int32
+             * @description The records that replace others.
+             */
+            changed: number;
+            /**
+             * Format: int32
+             * @description The records that are on the ledger already.
+             */
+            unchanged: number;
+        };
+        /** @description A record that an import could not publish. */
+        ImportFailure: {
+            /** @description The ID of the tariff, location or EVSE. */
+            record: string;
+            /** @description Why it failed. */
+            reason: string;
+        };
+        /** @description A rule that applied to the files of an import. */
+        ImportNote: {
+            /** @description The rule, worded as in the report of `tomada import`. */
+            reason: string;
+            /**
+             * Format: int64
+             * @description How often it applied.
+             */
+            count: number;
+            /** @description The first record that it applied to, if that is known. */
+            first: null | string;
+        };
+        /** @description What an import would publish. Nothing has changed yet. */
+        ImportPreview: {
+            /** @description The value that starts this import. */
+            id: string;
+            /** @description The companies other than this one that own records in the files. */
+            parties: string[];
+            /** @description The changes to locations. */
+            locations: components["schemas"]["ImportCounts"];
+            /** @description The changes to EVSEs. */
+            evses: components["schemas"]["ImportCounts"];
+            /** @description The changes to tariffs. */
+            tariffs: components["schemas"]["ImportCounts"];
+            /**
+             * Format: int32
+             * @description The number of published EVSEs that would get another tariff.
+             */
+            repriced: number;
+            /**
+             * Format: int32
+             * @description The number of EVSEs that are skipped because they have no tariff.
+             */
+            unpriced: number;
+            /** @description The locations. */
+            rows: components["schemas"]["ImportRow"][];
+            /** @description What is not imported, by reason. */
+            skipped: components["schemas"]["ImportNote"][];
+            /** @description The values that were corrected, and warnings about whole files. */
+            corrected: components["schemas"]["ImportNote"][];
+            /** @description A price that differs from the network's median by a factor of 10 or more. */
+            unusual: null | components["schemas"]["UnusualPrice"];
+        };
+        /** @description A location in an import. */
+        ImportRow: {
+            /** @description Its ID on the ledger. */
+            id: string;
+            /** @description Its name. */
+            name: string;
+            /** @description Its city. */
+            city: string;
+            /**
+             * Format: int32
+             * @description Its latitude, in millionths of a degree.
+             */
+            latitudeE6: number;
+            /**
+             * Format: int32
+             * @description Its longitude, in millionths of a degree.
+             */
+            longitudeE6: number;
+            /**
+             * Format: int32
+             * @description The number of its EVSEs.
+             */
+            evses: number;
+            /** @description ADDED, CHANGED (the location or one of its EVSEs) or UNCHANGED. */
+            change: string;
+        };
+        /** @description The progress or result of the latest import. */
+        ImportRun: {
+            /** @description NONE, RUNNING, DONE, PARTIAL (some records failed) or INTERRUPTED (the node stopped, and the counts are unknown). To finish an import, run it again. */
+            state: string;
+            /**
+             * Format: date-time
+             * @description When it started; null if there was no import.
+             */
+            startedAt: null | string;
+            /**
+             * Format: int32
+             * @description The number of records that it must publish.
+             */
+            total: number;
+            /**
+             * Format: int32
+             * @description The number of records that are on the ledger.
+             */
+            published: number;
+            /** @description The first records that failed. */
+            failures: components["schemas"]["ImportFailure"][];
         };
         /** @description A request to invite a person. */
         InviteStaffRequest: {
@@ -3875,6 +4227,13 @@ export interface components {
              */
             showIds: boolean;
         };
+        /** @description A search for drivers. */
+        ListDriversRequest: {
+            /** @description A part of the name or ID. Case and accents are ignored. */
+            text?: string;
+            /** @description The exact car ID of one driver. */
+            id?: string;
+        };
         /** @description The size and root of the log, for verifying the receipt of an entry. */
         LogHead: {
             /**
@@ -4084,6 +4443,25 @@ export interface components {
              * @description The time at which it was blocked.
              */
             blockedAt: null | string;
+        };
+        /** @description One of the company's tariffs. */
+        OwnTariff: {
+            /** @description The `PutTariff` or `PutOcpiTariff` that would create it. */
+            published: components["schemas"]["LedgerBody"];
+            /**
+             * Format: int32
+             * @description The number of EVSEs that use it.
+             */
+            evses: number;
+            /** @description The time zone of one of those EVSEs; null if there is none. */
+            zone: null | string;
+        };
+        /** @description The company's tariffs, with what an editor needs. */
+        OwnTariffs: {
+            /** @description The value of `timeZones` for a new tariff. */
+            timeZones: string;
+            /** @description The tariffs. */
+            tariffs: components["schemas"]["OwnTariff"][];
         };
         /** @description A company that no longer votes. */
         Party: {
@@ -4381,6 +4759,13 @@ export interface components {
             /** @description The proposed changes. */
             asked: components["schemas"]["ProposedRules"][];
         };
+        /** @description A driver to add or rename. */
+        SaveDriverRequest: {
+            /** @description The name that staff see. It never leaves this company. */
+            name: string;
+            /** @description The car ID of the driver to rename. Omit it to add a driver. */
+            id?: string;
+        };
         /** @description A CPO's copy of this company's card list. */
         SentCards: {
             /** @description CURRENT, SENDING, UNREACHABLE, OVER_QUOTA, THROTTLED, WITHDRAWING or NOT_SHARED. */
@@ -4424,6 +4809,21 @@ export interface components {
         SessionNoteRequest: {
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+        };
+        /** @description The steps that a new company has completed on the way to its first charge. */
+        Setup: {
+            /** @description Whether it has published a location. */
+            hasLocation: boolean;
+            /** @description Whether it has published a tariff. */
+            hasTariff: boolean;
+            /** @description Whether a charging station has a credential. */
+            hasCharger: boolean;
+            /** @description Whether a charging station is connected now. */
+            isConnected: boolean;
+            /** @description Whether it has a driver. */
+            hasDriver: boolean;
+            /** @description Whether the ledger state has a CDR from one of its EVSEs. */
+            hasCdr: boolean;
         };
         /** @description The members that get the company's card list. */
         ShareCardsRequest: {
@@ -4557,6 +4957,11 @@ export interface components {
              * @description When it expires.
              */
             until: string;
+        };
+        /** @description An import to start. */
+        StartImportRequest: {
+            /** @description The ID of the latest preview. */
+            preview: string;
         };
         /** @description Starts this company's part in a recovery. It is not binding until you sign. */
         StartRecoveryRequest: {
@@ -6338,6 +6743,283 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PowerLimit"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getSetup: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Setup"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listOwnTariffs: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnTariffs"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getGateway: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Gateway"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setGateway: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GatewayRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Gateway"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createChargerKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChargerKeyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listDrivers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListDriversRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    saveDriver: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SaveDriverRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Driver"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createDriverLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DriverLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    previewImport: {
+        parameters: {
+            query?: {
+                /** @description If the body is several files in a row, their sizes in bytes, separated by commas. */
+                sizes?: string;
+                /** @description Whether records of other parties are imported as this company's. */
+                adopt?: boolean;
+                /** @description A published tariff for EVSEs that have none in the files. Without it, they are skipped. */
+                tariff?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportPreview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getImport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportRun"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    startImport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartImportRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportRun"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -88,6 +88,24 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
         return new RemovedChargerAnswer(known.Id);
     }
 
+    /// <summary>Makes the node run the gateway on an address, or stop it if that is null.</summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public async Task SetListenAsync(IPEndPoint? listen, CancellationToken stop)
+    {
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        if (listen is not null)
+        {
+            GatewayConfig config = LoadOrCreateConfig() with { Listen = listen.ToString() };
+            GatewayFile.Save(dataDirectory, config, config.Chargers);
+        }
+
+        GatewaySwitch.Write(dataDirectory, listen);
+    }
+
+    /// <summary>Returns the key of a charging station, and creates it if necessary.</summary>
+    public StationKey LoadKey(string station) => StationKey.LoadOrCreate(
+        Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station));
+
     private (LedgerClient Ledger, DeviceRegistry Registry) RequireRunning() =>
         status is { Desk: { } ledger, Registry: { } registry }
             ? (ledger, registry)
@@ -129,8 +147,7 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
     private async Task PublishKeyAsync(
         LedgerClient ledger, string station, PutEvse[] evses, CancellationToken stop)
     {
-        using StationKey key = StationKey.LoadOrCreate(Gateway.FolderOf(
-            Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station));
+        using StationKey key = LoadKey(station);
         foreach (PutEvse each in evses.Where(each => each.StationKey != key.Public))
         {
             TransactionResult result =

@@ -112,7 +112,8 @@ internal static class ChargerEndpoints
         _ => throw new UnreachableException(request.GetType().Name),
     };
 
-    private static async Task<T> RunAsync<T>(Func<Task<T>> handle)
+    /// <summary>Converts the errors of the gateway's code to responses.</summary>
+    internal static async Task<T> RunAsync<T>(Func<Task<T>> handle)
     {
         try
         {

@@ -10,11 +10,12 @@ namespace Tomada.Node.Control.Chargers;
 /// Runs the OCPP gateway inside the node, which is enough for a few charging stations.
 /// </summary>
 /// <param name="dataDirectory">The node's data directory.</param>
-/// <param name="listen">The address from <c>ocpp.listen</c> in <c>tomada.json</c>.</param>
+/// <param name="configured">The address from <c>ocpp.listen</c> in <c>tomada.json</c>. If it is
+/// null, the gateway follows <see cref="GatewaySwitch"/>.</param>
 /// <param name="mqtt">The settings of the broker.</param>
 /// <param name="logger">Receives the events that an operator needs.</param>
 internal sealed partial class EmbeddedGateway(
-    string dataDirectory, IPEndPoint listen, MqttConfig mqtt, ILogger logger)
+    string dataDirectory, IPEndPoint? configured, MqttConfig mqtt, ILogger logger)
     : IProgress<ChargerEvent>
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
@@ -30,6 +31,11 @@ internal sealed partial class EmbeddedGateway(
         using PeriodicTimer retry = new(s_retry);
         while (await retry.WaitForNextTickAsync(stop))
         {
+            if (ReadListen() is not { } listen)
+            {
+                continue;
+            }
+
             // The first 'ocpp add' creates the file, and the broker starts with the network.
             if (NodeEndpoints.TryLoad(dataDirectory)?.Mqtt is not { } broker || !File.Exists(file))
             {
@@ -47,7 +53,7 @@ internal sealed partial class EmbeddedGateway(
                     Broker = external?.Address.ToString() ?? broker,
                     BrokerAuthority = external is null ? null : external.AuthorityFile ?? "",
                 };
-                await new Gateway(options, this).RunAsync(stop);
+                await ServeAsync(options, stop);
             }
             catch (GatewayConfigException invalid)
             {
@@ -85,6 +91,33 @@ internal sealed partial class EmbeddedGateway(
             case ChargerEvent.Failed each:
                 LogFailed(each.Charger, each.Why);
                 break;
+        }
+    }
+
+    private IPEndPoint? ReadListen() => configured ?? GatewaySwitch.Read(dataDirectory);
+
+    /// <summary>Runs the gateway until staff choose another address or switch it off.</summary>
+    private async Task ServeAsync(GatewayOptions options, CancellationToken stop)
+    {
+        using CancellationTokenSource moved = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task serving = new Gateway(options, this).RunAsync(moved.Token);
+        using PeriodicTimer poll = new(s_retry);
+        try
+        {
+            while (!serving.IsCompleted && options.Listen!.Equals(ReadListen()))
+            {
+                await poll.WaitForNextTickAsync(stop);
+            }
+        }
+        finally
+        {
+            await moved.CancelAsync();
+            await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (serving.IsFaulted)
+        {
+            await serving;
         }
     }
 

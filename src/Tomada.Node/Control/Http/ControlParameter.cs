@@ -13,6 +13,15 @@ internal sealed record ControlParameter(string Name, Type Type, string Descripti
     public string? Text(HttpContext context) =>
         context.Request.RouteValues[Name] as string ?? (string?)context.Request.Query[Name];
 
+    /// <summary>Returns the value, or false if the request omits it.</summary>
+    /// <exception cref="ControlProblemException">The value is not true or false.</exception>
+    public bool Flag(HttpContext context) => Text(context) switch
+    {
+        null or "false" => false,
+        "true" => true,
+        var other => throw ControlProblem.Invalid(Name, other, "true or false"),
+    };
+
     /// <inheritdoc cref="Text"/>
     /// <exception cref="ControlProblemException">The value is not an integer.</exception>
     public long? Number(HttpContext context)

@@ -20,8 +20,8 @@ internal sealed record ControlRoute(
 }
 
 /// <summary>The body types of a route, taken from its handler's signature.</summary>
-/// <param name="Request">The type of the request body; null if there is none, and
-/// <see cref="string"/> for a CSV file.</param>
+/// <param name="Request">The type of the request body; null if there is none,
+/// <see cref="string"/> for a CSV file, and <see cref="Stream"/> for other files.</param>
 /// <param name="Response">The type of the response body; null if there is none, and
 /// <see cref="string"/> for a file.</param>
 /// <param name="MediaTypes">The media types of the response.</param>

@@ -13,6 +13,7 @@ internal static class EventTopic
     public const string To = "node0";
 
     public const string Credential = "node/credential";
+    public const string Name = "node/name";
     public const string Proof = "node/proof/";
     public const string Reply = "node/reply/";
     public const string Reservation = "node/reservation/";

@@ -27,6 +27,14 @@ internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
             """,
             row => Describe(row, showsIds), filter.Value, after, count));
 
+    /// <summary>Counts the cards of each driver who has any.</summary>
+    public Dictionary<string, int> CountByDriver() => database.Read(db => db.Select(
+        """
+        SELECT driver, count(*) FROM cards WHERE driver IS NOT NULL AND is_removed = 0
+        GROUP BY driver
+        """,
+        row => (row.GetString(0), row.GetInt32(1)))).ToDictionary();
+
     /// <summary>Blocks the matching cards, and returns their numbers.</summary>
     public List<long> Block(CardFilter filter) => Change(filter, Block);
 

@@ -1,0 +1,152 @@
+using System.Security.Cryptography;
+using System.Text;
+using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Node.Configuration;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control.Setup;
+
+/// <summary>
+/// The routes for drivers. A driver is a car ID that has a name, a credential or a card. Names
+/// travel only in bodies, because URLs are often logged.
+/// </summary>
+internal static class DriverEndpoints
+{
+    private const int SuffixLength = 6;
+    private const int StemMax = IdRules.NameMax - SuffixLength - 1;
+
+    /// <summary>The letters that lose their accent in an ID, and what they become.</summary>
+    private const string Accented = "áàâãäåçéèêëíìîïñóòôõöúùûüýÿ";
+    private const string Plain = "aaaaaaceeeeiiiinooooouuuuyy";
+
+    public static void MapDrivers(this ControlRoutes routes, NodeStatus status, NodeConfig? config)
+    {
+        Lock adding = new();
+        routes.Post(
+            Route("/drivers/search", "listDrivers", StaffRole.Look, "List the company's drivers."),
+            (ListDriversRequest request, HttpContext _) => List(status, request));
+        routes.Post(
+            Route("/drivers", "saveDriver", StaffRole.Operate, "Add or rename a driver."),
+            (SaveDriverRequest request, HttpContext context) =>
+            {
+                lock (adding)
+                {
+                    return Save(status, request, context);
+                }
+            });
+        routes.Post(
+            Route("/drivers/links", "createDriverLink", StaffRole.Operate,
+                "Create a link that signs a driver in to the driver app."),
+            (DriverLinkRequest request, HttpContext context) =>
+            {
+                string id = Require(ReadAll(status), request.Id).Id;
+                Uri page = (config?.Page is { } own ? new Uri(own.ToString()) : status.Explorer)
+                    ?? throw ControlProblem.NotReady();
+                StaffGuard.SetLogSubject(context, $"car/{id}");
+                string token = status.RequireDevices().Registry.IssueToken(DeviceKind.Car, id);
+                return new TextAnswer($"{page}drive#/link/{status.Company}/{id}/{token}");
+            });
+    }
+
+    private static ControlRoute Route(string path, string name, StaffRole role, string summary) =>
+        new(path, name, role, summary) { Needs = node => node.Devices };
+
+    private static DriverListAnswer List(NodeStatus status, ListDriversRequest request)
+    {
+        string text = Fold(request.Text?.Trim() ?? "");
+        DriverAnswer[] found =
+        [
+            .. ReadAll(status).Values
+                .Where(each => request.Id is null || each.Id == request.Id)
+                .Where(each => text.Length == 0
+                    || Fold($"{each.Name} {each.Id}").Contains(text, StringComparison.Ordinal))
+                .OrderBy(each => each.Id, StringComparer.Ordinal),
+        ];
+        return new DriverListAnswer([.. found.Take(SetupLimits.DriversShownMax)], found.Length);
+    }
+
+    private static DriverAnswer Save(
+        NodeStatus status, SaveDriverRequest request, HttpContext context)
+    {
+        string name = request.Name.Trim();
+        if (name.Length is 0 or > SetupLimits.DriverNameMax || name.Any(char.IsControl))
+        {
+            throw ControlProblem.BadRequest(
+                $"The driver's name is invalid. Use 1 to {SetupLimits.DriverNameMax} characters "
+                + "on one line.",
+                $"O nome do motorista é inválido. Use de 1 a {SetupLimits.DriverNameMax} "
+                + "caracteres em uma linha.");
+        }
+
+        Dictionary<string, DriverAnswer> all = ReadAll(status);
+        DriverAnswer driver = request.Id is { } id
+            ? Require(all, id)
+            : new DriverAnswer(NewId(name, all), null, "NONE", 0);
+        StaffGuard.SetLogSubject(context, $"car/{driver.Id}");
+        status.RequireDevices().Registry.Names.Set(driver.Id, name);
+        return driver with { Name = name };
+    }
+
+    /// <summary>
+    /// Derives an ID from the first name, because logs contain IDs. The random suffix keeps a new
+    /// driver from inheriting the history of a revoked car with the same name.
+    /// </summary>
+    private static string NewId(string name, Dictionary<string, DriverAnswer> taken)
+    {
+        string stem = string.Concat(
+            Fold(name).Split(' ')[0].Where(char.IsAsciiLetterOrDigit).Take(StemMax));
+        while (true)
+        {
+            string suffix = RandomNumberGenerator.GetHexString(SuffixLength, lowercase: true);
+            string id = $"{(stem.Length > 0 ? stem : "driver")}-{suffix}";
+            if (!taken.ContainsKey(id))
+            {
+                return id;
+            }
+        }
+    }
+
+    private static string Fold(string text)
+    {
+        StringBuilder folded = new(text.Length);
+        foreach (char each in text.ToLowerInvariant())
+        {
+            int at = Accented.IndexOf(each, StringComparison.Ordinal);
+            folded.Append(at < 0 ? each : Plain[at]);
+        }
+
+        return folded.ToString();
+    }
+
+    private static DriverAnswer Require(Dictionary<string, DriverAnswer> all, string id) =>
+        all.GetValueOrDefault(id) ?? throw ControlProblem.NotFound(
+            $"There is no driver '{ControlProblem.Shorten(id)}'. Check the list of drivers.",
+            $"O motorista '{ControlProblem.Shorten(id)}' não existe. Confira a lista.");
+
+    private static Dictionary<string, DriverAnswer> ReadAll(NodeStatus status)
+    {
+        DeviceRegistry registry = status.RequireDevices().Registry;
+        Dictionary<string, int> cards = status.Cards?.Own.CountByDriver() ?? [];
+        ILookup<string, CredentialKind> credentials = registry.Credentials
+            .Where(each => each.Device.Kind == DeviceKind.Car)
+            .ToLookup(each => each.Device.Id, each => each.Kind, StringComparer.Ordinal);
+        return registry.Names.Ids.Union(cards.Keys).Union(credentials.Select(each => each.Key))
+            .ToDictionary(
+                id => id,
+                id => new DriverAnswer(
+                    id, registry.Names.Of(id), AccessOf([.. credentials[id]]),
+                    cards.GetValueOrDefault(id)),
+                StringComparer.Ordinal);
+    }
+
+    private static string AccessOf(CredentialKind[] credentials) => credentials switch
+    {
+        [] => "NONE",
+        [CredentialKind.Token] => "INVITED",
+        _ => "SIGNED_IN",
+    };
+}

@@ -1,0 +1,164 @@
+using System.Globalization;
+using System.Net.Mime;
+using Microsoft.AspNetCore.Http.Features;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Chain;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control.Setup;
+
+/// <summary>
+/// The routes that import OCPI files. They take no URL, so that staff cannot make the node send
+/// requests to other hosts.
+/// </summary>
+internal static class ImportEndpoints
+{
+    private static readonly ControlParameter s_sizes = new(
+        "sizes", typeof(string),
+        "If the body is several files in a row, their sizes in bytes, separated by commas.");
+
+    private static readonly ControlParameter s_adopt = new(
+        "adopt", typeof(bool), "Whether records of other parties are imported as this company's.");
+
+    private static readonly ControlParameter s_tariff = new(
+        "tariff", typeof(string),
+        "A published tariff for EVSEs that have none in the files. Without it, they are skipped.");
+
+    public static void MapImport(
+        this ControlRoutes routes, NodeStatus status, string dataDirectory,
+        CancellationToken stopping)
+    {
+        ImportRun run = new(dataDirectory, stopping);
+        // A large feed needs much memory, so the node reads and keeps only one at a time.
+        ImportPreview? latest = null;
+        int readers = 0;
+        routes.Map(
+            HttpMethods.Post,
+            new("/import/preview", "previewImport", StaffRole.Operate,
+                "Compare OCPI locations and tariffs with the ledger, without publishing them.",
+                s_sizes, s_adopt, s_tariff),
+            new ControlBodies(
+                typeof(Stream), typeof(ImportPreviewAnswer), MediaTypeNames.Application.Json),
+            PreviewAsync);
+        routes.Post(
+            new("/import", "startImport", StaffRole.Operate,
+                "Publish the latest preview in the background."),
+            (StartImportRequest request, HttpContext context) =>
+            {
+                LedgerClient ledger = status.RequireLedger();
+                if (Volatile.Read(ref latest) is not { } preview || preview.Id != request.Preview)
+                {
+                    throw ControlProblem.Unprocessable(
+                        "Nothing was imported, because this preview is no longer the latest. "
+                        + "Preview the files again.",
+                        "Nada foi importado, porque esta prévia não é mais a última. Gere a "
+                        + "prévia novamente.");
+                }
+
+                ImportRunAnswer started =
+                    run.Start(ledger, [.. new ImportPlan(preview.Stations, ledger.State).Changes]);
+                Interlocked.CompareExchange(ref latest, null, preview);
+                StaffGuard.SetLogSubject(context, Display.Count(started.Total, "record"));
+                return started;
+            });
+        routes.Get(
+            new("/import", "getImport", StaffRole.Look,
+                "Get the progress or result of the latest import."),
+            _ => run.Read());
+
+        async Task PreviewAsync(HttpContext context)
+        {
+            context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
+                .MaxRequestBodySize = SetupLimits.ImportBytesMax;
+            LedgerClient ledger = status.RequireLedger();
+            try
+            {
+                if (Interlocked.Increment(ref readers) > 1)
+                {
+                    throw ControlProblem.Unprocessable(
+                        "The node is reading another import. Try again in a minute.",
+                        "O nó está lendo outra importação. Tente novamente em um minuto.");
+                }
+
+                ImportPreview preview = await ReadAsync(context, ledger);
+                Volatile.Write(ref latest, preview);
+                await context.Response.WriteAsJsonAsync(
+                    preview.Describe(ledger.State), ControlJson.Default.ImportPreviewAnswer);
+            }
+            finally
+            {
+                Interlocked.Decrement(ref readers);
+            }
+        }
+    }
+
+    private static async Task<ImportPreview> ReadAsync(HttpContext context, LedgerClient ledger)
+    {
+        try
+        {
+            using MemoryStream body = new();
+            await context.Request.Body.CopyToAsync(body, context.RequestAborted);
+            ReadOnlyMemory<byte>[] files =
+                Split(body.GetBuffer().AsMemory(0, (int)body.Length), s_sizes.Text(context));
+            bool adopts = s_adopt.Flag(context);
+            TariffId? tariff = ParseTariff(s_tariff.Text(context), ledger);
+            return await Task.Factory.StartNew(
+                () => new ImportPreview(files, adopts, tariff, ledger), context.RequestAborted,
+                TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        }
+        catch (BadHttpRequestException unreadable)
+        {
+            throw ControlProblem.BadRequest(
+                $"Cannot read the files. Send at most {SetupLimits.ImportBytesMax >> 20} MiB, or "
+                + $"use 'tomada import'. {unreadable.Message}",
+                $"Não foi possível ler os arquivos. Envie até {SetupLimits.ImportBytesMax >> 20} "
+                + "MiB ou use 'tomada import'.");
+        }
+        catch (UserException invalid)
+        {
+            throw ControlProblem.BadRequest(
+                invalid.Message,
+                "Não foi possível ler o arquivo. Escolha um feed OCPI completo, em JSON. "
+                + $"Detalhe técnico: {invalid.Message}");
+        }
+    }
+
+    private static TariffId? ParseTariff(string? text, LedgerClient ledger)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return null;
+        }
+
+        return ledger.State.TariffHashes.Select(each => (TariffId?)each.Key)
+            .FirstOrDefault(each => each?.Company == ledger.Self && each.ToString() == text)
+            ?? throw ControlProblem.Invalid(
+                s_tariff.Name, text, "a tariff of this company", "uma tarifa desta empresa");
+    }
+
+    private static ReadOnlyMemory<byte>[] Split(ReadOnlyMemory<byte> body, string? sizes)
+    {
+        if (sizes is null)
+        {
+            return [body];
+        }
+
+        int[] lengths =
+        [
+            .. sizes.Split(',').Select(each => int.TryParse(
+                each, NumberStyles.None, CultureInfo.InvariantCulture, out int size) ? size : -1),
+        ];
+        if (lengths.Length > SetupLimits.ImportFilesMax || lengths.Contains(-1)
+            || lengths.Sum(each => (long)each) != body.Length)
+        {
+            throw ControlProblem.Invalid(
+                s_sizes.Name, sizes,
+                $"at most {SetupLimits.ImportFilesMax} sizes that add up to {body.Length}");
+        }
+
+        return [.. lengths.Select((size, i) => body.Slice(lengths.Take(i).Sum(), size))];
+    }
+}
