@@ -1,10 +1,12 @@
 <script lang="ts">
+  import Car from '@lucide/svelte/icons/car';
   import History from '@lucide/svelte/icons/receipt-text';
   import MapIcon from '@lucide/svelte/icons/map';
   import Route from '@lucide/svelte/icons/route';
   import User from '@lucide/svelte/icons/user';
+  import Zap from '@lucide/svelte/icons/zap';
   import { wallMs, when } from '../shared/reader';
-  import { address, go, link } from '../shared/router';
+  import { address } from '../shared/router';
   import Lazy from '../shared/ui/Lazy.svelte';
   import Shell from '../shared/ui/Shell.svelte';
   import { company } from './account/company.svelte';
@@ -19,68 +21,108 @@
   import { driver } from './driver.svelte';
   import { network } from './network.svelte';
   import Connection from './parts/Connection.svelte';
-  import Open from './parts/Open.svelte';
-  import Plan from './views/Plan.svelte';
-  import Trip from './views/Trip.svelte';
-  import Trips from './views/Trips.svelte';
-
-  /** `views` are the first parts of the addresses that belong to a tab. */
-  const tabs = [
-    { name: 'map', href: '#/', icon: MapIcon, views: ['', 'map', 'location', 'charge', 'scan'] },
-    { name: 'plan', href: '#/plan', icon: Route, views: ['plan'] },
-    { name: 'activity', href: '#/activity', icon: History, views: ['activity', 'trips', 'receipts'] },
-    { name: 'account', href: '#/account', icon: User, views: ['account', 'car'] },
-  ] as const;
+  import Activity from './trips/Activity.svelte';
+  import ActivityTabs from './trips/ActivityTabs.svelte';
+  import { isActive, journeysOf } from './trips/model';
+  import Requests from './trips/Requests.svelte';
+  import { trips } from './trips/store.svelte';
+  import Trip from './trips/Trip.svelte';
+  import TripPage from './trips/TripPage.svelte';
 
   const view = $derived($address.parts[0] ?? '');
   /** The rest of the address. The id of a location or EVSE contains a slash. */
   const id = $derived($address.parts.slice(1).join('/'));
-  const tab = $derived(tabs.find((each) => each.views.some((name) => name === view)) ?? tabs[0]);
   const isSignedIn = $derived(
     driver.credential !== null && driver.state !== 'refused' && view !== 'link' && view !== 'pair');
-  const isMap = $derived(view === 'map' || (view === '' && !sessions.isShown));
+
+  const journeys = $derived(journeysOf(trips.all, driver.now($wallMs)));
+  const active = $derived(journeys.find((each) => isActive(each.status)));
+  /** The trip's page shows its own charges. Any other charge comes first. */
+  const home = $derived.by(() => {
+    const isElsewhere = [...sessions.waiting, ...sessions.charges]
+      .some(({ leg }) => !active?.stops.some((stop) => stop.leg === leg));
+    return isElsewhere ? 'charging' : active ? 'trip' : 'map';
+  });
+
+  const pages = ['map', 'location', 'charge', 'scan', 'plan', 'activity', 'receipts', 'account'] as const;
+  const page = $derived.by(() => {
+    if (view === 'trips') {
+      return id === '' ? 'activity' : 'trips';
+    }
+    return view === 'car' ? 'account' : pages.find((each) => each === view) ?? home;
+  });
+  const tab = $derived.by(() => {
+    switch (page) {
+      case 'location': case 'charge': case 'scan':
+        return 'map';
+      case 'trips':
+        return home === 'trip' && id === active?.trip.id ? 'trip' : 'activity';
+      case 'receipts':
+        return 'activity';
+      default:
+        return page;
+    }
+  });
+  const fill = $derived(isSignedIn && ['map', 'plan', 'trip', 'trips'].includes(page));
+
+  const icons = { trip: Car, charging: Zap, map: MapIcon, plan: Route, activity: History, account: User };
   const nav = $derived(isSignedIn
-    ? tabs.map((each) => ({ ...each, label: $t(`tab.${each.name}`), isCurrent: each === tab }))
+    ? [...new Set([home, 'map', 'plan', 'activity', 'account'] as const)].map((name) => ({
+      href: name === home && name !== 'map' ? '#/' : `#/${name}`,
+      label: $t(`tab.${name}`),
+      icon: icons[name],
+      isCurrent: name === tab,
+    }))
     : []);
   const subtitle = $derived(driver.clock && driver.clock.factor > 1
     ? $t('demo', { time: $when(driver.now($wallMs), 'hour'), factor: driver.clock.factor })
     : '');
 
+  const plan = () => import('./plan/Plan.svelte');
   const account = () => import('./account/Account.svelte');
   const receipts = () => import('./account/Receipts.svelte');
-  const reserved = (trip: string) => go(link(['trips', trip]));
 
   network.start();
   sessions.start();
 </script>
 
-<svelte:window ononline={driver.wake} />
-<svelte:document onvisibilitychange={() => document.hidden || driver.wake()} />
-
 <Shell
   name={company.name}
   {subtitle}
-  title={$t(isSignedIn ? `tab.${tab.name}` : 'signIn')}
+  title={$t(isSignedIn ? `tab.${tab}` : 'signIn')}
   {nav}
   layout="bottom"
-  fill={isSignedIn && isMap}
+  {fill}
 >
   {#if !isSignedIn}
     {#key $address}<SignIn />{/key}
   {:else}
-    <Connection />
-    <Open {reserved} />
-    {#if view === 'plan'}<Plan {reserved} />
-    {:else if view === 'trips' && id}<Trip {id} />
-    {:else if view === 'receipts'}
+    <div class="notices" class:fill><Connection /><Requests /></div>
+    {#if page === 'map'}<Nearby />
+    {:else if page === 'charging'}<ActiveCharge />
+    {:else if page === 'trip' && active}{#key active.trip.id}<Trip journey={active} />{/key}
+    {:else if page === 'trips'}<TripPage {id} />
+    {:else if page === 'location'}<Location {id} />
+    {:else if page === 'charge' && id}<ChargePoint evse={id} />
+    {:else if page === 'charge' || page === 'scan'}<Scan />
+    {:else if page === 'activity'}<Activity {journeys} />
+    {:else if page === 'plan'}
+      <Lazy script={plan}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
+    {:else if page === 'receipts'}
+      {#if id === ''}<ActivityTabs current="receipts" />{/if}
       <Lazy script={receipts}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
-    {:else if tab.name === 'activity'}<Trips />
-    {:else if tab.name === 'account'}
+    {:else}
       <Lazy script={account}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
-    {:else if isMap}<Nearby />
-    {:else if view === 'location'}<Location {id} />
-    {:else if view === 'charge' && id}<ChargePoint evse={id} />
-    {:else if view === 'scan' || view === 'charge'}<Scan />
-    {:else}<ActiveCharge />{/if}
+    {/if}
   {/if}
 </Shell>
+
+<style>
+  .notices {
+    display: contents;
+  }
+
+  .fill > :global(*) {
+    margin: 0.6rem 1rem 0;
+  }
+</style>

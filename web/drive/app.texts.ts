@@ -1,6 +1,8 @@
 import { texts } from '../shared/texts';
 
 export const t = texts({
+  'tab.trip': ['Trip', 'Viagem'],
+  'tab.charging': ['Charging', 'Recarga'],
   'tab.map': ['Map', 'Mapa'],
   'tab.plan': ['Plan', 'Planejar'],
   'tab.activity': ['Activity', 'Atividade'],
@@ -15,10 +17,6 @@ export const t = texts({
   'link.elsewhere': [
     'This account is open in too many windows. Close one of them.',
     'Esta conta está aberta em muitas janelas. Feche uma delas.',
-  ],
-  'link.refused': [
-    'This device is no longer signed in. Ask your provider for a new sign-in link.',
-    'Este aparelho foi desconectado da conta. Peça um novo link de acesso ao seu provedor.',
   ],
   retry: ['Reconnect', 'Reconectar'],
   vehicle: ['Vehicle', 'Veículo'],

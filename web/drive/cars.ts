@@ -1,4 +1,4 @@
-// The car models that plans are made for. The list is read when a driver chooses.
+// The vehicle models that a driver can plan with. The list is loaded on first use.
 import type { Vehicle } from './contract';
 
 let read: Promise<Vehicle[]> | undefined;
@@ -10,7 +10,7 @@ export function readVehicles(): Promise<Vehicle[]> {
   ]).then((files) =>
     files
       .flatMap((file) => file.default as Vehicle[])
-      // Where the figures come from is nothing to plan with.
+      // The planner does not need the source of the figures.
       .map(({ source: _, ...vehicle }) => vehicle)
       .sort((one, other) => one.name.localeCompare(other.name)),
   );

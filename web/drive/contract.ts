@@ -52,6 +52,7 @@ export interface PlanRequest {
   departure?: string;
   objective?: Objective;
   arrivalSocPermille?: number;
+  via?: { place: string; stayMs: number }[];
 }
 
 export type Objective = 'FASTEST' | 'CHEAPEST' | 'FEWEST_STOPS';
@@ -68,6 +69,8 @@ export interface Drive {
   from: string;
   to: string;
   edges: Edge[];
+  /** An encoded polyline. */
+  path?: string;
 }
 
 export interface OtherStop {
@@ -105,6 +108,7 @@ export interface Plan {
   price: Money;
   drives: Drive[];
   stops: Stop[];
+  vias?: { arrival: string }[];
 }
 
 export interface Leg {
@@ -112,6 +116,8 @@ export interface Leg {
   window: Window;
   energyWh: number;
   connector?: number;
+  /** The hash of the tariff that the driver saw. */
+  tariff?: string;
 }
 
 export interface Missed {
@@ -128,6 +134,7 @@ export interface Journey {
 export interface ReservedLeg extends Leg {
   leg: string;
   priceCap: Money;
+  secret: string;
   plugCode?: string;
 }
 
@@ -141,16 +148,24 @@ export interface ReserveReply {
   replan?: { plan: Plan; replans: number; missed: Missed[] };
 }
 
-/** A reservation as the ledger has it now: states of its legs in driving order. */
+/** The state of a trip, and of its legs in driving order. */
 export interface Reservation {
   trip: string;
   state: string;
   legs: string[];
 }
 
+export interface Extension {
+  until: string;
+  energyWh: number;
+  /** The increase of the price cap. */
+  atMost: Money;
+}
+
 export interface LegCosts {
   leg: string;
-  more: { until: string; energyWh: number; atMost: Money }[];
+  more: Extension[];
+  moreEnergy?: Extension[];
   freeUntil?: string;
   cancelNow?: Money;
   notCome?: Money;
@@ -170,13 +185,4 @@ export interface Alternative {
   window: Window;
   energyWh: number;
   price: Money;
-}
-
-/** An owner could not keep a stop, or it does not work now. */
-export interface Trouble {
-  leg: string;
-  evse: string;
-  reason: string;
-  penalty?: Money;
-  alternatives: Alternative[];
 }

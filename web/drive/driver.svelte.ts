@@ -1,85 +1,64 @@
-// The one driver of this browser: his car's connection, his trips, and what he asked for.
+// The signed-in driver: the connection to their provider's node, and the requests that are pending.
 import { ledgerNow } from '../shared/format';
-import type {
-  LegCosts, NodeBody, Plan, Price, Reply, Reservation, ReserveReply, Trouble, Vehicle,
-} from './contract';
+import type { Reply, Vehicle } from './contract';
 import type { Credential } from './account/enroll';
 import { newId } from './ids';
 import { Limits } from './limits';
 import { DeviceLink, type LinkState } from './link';
-import { dropOrder, forget, recall, recallOrders, remember, rememberOrder, type Order } from './memory';
-import { readTrip } from './node';
-import {
-  changed, confirmed, isLive, keep, priced, read, tripOf, withLeg, type KeptTrip, type OpenRequest,
-} from './trips';
+import { forget, prefix, recall, remember } from './memory';
+import { Stored } from './stored.svelte';
 import { connect } from './wire';
 
-/** A request that came to nothing, and what could be had instead. */
-export interface Refusal {
-  open: OpenRequest;
-  reply: Reply;
+/** A request that is sent again, with the same id, until its final reply arrives. */
+export interface Order<Body = unknown> {
+  id: string;
+  operation: string;
+  body: Body;
 }
+
+const signedOut: Reply<never> = { re: '', ok: false, code: 'UNAUTHORIZED' };
 
 class Driver {
   credential = $state.raw(recall('credential'));
   state = $state<LinkState>('connecting');
-  clock = $state.raw<{ now: string; factor: number; heardMs: number } | null>(null);
-  trips = $state.raw<KeptTrip[]>(recall('trips'));
-  open = $state.raw<OpenRequest[]>(recall('open'));
-  refusal = $state.raw<Refusal | null>(null);
+  clock = $state.raw(recall('clock'));
   vehicle = $state.raw<Vehicle | null>(recall('vehicle'));
   socPermille = $state(recall('socPermille'));
-  orders = $state.raw<Order[]>(recallOrders());
-  private link: DeviceLink | undefined;
+  // Every tab sends every order, so closing the tab that placed it loses nothing.
+  private readonly stored = new Stored<Order>('order', 'open', (order) => void this.send(order));
   private readonly events = new EventTarget();
+  private link: DeviceLink | undefined;
+  private idle: ReturnType<typeof setTimeout> | undefined;
 
-  /** Connects, and asks again for everything whose end is not known. */
-  start(): void {
-    if (!this.credential || this.link) {
-      return;
-    }
-    this.link = new DeviceLink({
-      ...this.credential,
-      connect,
-      boots: { last: () => recall('boot'), keep: (boot) => remember('boot', boot) },
-      stateChanged: (state) => {
-        this.state = state;
-        if (state === 'online') {
-          void this.catchUp();
-          this.emit('online', null);
-        }
-      },
-      happened: (event, body) => {
-        this.hear(event, body);
-        this.emit(event, body);
-      },
-      clockSaid: (node) => this.setClock(node),
-    });
-    this.link.start();
-    for (const open of this.open) {
-      void this.settle(open);
-    }
-    this.orders.forEach((order) => void this.send(order));
+  /** The pending orders of all tabs. */
+  get orders(): Order[] {
+    return this.stored.items;
   }
 
-  /** Signs in with a credential that the node has issued. */
+  /** Connects, and follows the network, the tab's visibility and the other tabs. Call it once. */
+  start(): void {
+    addEventListener('online', this.wake);
+    document.addEventListener('visibilitychange', () => this.followVisibility());
+    addEventListener('storage', ({ key }) => key === `${prefix}credential` && this.use(recall('credential')));
+    this.connect();
+  }
+
+  /** Signs in. The same driver keeps their trips and pending orders. */
   adopt(credential: Credential): void {
-    this.signOut();
-    this.credential = credential;
+    if (this.credential && !isSame(this.credential, credential)) {
+      this.signOut();
+    }
     remember('credential', credential);
-    this.start();
+    this.use(credential);
   }
 
   signOut(): void {
-    this.link?.stop();
-    this.link = undefined;
     forget();
-    [this.credential, this.trips, this.open, this.refusal] = [null, [], [], null];
-    this.orders = [];
-    this.emit('signOut', null);
+    this.stored.clear();
+    this.use(null);
   }
 
-  /** The reader looks at the page again, or wants this window to be the one. */
+  /** Reconnects without waiting for the next attempt. */
   wake = (): void => this.link?.wake();
 
   choose(vehicle: Vehicle): void {
@@ -87,27 +66,26 @@ class Driver {
     remember('vehicle', vehicle);
   }
 
-  charge(permille: number): void {
+  setBattery(permille: number): void {
     this.socPermille = permille;
     remember('socPermille', permille);
   }
 
-  /** The ledger's clock, in ms; the wall's until the company has said it. */
+  /** Returns the ledger time in ms. It runs faster than the wall clock in a simulated network. */
   now(wallMs: number): number {
     return this.clock ? ledgerNow(this.clock, this.clock.heardMs, wallMs) : wallMs;
   }
 
   /** Sends a request and waits for its final reply. A reload forgets it. */
-  ask<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
-    return this.send({ id: newId(), operation, body });
+  async ask<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
+    return (await this.link?.ask(operation, body) ?? signedOut) as Reply<T>;
   }
 
   /** Like `ask`, but stores the request and sends it again after a reload. */
-  order<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
+  async order<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
     const order = { id: newId(), operation, body };
-    rememberOrder(order);
-    this.orders = [...this.orders, order];
-    return this.send(order);
+    this.stored.put(order);
+    return await this.send(order) as Reply<T>;
   }
 
   /** Subscribes to an MQTT event, or to `online`, `order` or `signOut`. Returns the unsubscribe. */
@@ -117,144 +95,69 @@ class Driver {
     return () => this.events.removeEventListener(event, listener);
   }
 
-  private emit(event: string, detail: unknown): void {
+  private emit(event: string, detail: unknown = null): void {
     this.events.dispatchEvent(new CustomEvent(event, { detail }));
   }
 
-  private async send<T>(order: Order): Promise<Reply<T>> {
-    const reply = await this.link?.ask(order.operation, order.body, undefined, order.id)
-      ?? { re: order.id, ok: false, code: 'UNAUTHORIZED' };
-    if (this.orders.some((each) => each.id === order.id)) {
-      dropOrder(order.id);
-      this.orders = this.orders.filter((each) => each.id !== order.id);
-      this.emit('order', { order, reply });
+  private async send(order: Order): Promise<Reply> {
+    if (!this.link) {
+      return signedOut;
     }
-    return reply as Reply<T>;
-  }
-
-  /** Asks for stops, all or none. By its id it is made once, however often it is asked for. */
-  async request(
-    operation: OpenRequest['operation'], body: OpenRequest['body'], plan?: Plan,
-  ): Promise<KeptTrip | null> {
-    if (this.open.length >= Limits.openMax) {
-      return null;
-    }
-    const open: OpenRequest = { id: newId(), operation, body, ...(plan && { plan }) };
-    this.refusal = null;
-    this.setOpen([...this.open, open]);
-    return this.settle(open);
-  }
-
-  async costs(trips: string[]): Promise<LegCosts[]> {
-    const replies = await Promise.all(trips.map((trip) => this.ask('costs', { trip })));
-    return replies.flatMap((reply) =>
-      reply.ok ? ((reply.body as { legs?: LegCosts[] } | undefined)?.legs ?? []) : [],
-    );
-  }
-
-  async extend(leg: string, until: string, energyWh: number): Promise<Reply> {
-    const reply = await this.ask('extend', { leg, until, energyWh });
-    if (reply.ok) {
-      const { window, priceCap } = reply.body as Pick<KeptTrip['legs'][number], 'window' | 'priceCap'>;
-      this.setTrips(withLeg(this.trips, leg, { window, energyWh, ...(priceCap && { priceCap }) }));
-    }
+    const reply = await this.link.ask(order.operation, order.body, order.id);
+    // The handlers store the result before the order is dropped.
+    this.emit('order', { order, reply });
+    this.stored.drop(order.id);
     return reply;
   }
 
-  /** The driver has dealt with what was wrong with a trip. */
-  settled(trip: string): void {
-    this.setTrips(
-      this.trips.map(({ trouble, ...each }) =>
-        each.id === trip || !trouble ? each : { ...each, trouble },
-      ),
-    );
-  }
-
-  /** Takes what everybody can read of a trip. */
-  async look(trip: string): Promise<void> {
-    try {
-      this.setTrips(read(this.trips, await readTrip(trip)));
-    } catch {
-      // What is shown stays as it was; the next look comes.
+  private use(credential: Credential | null): void {
+    const before = this.credential;
+    this.link?.stop();
+    this.link = undefined;
+    this.credential = credential;
+    if (before && !(credential && isSame(before, credential))) {
+      this.stored.clear();
+      this.emit('signOut');
     }
+    this.connect();
   }
 
-  private async settle(open: OpenRequest): Promise<KeptTrip | null> {
-    if (!this.link) {
-      return null;
+  private connect(): void {
+    if (!this.credential) {
+      return;
     }
-    const pending = (why?: string) =>
-      this.setOpen(this.open.map((each) => (each.id === open.id && why ? { ...each, why } : each)));
-    const reply = await this.link.ask(open.operation, open.body, pending, open.id);
-    const trip = reply.ok ? confirmed(reply.body as ReserveReply, open) : null;
-    this.setOpen(this.open.filter((each) => each.id !== open.id));
-    if (trip) {
-      this.setTrips(keep(this.trips, trip));
-      void this.look(trip.id);
-    } else if ((reply.body as ReserveReply | undefined)?.state !== 'CANCELED') {
-      // What the driver took back himself is no refusal.
-      this.refusal = { open, reply };
-    }
-    return trip;
+    this.link = new DeviceLink({
+      ...this.credential,
+      connect,
+      boots: { last: () => recall('boot'), keep: (boot) => remember('boot', boot) },
+      stateChanged: (state) => {
+        this.state = state;
+        if (state === 'online') {
+          this.emit('online');
+        }
+      },
+      happened: (event, body) => this.emit(event, body),
+      clockSaid: ({ now, factor }) => {
+        this.clock = { now, factor, heardMs: Date.now() };
+        remember('clock', this.clock);
+      },
+    });
+    this.link.start();
+    this.orders.forEach((order) => void this.send(order));
   }
 
-  private setClock(node: NodeBody): void {
-    this.clock = { now: node.now, factor: node.factor, heardMs: Date.now() };
-  }
-
-  private setTrips(trips: KeptTrip[]): void {
-    this.trips = trips;
-    remember('trips', trips);
-  }
-
-  private setOpen(open: OpenRequest[]): void {
-    this.open = open;
-    remember('open', open);
-  }
-
-  /** What happened while nobody listened, also to trips of another browser. */
-  private async catchUp(): Promise<void> {
-    const reply = await this.ask('history', { limit: Limits.historyMax });
-    const said = (reply.body as { trips?: Reservation[] } | undefined)?.trips ?? [];
-    const waited = new Set(this.open.map((each) => each.progress?.trip));
-    for (const each of said) {
-      const { trip, state } = each;
-      if (state === 'WAITING') {
-        this.hearReservation(each);
-      }
-      const known = this.trips.find((each) => each.id === trip);
-      if (!waited.has(trip) && (known ? isLive(known) : state === 'CONFIRMED')) {
-        await this.look(trip);
-      }
-    }
-  }
-
-  private hear(event: string, body: unknown): void {
-    if (event === 'reservation') {
-      this.hearReservation(body as Reservation);
-    } else if (event === 'price') {
-      this.setTrips(priced(this.trips, body as Price));
-    } else if (event === 'leg-broken' || event === 'plan-advice') {
-      const trouble = body as Trouble;
-      const trip = tripOf(trouble);
-      this.setTrips(this.trips.map((each) => (each.id === trip ? { ...each, trouble } : each)));
-    }
-  }
-
-  private hearReservation(now: Reservation): void {
-    this.setTrips(changed(this.trips, now));
-    // The first word of a new trip comes before the answer that names it.
-    const asked =
-      this.open.find((each) => each.progress?.trip === now.trip) ??
-      this.open.find(
-        (each) => !each.progress && (each.body.legs?.length ?? 1) === now.legs.length,
-      );
-    if (asked && !this.trips.some((each) => each.id === now.trip)) {
-      this.setOpen(
-        this.open.map((each) => (each.id === asked.id ? { ...each, progress: now } : each)),
-      );
+  /** A car has few connections, so a tab in the background releases its own. */
+  private followVisibility(): void {
+    clearTimeout(this.idle);
+    if (document.hidden) {
+      this.idle = setTimeout(() => this.link?.sleep(), Limits.hiddenMs);
+    } else {
+      this.wake();
     }
   }
 }
+
+const isSame = (one: Credential, other: Credential) =>
+  one.company === other.company && one.car === other.car;
 
 export const driver = new Driver();

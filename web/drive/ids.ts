@@ -1,4 +1,4 @@
-/** A UUID of version 7, which requests are known by; also on pages without a secure context. */
+/** Returns a version 7 UUID for a request. Unlike `randomUUID`, it also works over plain HTTP. */
 export function newId(nowMs = Date.now()): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   const time = nowMs.toString(16).padStart(12, '0');

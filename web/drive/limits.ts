@@ -1,25 +1,23 @@
-// Every bound of the page, and what happens at it.
+// The limits of the app's connection, plans and trips.
 
 export const Limits = {
-  /** Between two attempts to connect, in ms; it doubles up to the second. */
+  /** The pause between attempts to connect doubles from the first value to the second. */
   retryMinMs: 500,
   retryMaxMs: 15_000,
-  /** Attempts of one request whose company is busy; then its refusal counts. */
+  /** Retries of a request while the node is busy. After that, it counts as rejected. */
   busyRetriesMax: 10,
-  /** Trips that are remembered with their codes; the oldest that has ended goes first. */
+  /** A tab disconnects after this long in the background. */
+  hiddenMs: 30_000,
+  /** Trips that are requested from the node's history. This is the node's maximum. */
+  historyMax: 100,
+  /** Ended trips that are stored and listed. Receipts go back further. */
   tripsKept: 30,
-  /** Requests whose end is not known; one more is refused until one has ended. */
-  openMax: 8,
-  /** How often the ledger is asked for what has flowed, in ms. */
-  chargeLookMs: 3_000,
-  /** Places of a way that are drawn; of more, evenly chosen ones. */
-  wayPlacesMax: 200,
-  /** How long the node may take to answer a read, in ms. */
-  requestTimeoutMs: 10_000,
-  /** Trips that the company is asked for after an interruption. */
-  historyMax: 20,
-  /** Places asked for by id at once. */
-  placeIdsMax: 100,
-  /** Sites of the list for who wants to charge now; the search finds the others. */
-  sitesShown: 12,
+  /** How often the alternatives for a charger that is out of service are refreshed. */
+  problemRefreshMs: 30_000,
+  /** Via points of a plan. This is the node's maximum. */
+  viasMax: 8,
+  /** Points of a route that are stored with a trip. A longer route is thinned evenly. */
+  pathPointsMax: 400,
+  /** The size of the itinerary that the node stores with a trip. */
+  itineraryBytesMax: 16_384,
 } as const;

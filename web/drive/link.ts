@@ -1,21 +1,21 @@
-// The car's connection: comes back by itself, numbers what it says, and asks each request by its
-// id until it has the final answer, so that nothing is done twice.
+// The car's connection. It reconnects by itself, and repeats each request with the same id until
+// the final reply arrives, so that nothing is done twice.
 import type { Envelope, NodeBody, Reply } from './contract';
 import { newId } from './ids';
 import { Limits } from './limits';
 import { WireError, type Connect, type Loss, type Wire } from './wire';
 
-export type LinkState = 'connecting' | 'online' | Loss;
+export type LinkState = 'connecting' | 'online' | 'asleep' | Loss;
 
 export interface LinkOptions {
   company: string;
   car: string;
   secret: string;
   connect: Connect;
-  /** The car's starts, kept where the next one finds them. */
+  /** Stores the boot counter. */
   boots: { last: () => number; keep: (boot: number) => void };
   stateChanged: (state: LinkState) => void;
-  /** Events of the company: reservation, price, leg-broken, plan-advice. */
+  /** Receives the node's events, such as `reservation` and `price`. */
   happened: (event: string, body: unknown) => void;
   /** The ledger clock. */
   clockSaid: (node: NodeBody) => void;
@@ -24,7 +24,6 @@ export interface LinkOptions {
 interface Asked {
   topic: string;
   payload: string;
-  pending: ((why?: string) => void) | undefined;
   end: (reply: Reply) => void;
   retries: number;
 }
@@ -62,7 +61,15 @@ export class DeviceLink {
     this.wire = undefined;
   }
 
-  /** The reader is back, or asks for it: no pause. */
+  /** Disconnects until the next `wake` or `ask`, unless a request is waiting for its reply. */
+  sleep(): void {
+    if (this.asked.size === 0 && this.state !== 'refused') {
+      this.stop();
+      this.tell('asleep');
+    }
+  }
+
+  /** Reconnects now, if disconnected. */
   wake(): void {
     if (this.state !== 'online' && this.state !== 'connecting') {
       this.again(0);
@@ -70,21 +77,17 @@ export class DeviceLink {
   }
 
   /**
-   * Asks and waits for the final answer, over any number of lost connections.
-   * @param pending Told that it is worked on, and for whom or what it waits.
-   * @param id Of a request that an earlier start of the page has made.
+   * Sends a request and waits for its final reply, over any number of lost connections.
+   * @param id The id of a request that was stored before a reload, or by another tab.
    */
-  ask(
-    operation: string,
-    body: unknown,
-    pending?: (why?: string) => void,
-    id = newId(),
-  ): Promise<Reply> {
+  ask(operation: string, body: unknown, id = newId()): Promise<Reply> {
+    if (this.state === 'asleep') {
+      this.wake();
+    }
     return new Promise((end) => {
       const asked: Asked = {
         topic: `${this.up}request/${operation}`,
         payload: this.encode(body, id),
-        pending,
         end,
         retries: 0,
       };
@@ -153,7 +156,7 @@ export class DeviceLink {
     const reply = await this.ask('boot', { model: 'driver’s page', firmware });
     const { boot } = (reply.body ?? {}) as { boot?: number };
     if (boot !== undefined && boot > this.boot) {
-      // The company knows a later start of this car than the browser does.
+      // Another tab or phone has used a higher boot counter.
       this.goOnFrom(boot);
       this.again(0);
     }
@@ -166,7 +169,7 @@ export class DeviceLink {
     this.wire?.close();
     this.wire = undefined;
     this.tell(loss);
-    if (loss === 'away') {
+    if (loss !== 'refused') {
       this.again(this.pauseMs);
       this.pauseMs = Math.min(2 * this.pauseMs, Limits.retryMaxMs);
     }
@@ -180,7 +183,7 @@ export class DeviceLink {
     this.timer = setTimeout(() => void this.open(), pauseMs);
   }
 
-  /** What does not come through is sent by the next connection. */
+  /** If sending fails, the next connection sends it again. */
   private send(asked: Asked): void {
     this.wire?.send(asked.topic, asked.payload).catch(() => {});
   }
@@ -207,19 +210,17 @@ export class DeviceLink {
     const before = this.epoch;
     this.epoch = node.epoch;
     if (before > 0 && node.epoch > before && this.state === 'online') {
-      // It was started anew behind a broker that was not, and knows nothing of this car.
+      // The node restarted behind a broker that kept running, so it needs a new birth message.
       this.again(0);
     }
   }
 
   private answer(reply: Reply): void {
     const asked = this.asked.get(reply.re);
-    if (!asked) {
+    if (!asked || reply.code === 'PENDING') {
       return;
     }
-    if (reply.code === 'PENDING') {
-      asked.pending?.(reply.why);
-    } else if (
+    if (
       reply.code === 'BUSY' &&
       reply.retryAfterMs !== undefined &&
       asked.retries < Limits.busyRetriesMax

@@ -1,34 +1,30 @@
-// What this browser keeps for the driver. Codes of plugs are among it: signing out removes all.
+// The single values that this browser stores for the driver. Lists are in stored.svelte.ts.
 import type { Vehicle } from './contract';
 import type { Credential } from './account/enroll';
-import type { KeptTrip, OpenRequest } from './trips';
+import type { Draft } from './plan/planner.svelte';
 
 export interface Memory {
   credential: Credential | null;
   boot: number;
-  trips: KeptTrip[];
-  open: OpenRequest[];
+  /** The ledger time that the node last sent, and the wall time of its arrival. */
+  clock: { now: string; factor: number; heardMs: number } | null;
   vehicle: Vehicle | null;
   socPermille: number;
+  draft: Draft | null;
 }
 
-const first: Memory = {
-  credential: null,
-  boot: 0,
-  trips: [],
-  open: [],
-  vehicle: null,
-  socPermille: 800,
+const defaults: Memory = {
+  credential: null, boot: 0, clock: null, vehicle: null, socPermille: 800, draft: null,
 };
 
-const prefix = 'tomada.drive.';
+export const prefix = 'tomada.drive.';
 
 export function recall<Key extends keyof Memory>(key: Key): Memory[Key] {
   try {
     const text = localStorage.getItem(prefix + key);
-    return text === null ? first[key] : (JSON.parse(text) as Memory[Key]);
+    return text === null ? defaults[key] : (JSON.parse(text) as Memory[Key]);
   } catch {
-    return first[key];
+    return defaults[key];
   }
 }
 
@@ -36,54 +32,17 @@ export function remember<Key extends keyof Memory>(key: Key, value: Memory[Key])
   try {
     localStorage.setItem(prefix + key, JSON.stringify(value));
   } catch {
-    // Without storage it holds until the page is closed.
+    // Without storage, the value lasts until the page is closed.
   }
 }
 
-/** A request that is sent again, with the same id, until its final reply arrives. */
-export interface Order {
-  id: string;
-  operation: string;
-  body: unknown;
-}
-
-// Each order has its own key, so that two tabs cannot overwrite each other's orders.
-const orderPrefix = `${prefix}order.`;
-
-/** Returns the stored orders of all tabs, oldest first. */
-export function recallOrders(): Order[] {
-  try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(orderPrefix)).sort()
-      .flatMap((key) => JSON.parse(localStorage.getItem(key) ?? '[]') as Order);
-  } catch {
-    return [];
-  }
-}
-
-export function rememberOrder(order: Order): void {
-  try {
-    localStorage.setItem(orderPrefix + order.id, JSON.stringify(order));
-  } catch {
-    // Without storage, the order lasts until the page is closed.
-  }
-}
-
-export function dropOrder(id: string): void {
-  try {
-    localStorage.removeItem(orderPrefix + id);
-  } catch {
-    // Without storage, nothing was stored.
-  }
-}
-
-/** Of the car; the driver's car model stays. */
+/** Removes the account's values. The vehicle model stays. */
 export function forget(): void {
-  recallOrders().forEach((order) => dropOrder(order.id));
-  for (const key of ['credential', 'boot', 'trips', 'open'] as const) {
+  for (const key of ['credential', 'boot', 'draft'] as const) {
     try {
       localStorage.removeItem(prefix + key);
     } catch {
-      // There is nothing to forget without storage.
+      // Without storage, nothing was stored.
     }
   }
 }

@@ -55,14 +55,6 @@ class Network {
     this.catalog &&= { ...this.catalog, tariffs };
   }
 
-  get sites() {
-    return this.locationsById;
-  }
-
-  siteOf(evse: string): Location | undefined {
-    return this.evse(evse)?.location;
-  }
-
   location(id: string): Location | undefined {
     return this.locationsById.get(id);
   }

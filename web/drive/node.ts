@@ -3,7 +3,6 @@ import { request } from '../shared/http';
 import type { Bounds, Position } from '../shared/map/geo';
 import type { Tariff } from '../shared/prices';
 import { ChargeLimits } from './charge/limits';
-import type { PublicTrip } from './trips';
 
 export interface Connector {
   number: number;
@@ -88,35 +87,3 @@ export async function readCatalog(): Promise<Catalog> {
 export const readStatuses = ({ south, west, north, east }: Bounds, signal: AbortSignal) =>
   list<EvseStatus>(
     `/v1/statuses?bounds=${[south, west, north, east].map((each) => each.toFixed(6)).join()}`, signal);
-
-export const readTrip = (id: string) => request<PublicTrip>(`/v1/trips/${id}`);
-
-export type Site = Location;
-export interface Place { id: string; name: string; state?: string; at: Position }
-type Coordinates = LocationResponse['coordinates'];
-const positionOf = (at: Coordinates) => ({ latitude: Number(at.latitude), longitude: Number(at.longitude) });
-const get = <T>(path: string, signal?: AbortSignal) => request<T>(path, { signal });
-
-async function places(query: string, signal?: AbortSignal): Promise<Place[]> {
-  const { items } = await get<{ items: (Omit<Place, 'at'> & { coordinates: Coordinates })[] }>(
-    `/v1/places?${query}`,
-    signal,
-  );
-  return items.map(({ coordinates, ...place }) => ({ ...place, at: positionOf(coordinates) }));
-}
-
-export const findPlaces = (name: string, signal: AbortSignal) =>
-  places(`name=${encodeURIComponent(name)}`, signal);
-
-const known = new Map<string, Place>();
-
-/** By id; those that the company does not know are missing. */
-export async function readPlaces(ids: readonly string[]): Promise<Map<string, Place>> {
-  const wanted = [...new Set(ids)].filter((id) => !known.has(id));
-  for (let i = 0; i < wanted.length; i += 100) {
-    for (const place of await places(`id=${wanted.slice(i, i + 100).join()}`)) {
-      known.set(place.id, place);
-    }
-  }
-  return new Map(ids.flatMap((id) => (known.has(id) ? [[id, known.get(id)] as [string, Place]] : [])));
-}

@@ -1,12 +1,13 @@
 // MQTT 5 over a WebSocket of the page's own origin.
+import { newId } from './ids';
 
 /** Why there is no connection. */
 export type Loss =
-  /** The company does not take what the car shows. */
+  /** The node rejected the credential. */
   | 'refused'
-  /** The car is open in another window. */
+  /** The driver's other tabs and phones use all the connections that a car may have. */
   | 'elsewhere'
-  /** The network, or the company's node. */
+  /** The network or the node is down. */
   | 'away';
 
 export class WireError extends Error {
@@ -16,7 +17,7 @@ export class WireError extends Error {
 }
 
 export interface Wire {
-  /** Ends when the company has it on disk; fails when it did not come through. */
+  /** Resolves when the node has stored the message. */
   send(topic: string, payload: string, retained?: boolean): Promise<void>;
   close(): void;
 }
@@ -25,9 +26,9 @@ export interface WireOptions {
   /** car/ana */
   user: string;
   secret: string;
-  /** The topics that the company speaks on. */
+  /** The topics to subscribe to. */
   down: string;
-  /** What the company hears when the connection breaks; default: nothing. */
+  /** The message that the broker publishes if the connection breaks. */
   will?: { topic: string; payload: string };
   heard: (topic: string, payload: string) => void;
   lost: (loss: Loss) => void;
@@ -37,25 +38,26 @@ export type Connect = (options: WireOptions) => Promise<Wire>;
 
 const badUserOrPassword = 0x86;
 const notAuthorized = 0x87;
-const takenOver = 0x8e;
+const quotaExceeded = 0x97;
 const connectMs = 10_000;
 const keepaliveS = 30;
+/** Each tab has its own session, and the node sends every reply and event to all of them. */
+const tab = newId().slice(-8);
 
 const lossOf = (code: unknown): Loss =>
   code === badUserOrPassword || code === notAuthorized
     ? 'refused'
-    : code === takenOver
+    : code === quotaExceeded
       ? 'elsewhere'
       : 'away';
 
 export const connect: Connect = async (options) => {
-  // The page is read before this is there.
+  // The library is large, so the app renders before it is loaded.
   const { default: mqtt } = await import('mqtt');
   const address = `${location.origin.replace(/^http/, 'ws')}/mqtt`;
   const client = mqtt.connect(address, {
     protocolVersion: 5,
-    // One session for all windows of a car: the newest has it.
-    clientId: `${options.user}/drive`,
+    clientId: `${options.user}/drive-${tab}`,
     username: options.user,
     password: options.secret,
     clean: true,
@@ -68,7 +70,7 @@ export const connect: Connect = async (options) => {
       will: { ...options.will, payload: options.will.payload as never, qos: 1, retain: true },
     }),
   });
-  // The company speaks as soon as it is listened to.
+  // Messages can arrive before the subscription is acknowledged.
   client.on('message', (topic, payload) =>
     options.heard(topic, new TextDecoder().decode(payload)),
   );

@@ -73,9 +73,9 @@
 
   async function reserve({ quote }: QuoteReply) {
     const body = { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff };
-    const trip = await driver.request('charge', body);
-    if (trip) {
-      go(link(['trips', trip.id]));
+    const reserved = await driver.order<{ trip?: string }>('charge', body);
+    if (reserved.ok && reserved.body?.trip) {
+      go(link(['trips', reserved.body.trip]));
     } else {
       loaded.refresh();
     }

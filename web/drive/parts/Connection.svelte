@@ -2,18 +2,17 @@
   // Shows why the app is not connected. The notice stays during each attempt to reconnect.
   import { t } from '../app.texts';
   import { driver } from '../driver.svelte';
-  import type { Loss } from '../wire';
 
-  let loss = $state<Loss | null>(null);
+  let loss = $state<'away' | 'elsewhere' | null>(null);
   $effect(() => {
-    if (driver.state !== 'connecting') {
-      loss = driver.state === 'online' ? null : driver.state;
+    if (driver.state !== 'connecting' && driver.state !== 'asleep') {
+      loss = driver.state === 'away' || driver.state === 'elsewhere' ? driver.state : null;
     }
   });
 </script>
 
 {#if loss}
-  <p class="note small" class:bad={loss === 'refused'} role="status">
+  <p class="note small" role="status">
     {$t(`link.${loss}`)}
     <button type="button" class="link" onclick={driver.wake}>
       {$t(driver.state === 'connecting' ? 'connecting' : 'retry')}

@@ -71,11 +71,8 @@ describe('a request', () => {
     const company = new Company();
     const { link, states } = open(company);
     await settled();
-    const pending: (string | undefined)[] = [];
     let end: Reply | undefined;
-    void link
-      .ask('reserve', { legs: [] }, (why) => pending.push(why))
-      .then((reply) => (end = reply));
+    void link.ask('reserve', { legs: [] }).then((reply) => (end = reply));
     await settled();
     company.wire?.lost('away');
     expect(states.at(-1)).toBe('away');
@@ -87,7 +84,6 @@ describe('a request', () => {
     const re = asked[0]!.id;
     company.say('reply/reserve', { re, ok: true, code: 'PENDING', why: 'br-bbb is asked' });
     await settled();
-    expect(pending).toEqual(['br-bbb is asked']);
     expect(end).toBeUndefined();
     company.say('reply/reserve', { re, ok: true, code: 'OK' });
     await settled();
@@ -98,7 +94,7 @@ describe('a request', () => {
     const company = new Company();
     const { link } = open(company);
     const id = newId();
-    void link.ask('reserve', { legs: [] }, undefined, id);
+    void link.ask('reserve', { legs: [] }, id);
     await settled();
     expect(company.asked('reserve').map((each) => each.id)).toEqual([id]);
   });
@@ -132,17 +128,34 @@ describe('a connection', () => {
     expect(company.connections).toBe(2);
   });
 
-  test('that another window took, or that was refused, stays down until it is wanted', async () => {
+  test('that was rejected stays down until it is woken', async () => {
     const company = new Company();
     const { link, states } = open(company);
     await settled();
-    company.wire?.lost('elsewhere');
+    company.wire?.lost('refused');
     await vi.advanceTimersByTimeAsync(60_000);
     expect(company.connections).toBe(1);
-    expect(states.at(-1)).toBe('elsewhere');
+    expect(states.at(-1)).toBe('refused');
     link.wake();
     await settled();
     expect(states.at(-1)).toBe('online');
+  });
+
+  test('sleeps only when no reply is due, and wakes for the next request', async () => {
+    const company = new Company();
+    const { link, states } = open(company);
+    await settled();
+    link.sleep();
+    expect(states.at(-1)).toBe('online');
+
+    company.say('reply/boot', { re: company.asked('boot')[0]!.id, ok: true, code: 'OK' });
+    link.sleep();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect([states.at(-1), company.connections]).toEqual(['asleep', 1]);
+
+    void link.ask('cancel', { trip: 'x' });
+    await settled();
+    expect(company.asked('cancel')).toHaveLength(1);
   });
 
   test('waits longer after each failure', async () => {

@@ -1,117 +1,152 @@
-import { describe, expect, test } from 'vitest';
-import type { Plan, ReserveReply, Stop } from '../contract';
-import { Limits } from '../limits';
+import { describe, expect, test, vi } from 'vitest';
+import { language } from '../../shared/reader';
+import { get } from 'svelte/store';
+import type { Plan, Stop as PlanStop } from '../contract';
+import { distinct, itineraryOf, legsOf, swapped } from '../plan/itinerary';
+import { rejectionText } from '../rejections';
+import { Stored } from '../stored.svelte';
+import { cancellationText } from '../trips/format';
 import {
-  changed, confirmed, grouped, isLive, keep, nextStop, openStops, priced, read, stopsOf, swapped,
-  type KeptTrip, type OpenRequest,
-} from '../trips';
+  journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip,
+} from '../trips/model';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
-const hour = (n: number) => ({
-  from: `2026-11-23T${10 + n}:00:00.000Z`,
-  until: `2026-11-23T${10 + n}:30:00.000Z`,
+const at = (hour: number) => Date.UTC(2026, 10, 23, hour);
+const iso = (hour: number) => new Date(at(hour)).toISOString();
+const hour = (from: number) => ({ from: iso(from), until: iso(from + 1) });
+const stop = (leg: string, from: number, more: Partial<Stop> = {}): Stop => ({
+  leg, evse: 'br-bbb/one', window: hour(from), energyWh: 20_000, priceCap: brl(9000),
+  state: 'CONFIRMED', ...more,
 });
+const trip = (id: string, legs: Stop[], more: Partial<Trip> = {}): Trip =>
+  ({ id, state: 'CONFIRMED', legs, ...more });
 
-function made(id: string, legs = 2, within?: KeptTrip['within']): KeptTrip {
-  const reply: ReserveReply = {
-    trip: id,
-    state: 'CONFIRMED',
-    legs: Array.from({ length: legs }, (_, i) => ({
-      leg: `${id}/${i + 1}`,
-      evse: `br-bbb/${id}-${i + 1}`,
-      window: hour(i),
-      energyWh: 20_000,
-      priceCap: brl(5_000),
-      plugCode: '0123456789ABCDEFGHJK',
-    })),
-  };
-  const body = within ? { trip: within.trip, leg: within.leg } : {};
-  const open: OpenRequest = { id: 'x', operation: within ? 'replace' : 'reserve', body };
-  return confirmed(reply, open)!;
-}
+describe('a stop', () => {
+  test.each<[Partial<Stop>, number, string]>([
+    [{}, 9, 'reserved'],
+    [{}, 11, 'unused'],
+    [{ canceledAt: iso(9) }, 9, 'canceled'],
+    [{ state: 'UNUSED', canceledAt: iso(9) }, 11, 'canceled'],
+    [{ state: 'BROKEN', alternatives: [] }, 9, 'problem'],
+    [{ state: 'BROKEN', alternatives: [] }, 11, 'failed'],
+    [{ state: 'CHARGING' }, 11, 'charging'],
+    [{ state: 'NEWER' }, 9, 'ended'],
+  ])('for 10:00 with %j is at %i:00 %s', (more, now, status) => {
+    expect(statusOf(stop('a/1', 10, more), at(now))).toBe(status);
+  });
 
-const ended = (trip: KeptTrip) => changed([trip], { trip: trip.id, state: 'COMPLETED', legs: trip.legs.map(() => 'FULFILLED') })[0]!;
+  test('that was missed is not the next one', () => {
+    expect(nextStop([stop('a/1', 8), stop('a/2', 10)], at(9))?.leg).toBe('a/2');
+  });
+
+  test('names its late fee even while cancellation is free', () => {
+    const text = get(cancellationText);
+    expect(text(brl(3000), iso(10), at(9))).toMatch(/^No fee until .+, then up to R\$30\.00$/);
+    expect(text(brl(3000), iso(10), at(10))).toBe('Up to R$30.00');
+    expect(text(brl(0), undefined, at(10))).toBe('No fee');
+    expect(text(undefined, undefined, at(10))).toBe('A late cancellation fee may apply');
+  });
+});
 
 describe('a trip', () => {
-  test('follows the ledger, and what was charged has its price', () => {
-    let trips = [made('a')];
-    expect(nextStop(trips[0]!.legs, 0)?.leg).toBe('a/1');
-    trips = changed(trips, { trip: 'a', state: 'CONFIRMED', legs: ['FULFILLED', 'CONFIRMED'] });
-    trips = priced(trips, {
-      session: 'a/1/1', evse: 'br-bbb/a-1', energyWh: 19_500, price: brl(4_076),
-    });
-    expect(nextStop(trips[0]!.legs, 0)?.leg).toBe('a/2');
-    expect(trips[0]!.legs[0]).toMatchObject({ chargedWh: 19_500, price: brl(4_076) });
+  const broken = trip('a', [stop('a/1', 10, { state: 'BROKEN', alternatives: [] }), stop('a/2', 12)]);
+  const replacement = trip('b', [stop('b/1', 11)], { within: { trip: 'a', leg: 1 } });
+  const shown = (...all: Trip[]) =>
+    journeysOf(all, at(9)).map(({ status, stops }) => [status, ...stops.map((each) => each.leg)]);
+
+  test('needs attention until its replacement is confirmed', () => {
+    expect(shown(broken, { ...replacement, state: 'HELD' })).toEqual([['problem', 'a/1', 'a/2']]);
+    expect(shown(broken, replacement)).toEqual([['reserved', 'b/1', 'a/2']]);
   });
 
-  test('goes on with the next stop when nobody came to one in its time', () => {
-    const { legs } = made('a');
-    const over = Date.parse(hour(0).until);
-    expect(nextStop(legs, over - 1)?.leg).toBe('a/1');
-    expect(nextStop(legs, over)?.leg).toBe('a/2');
-    expect(openStops(legs, over).map((each) => each.leg)).toEqual(['a/2']);
-    expect(nextStop(legs, Date.parse(hour(1).until))).toBeUndefined();
-
-    // Who stays too long is still there.
-    const [staying] = changed([made('a')], {
-      trip: 'a', state: 'CONFIRMED', legs: ['CHARGING', 'CONFIRMED'],
-    });
-    expect(nextStop(staying!.legs, over)?.leg).toBe('a/1');
+  test('still shows a replaced stop that cost a fee', () => {
+    const late = trip('a', [stop('a/1', 10, { state: 'UNUSED', fee: brl(500) })]);
+    expect(shown(late, replacement)).toEqual([['reserved', 'a/1', 'b/1']]);
   });
 
-  test('keeps its codes when the ledger is read, which has none', () => {
-    const legs = [{
-      number: 1, evse: 'br-bbb/a-1', window: hour(3), energyWh: 1, priceCap: brl(1),
-      state: 'CHARGING', session: { id: 'a/1/1', energyWh: 700 },
-    }];
-    const [known] = read([made('a', 1)], { id: 'a', state: 'CONFIRMED', legs });
-    expect(known!.legs[0]).toMatchObject({ plugCode: '0123456789ABCDEFGHJK', chargedWh: 700 });
-    const [other] = read([], { id: 'b', state: 'CONFIRMED', legs });
-    expect(other!.legs[0]!.plugCode).toBeUndefined();
+  test('is listed by its next stop, before the ended ones', () => {
+    expect(shown(...[5, 14, 7, 10].map((from) => trip(`${from}`, [stop(`${from}/1`, from)]))))
+      .toEqual([['reserved', '10/1'], ['reserved', '14/1'], ['unused', '7/1'], ['unused', '5/1']]);
   });
 
-  test.each([
-    ['REPLACED', ['a/1', 'b/1']],
-    ['BROKEN', ['a/1', 'b/1']],
-    ['UNUSED', ['a/1', 'b/1']],
-    ['FULFILLED', ['a/1', 'a/2', 'b/1']],
-  ])('shows the stop that took the place of one that is %s', (state, stops) => {
-    const old = changed([made('a')], {
-      trip: 'a', state: 'CONFIRMED', legs: ['CONFIRMED', state],
-    })[0]!;
-    const trips = [made('b', 1, { trip: 'a', leg: 2 }), old];
-    expect(stopsOf(old, trips).map((each) => each.leg)).toEqual(stops);
+  test('loses its code and alarm, but not its price, with the node\'s next reply', () => {
+    const known = trip('a', [stop('a/1', 10, { plugCode: 'X', alternatives: [], price: brl(7), chargedWh: 3 })]);
+    const legs = [stop('a/1', 10, { state: 'FULFILLED' })];
+    const merged = merge(known, { trip: 'a', state: 'COMPLETED', request: 'r', legs, itinerary: {} });
+    expect(merged.legs).toEqual([{ ...legs[0], price: brl(7), chargedWh: 3 }]);
+    expect(merged.itinerary).toBeUndefined();
   });
 
-  test('that has ended makes room, one that goes on does not', () => {
-    let trips: KeptTrip[] = [made('live')];
-    for (let i = 0; i < Limits.tripsKept + 5; i++) {
-      trips = keep(trips, ended(made(`t${i}`)));
-    }
-    expect(trips).toHaveLength(Limits.tripsKept);
-    expect(trips.filter(isLive).map((each) => each.id)).toEqual(['live']);
+  test('that left the ledger is rebuilt from the public record', () => {
+    const empty = merge(undefined, { trip: 'a', state: 'COMPLETED', request: 'r', legs: [] });
+    const done = stop('a/1', 10, { state: 'FULFILLED' });
+    expect(withRecord(empty, [{ ...done, cdr: { total: brl(7), energyWh: 3 } }], true).legs)
+      .toEqual([{ ...done, price: brl(7), chargedWh: 3 }]);
   });
 });
 
-test('a plan takes another charging point for one stop, with its price', () => {
-  const stop = {
-    evse: 'br-bbb/x', location: 'br-bbb/site', window: hour(1), energyWh: 20_000, connector: 2,
-    price: brl(4_000), departure: '2026-11-23T11:30:00.000Z',
-    others: [{
-      evse: 'br-ccc/y', location: 'br-ccc/site', window: hour(2), energyWh: 19_000,
-      price: brl(3_500), laterMs: 60_000,
-    }],
-  } as Partial<Stop> as Stop;
-  const plan = { stops: [stop], price: brl(9_000) } as Partial<Plan> as Plan;
-  const now = swapped(plan, 0, 0);
-  expect(now.price.amount).toBe(8_500);
-  expect(now.stops[0]).toMatchObject({
-    evse: 'br-ccc/y', energyWh: 19_000, departure: '2026-11-23T11:31:00.000Z',
+describe('a plan', () => {
+  const other = {
+    evse: 'br-ccc/two', location: 'br-ccc/b', window: hour(11), energyWh: 16_000, price: brl(2500),
+    laterMs: 3_600_000,
+  };
+  const first: PlanStop = {
+    evse: 'br-bbb/one', location: 'br-bbb/a', place: 'a', standard: 'CCS', powerMaxW: 60_000,
+    window: hour(10), arrival: iso(10), departure: iso(11), arrivalSocPermille: 120,
+    departureSocPermille: 460, energyWh: 15_200, price: brl(3000), others: [other],
+  };
+  const plan: Plan = {
+    departure: iso(8), arrival: iso(13), arrivalSocPermille: 100, price: brl(3000), drives: [],
+    stops: [first],
+  };
+
+  test('reserves a margin, but no more than a battery with its losses', () => {
+    const limit = (batteryWh: number, allowance: 'margin' | 'battery') =>
+      legsOf(plan, batteryWh, allowance)[0]?.energyWh;
+    expect([limit(50_000, 'margin'), limit(50_000, 'battery'), limit(15_000, 'margin')])
+      .toEqual([23_000, 55_000, 17_000]);
   });
-  expect(now.stops[0]!.connector).toBeUndefined();
-  expect(swapped(plan, 0, 7)).toBe(plan);
+
+  test('gets the price and arrival of another charger, and can switch back', () => {
+    const changed = swapped(plan, 0, 0);
+    expect(changed).toMatchObject({ price: brl(2500), arrival: iso(14), stops: [{ evse: other.evse }] });
+    expect(swapped(changed, 0, 0)).toEqual(plan);
+  });
+
+  test('is offered once if another one reads the same', () => {
+    const twin = { ...plan, stops: [{ ...first, evse: 'br-bbb/three' }] };
+    expect(distinct([plan, twin, swapped(plan, 0, 0)])).toHaveLength(2);
+  });
+
+  test('keeps its destination when its itinerary is too large for the node', () => {
+    const place = { id: 'recife', name: 'Recife', at: { latitude: -8, longitude: -35 } };
+    const itinerary = (name: string) =>
+      itineraryOf(plan, { from: place, to: place, vias: [] }, () => ({ name, address: '' }));
+    expect(itinerary('e'.repeat(3000)).stops).toMatchObject([{ departureSocPermille: 460 }]);
+    expect(itinerary('é'.repeat(3000))).toMatchObject({ route: { to: place }, stops: [] });
+  });
 });
 
-test('a code is read in groups', () => {
-  expect(grouped('0123456789ABCDEFGHJK')).toBe('0123 4567 89AB CDEF GHJK');
+test('a rejection is translated by its reason, or else by its code', () => {
+  language.set('pt-BR');
+  const text = get(rejectionText);
+  language.set('en');
+  expect(text({ code: 'CONFLICT', reason: 'PRICE_CHANGED' })).toMatch(/^A operadora alterou o preço/);
+  expect(text({ code: 'BUSY', reason: 'NEWER' })).toMatch(/^O serviço está ocupado/);
+  expect(text({ code: 'NEWER' })).toMatch(/^Algo deu errado/);
+});
+
+test('two tabs keep each other\'s items, and those of an earlier version', () => {
+  const items: Record<string, string> = { 'tomada.drive.trips': '[{"id":"old"}]', 'tomada.drive.trip.x': '{' };
+  vi.stubGlobal('localStorage', Object.setPrototypeOf(items, {
+    getItem: (key: string) => items[key] ?? null,
+    setItem: (key: string, value: string) => (items[key] = value),
+    removeItem: (key: string) => Reflect.deleteProperty(items, key),
+  }));
+  const open = () => new Stored<{ id: string }>('trip', 'trips');
+  const [one, other] = [open(), open()];
+  one.put({ id: 'a' });
+  other.put({ id: 'b' });
+  expect(open().items.map((each) => each.id)).toEqual(['a', 'b', 'old']);
+  vi.unstubAllGlobals();
 });

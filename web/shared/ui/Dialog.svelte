@@ -8,6 +8,8 @@
     title: string;
     /** The primary button's label. Without it, the dialog only has a Close button. */
     confirm?: string | undefined;
+    /** The other button's label, where "Cancel" would be ambiguous. */
+    dismiss?: string;
     act?: (() => Promise<unknown>) | undefined;
     /** Called after a success or a cancellation. */
     close: (isDone: boolean) => void;
@@ -15,7 +17,8 @@
     danger?: boolean;
     children: Snippet;
   }
-  const { title, confirm, act, close, ready = true, danger = false, children }: Props = $props();
+  const { title, confirm, dismiss, act, close, ready = true, danger = false, children }: Props =
+    $props();
 
   const id = $props.id();
   let dialog: HTMLDialogElement;
@@ -65,7 +68,7 @@
     {/if}
     <div class="actions">
       <button type="button" class="button" disabled={isWorking} onclick={cancel}>
-        {$t(confirm === undefined ? 'close' : 'cancel')}
+        {dismiss ?? $t(confirm === undefined ? 'close' : 'cancel')}
       </button>
       {#if confirm !== undefined}
         <button class="button primary" class:danger disabled={!ready || isWorking}>

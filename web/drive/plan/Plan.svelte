@@ -1,0 +1,127 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { money } from '../../shared/format';
+  import { formatDistance } from '../../shared/map/geo';
+  import { snappedText } from '../../shared/map/noPlan';
+  import { language, wallMs, when } from '../../shared/reader';
+  import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import type { Plan } from '../contract';
+  import { driver } from '../driver.svelte';
+  import { duration } from '../trips/format';
+  import Navigate from '../trips/Navigate.svelte';
+  import Options from '../trips/Options.svelte';
+  import { routeName, sceneOf, spotOf } from '../trips/places';
+  import { trips } from '../trips/store.svelte';
+  import WithMap from '../trips/WithMap.svelte';
+  import { pathOf, swapped } from './itinerary';
+  import { t } from './plan.texts';
+  import PlanForm from './PlanForm.svelte';
+  import { planner } from './planner.svelte';
+  import Review from './Review.svelte';
+  import Timeline from './Timeline.svelte';
+
+  /** A shorter distance from the road map is not worth a warning. */
+  const snappedFarM = 1000;
+
+  let isReviewing = $state(false);
+  const results = $derived(planner.results);
+  const plan = $derived(results?.plans[planner.chosen]);
+  const isLate = $derived(Date.parse(plan?.stops[0]?.window.from ?? '') < driver.now($wallMs));
+  const isReserving = $derived(
+    trips.orders.some((each) => each.operation === 'reserve' && !each.body.wait));
+  const scene = $derived.by(() => {
+    const { from, to, vias } = planner.draft;
+    const places = results
+      ? [results.places.from, ...results.places.vias, results.places.to]
+      : [from, ...vias.map((each) => each.place), to].flatMap((each) => each ?? []);
+    return sceneOf(places, plan?.stops.map(spotOf) ?? [], plan ? pathOf(plan) : []);
+  });
+
+  // The form and the results share an address, so the shell does not move the focus between them.
+  const hasResults = $derived(results !== null);
+  let hadResults: boolean | undefined;
+  $effect(() => {
+    if (hadResults !== undefined && hadResults !== hasResults) {
+      void tick().then(() => {
+        document.querySelector('h1')?.focus({ preventScroll: true });
+        scrollTo(0, 0);
+      });
+    }
+    hadResults = hasResults;
+  });
+
+  const lengthM = ({ drives }: Plan) =>
+    drives.flatMap((each) => each.edges).reduce((sum, each) => sum + each.lengthM, 0);
+
+  function swap(stop: number, choice: number) {
+    planner.results = results && {
+      ...results,
+      plans: results.plans.map((each) => (each === plan ? swapped(each, stop, choice) : each)),
+    };
+  }
+</script>
+
+<WithMap {scene} isOptional={!results} action={results ? action : undefined}>
+  {#snippet first()}
+    <PageHeader title={results ? routeName(results.places) : $t('title')}>
+      {#if results}
+        <button type="button" class="button" onclick={() => planner.show(null)}>{$t('edit')}</button>
+      {/if}
+    </PageHeader>
+    {#if results}
+      {#each results.snapped.filter((each) => each.distanceM > snappedFarM) as each, i (i)}
+        <p class="note small">{snappedText(each, $language)}</p>
+      {/each}
+      <Options label={$t('routes')} items={results.plans} bind:chosen={planner.chosen}>
+        {#snippet children(each)}
+          <span class="row spread">
+            <strong>{duration(Date.parse(each.arrival) - Date.parse(each.departure))}</strong>
+            {#if each.stops.length > 0}{$t('about', { price: money(each.price, $language) })}{/if}
+          </span>
+          <span class="soft small">
+            {$t('arrive', { time: $when(each.arrival, 'hour') })} ·
+            {formatDistance(lengthM(each), $language)} ·
+            {each.stops.length > 0 ? $t('stops', { n: each.stops.length }) : $t('stops.none')}
+          </span>
+          <span class="soft small">{each.stops.map((stop) => spotOf(stop).name).join(', ')}</span>
+        {/snippet}
+      </Options>
+    {:else}
+      <PlanForm />
+    {/if}
+  {/snippet}
+
+  {#if results && plan}
+    <div class="card">
+      <Timeline
+        {plan}
+        places={results.places}
+        startPermille={results.journey.plan.startSocPermille}
+        {swap}
+      />
+    </div>
+  {/if}
+</WithMap>
+
+{#snippet action()}
+  {#if results && plan?.stops.length === 0}
+    <p>{$t('enough')}</p>
+    <Navigate place={results.places.vias[0] ?? results.places.to} isPrimary />
+  {:else if plan && isLate}
+    <p>{$t('late')}</p>
+    <button type="button" class="button primary large" onclick={() => void planner.search()}>
+      {$t('again')}
+    </button>
+  {:else if plan}
+    <button
+      type="button"
+      class="button primary large"
+      disabled={isReserving || driver.state !== 'online'}
+      onclick={() => (isReviewing = true)}>{$t('review')}</button
+    >
+  {/if}
+{/snippet}
+
+{#if isReviewing && results && plan}
+  <Review {plan} {results} close={() => (isReviewing = false)} />
+{/if}

@@ -1,0 +1,159 @@
+<script lang="ts">
+  import Swap from '@lucide/svelte/icons/arrow-down-up';
+  import Plus from '@lucide/svelte/icons/plus';
+  import X from '@lucide/svelte/icons/x';
+  import PlaceSearch from '../../shared/map/PlaceSearch.svelte';
+  import { noPlanText } from '../../shared/map/noPlan';
+  import { language } from '../../shared/reader';
+  import { driver } from '../driver.svelte';
+  import { Limits } from '../limits';
+  import VehicleField from '../parts/VehicleField.svelte';
+  import { rejectionText } from '../rejections';
+  import { duration, percent } from '../trips/format';
+  import { t } from './plan.texts';
+  import { planner } from './planner.svelte';
+
+  const objectives = ['FASTEST', 'CHEAPEST', 'FEWEST_STOPS'] as const;
+  const draft = $derived(planner.draft);
+  const isReady = $derived(draft.from && draft.to && driver.vehicle && driver.state === 'online');
+
+  function reverse() {
+    [draft.from, draft.to] = [draft.to, draft.from];
+    draft.vias.reverse();
+  }
+
+  function submit(event: SubmitEvent) {
+    event.preventDefault();
+    void planner.search();
+  }
+
+  const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' });
+</script>
+
+<form class="stack" onsubmit={submit}>
+  <div class="card group">
+    <PlaceSearch label={$t('from')} bind:value={planner.draft.from} />
+    {#each planner.draft.vias as via, i (via)}
+      <PlaceSearch label={$t('via', { n: i + 1 })} bind:value={via.place} />
+      <div class="actions spread">
+        <select aria-label={$t('via.stay', { n: i + 1 })} bind:value={via.stayMinutes}>
+          {#each [0, 15, 30, 60, 120, 240, 720] as minutes (minutes)}
+            <option value={minutes}>
+              {minutes === 0 ? $t('via.pass') : $t('via.stayFor', { time: duration(minutes * 60_000) })}
+            </option>
+          {/each}
+        </select>
+        <button
+          type="button"
+          class="button"
+          aria-label={$t('via.remove', { n: i + 1 })}
+          onclick={() => draft.vias.splice(i, 1)}><X aria-hidden="true" /></button
+        >
+      </div>
+    {/each}
+    <PlaceSearch label={$t('to')} bind:value={planner.draft.to} />
+    <div class="actions spread">
+      {#if draft.vias.length < Limits.viasMax}
+        <button
+          type="button"
+          class="link"
+          onclick={() => draft.vias.push({ place: null, stayMinutes: 0 })}
+        >
+          <Plus aria-hidden="true" />
+          {$t('via.add')}
+        </button>
+      {/if}
+      <button type="button" class="link" onclick={reverse}>
+        <Swap aria-hidden="true" />
+        {$t('swap')}
+      </button>
+    </div>
+  </div>
+
+  <div class="card group">
+    <VehicleField />
+    <label class="field">
+      <span class="row spread">{$t('battery.start')} <b>{percent(driver.socPermille)}</b></span>
+      <input
+        type="range"
+        min="1"
+        max="100"
+        bind:value={() => driver.socPermille / 10, (value) => driver.setBattery(value * 10)}
+      />
+    </label>
+    <label class="field">
+      <span class="row spread">{$t('battery.end')} <b>{percent(draft.arrivalSocPermille)}</b></span>
+      <input
+        type="range"
+        min="10"
+        max="90"
+        step="5"
+        bind:value={() => draft.arrivalSocPermille / 10,
+          (value) => (draft.arrivalSocPermille = value * 10)}
+      />
+    </label>
+    <div class="pair">
+      <label class="field">
+        <span>{$t('objective')}</span>
+        <select bind:value={planner.draft.objective}>
+          {#each objectives as each (each)}
+            <option value={each}>{$t(`objective.${each}`)}</option>
+          {/each}
+        </select>
+      </label>
+      <label class="field">
+        <span>{$t('leave')}</span>
+        <select bind:value={planner.draft.leave}>
+          {#each [0, 1, 2, 4, 8, 12, 24] as n (n)}
+            <option value={n}>{n === 0 ? $t('leave.now') : $t('leave.in', { n })}</option>
+          {/each}
+          <option value="date">{$t('leave.date')}</option>
+        </select>
+      </label>
+    </div>
+    {#if draft.leave === 'date'}
+      <label class="field">
+        <span>{$t('date')}</span>
+        <input type="datetime-local" required bind:value={planner.draft.date} />
+      </label>
+    {/if}
+  </div>
+
+  {#if planner.failure}
+    {@const noPlan = planner.failure.noPlan}
+    {@const why = noPlan ? noPlanText(noPlan, $language) : undefined}
+    <div class="note bad" role="alert" {@attach reveal}>
+      <strong>{why?.text ?? $rejectionText(planner.failure)}</strong>
+      {#each why?.tips ?? [] as tip (tip)}<p>{tip}</p>{/each}
+    </div>
+  {/if}
+  {#if driver.state === 'away'}<p class="soft">{$t('offline')}</p>{/if}
+  <button class="button primary large" disabled={!isReady || planner.isSearching}>
+    {$t(planner.isSearching ? 'searching' : 'search')}
+  </button>
+</form>
+
+<style>
+  .group {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.6rem;
+  }
+
+  .pair {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 0.8rem;
+  }
+
+  .link {
+    min-height: 32px;
+    font-weight: 550;
+  }
+
+  input[type='range'] {
+    width: 100%;
+    height: 28px;
+    margin: 0;
+  }
+</style>

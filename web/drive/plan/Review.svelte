@@ -1,0 +1,105 @@
+<script lang="ts">
+  // The last step before a reservation: the estimate, the maximum and every fee.
+  import { untrack } from 'svelte';
+  import { money, sumsOf } from '../../shared/format';
+  import { language } from '../../shared/reader';
+  import { resource } from '../../shared/resource.svelte';
+  import Dialog from '../../shared/ui/Dialog.svelte';
+  import type { Plan } from '../contract';
+  import Charger from '../trips/Charger.svelte';
+  import Offer from '../trips/Offer.svelte';
+  import { spotOf } from '../trips/places';
+  import Previewed from '../trips/Previewed.svelte';
+  import { trips } from '../trips/store.svelte';
+  import { preview } from '../trips/terms';
+  import { t as tripText } from '../trips/trips.texts';
+  import { itineraryOf, legsOf, type Allowance } from './itinerary';
+  import { t } from './plan.texts';
+  import type { Results } from './planner.svelte';
+
+  const { plan, results, close }: { plan: Plan; results: Results; close: () => void } = $props();
+
+  let allowance = $state<Allowance>('margin');
+  const offered = resource(async () => {
+    const asked = allowance;
+    const legs = legsOf(plan, results.journey.plan.vehicle.batteryWh, asked);
+    return { asked, result: await untrack(() => preview(legs)) };
+  });
+  // The terms of the previous choice must not be shown or reserved while the new ones load.
+  const result = $derived(offered.data?.asked === allowance ? offered.data.result : undefined);
+  const terms = $derived(result && 'terms' in result ? result.terms : []);
+  const maximum = $derived(sumsOf(terms.map((each) => each.priceCap)));
+
+  function act() {
+    trips.place('reserve', {
+      legs: terms.map((each) => each.leg),
+      journey: results.journey,
+      itinerary: itineraryOf(plan, results.places, spotOf),
+    });
+    return Promise.resolve();
+  }
+</script>
+
+<Dialog
+  title={$t('review.title')}
+  confirm={$t('reserve', { n: plan.stops.length })}
+  ready={terms.length > 0}
+  {act}
+  {close}
+>
+  <dl>
+    <div><dt>{$t('total.estimate')}</dt><dd>{money(plan.price, $language)}</dd></div>
+    <div>
+      <dt>{$t('total.max')}</dt>
+      <dd>{maximum.map((each) => money(each, $language)).join(' + ') || '…'}</dd>
+    </div>
+  </dl>
+  <p class="soft small">{$t('review.how')}</p>
+  <label class="field">
+    <span>{$t('allowance')}</span>
+    <select bind:value={allowance}>
+      <option value="margin">{$t('allowance.margin')}</option>
+      <option value="battery">{$t('allowance.battery')}</option>
+    </select>
+    <small>{$tripText('limit.how')}</small>
+  </label>
+  <Previewed data={result} error={offered.error} />
+  {#each terms as each, i (i)}
+    <section>
+      <div>
+        <h3>{i + 1}. {spotOf(each.leg).name}</h3>
+        <Charger evse={each.leg.evse} />
+      </div>
+      <Offer terms={each} estimate={plan.stops[i]?.price} />
+    </section>
+  {/each}
+</Dialog>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 0.6rem;
+    margin: 0;
+    padding: 0.7rem 0.9rem;
+    border-radius: var(--radius);
+    background: var(--accent-wash);
+  }
+
+  dt {
+    font-size: 0.88rem;
+  }
+
+  dd {
+    margin: 0;
+    font-size: 1.3rem;
+    font-weight: 650;
+  }
+
+  section {
+    display: grid;
+    gap: 0.6rem;
+    padding-top: 0.9rem;
+    border-top: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { energy, money } from '../../shared/format';
+  import { language, when } from '../../shared/reader';
+  import Dialog from '../../shared/ui/Dialog.svelte';
+  import type { Stop } from './model';
+  import Options from './Options.svelte';
+  import { trips } from './store.svelte';
+  import { t } from './trips.texts';
+
+  const { stop, close }: { stop: Stop; close: () => void } = $props();
+
+  let chosen = $state(0);
+  const offers = $derived([...stop.costs?.moreEnergy ?? [], ...stop.costs?.more ?? []]);
+
+  function act() {
+    const { until, energyWh } = offers[chosen] ?? {};
+    trips.place('extend', { leg: stop.leg, until, energyWh });
+    return Promise.resolve();
+  }
+</script>
+
+<Dialog
+  title={$t('extend')}
+  confirm={offers.length > 0 ? $t('extend.confirm') : undefined}
+  ready={chosen < offers.length}
+  {act}
+  {close}
+>
+  <p>{$t(offers.length > 0 ? 'limit.how' : 'extend.none')}</p>
+  {#if offers.length > 0}
+    <Options label={$t('extend')} items={offers} bind:chosen>
+      {#snippet children({ until, energyWh, atMost })}
+        {@const values = { time: $when(until, 'hour'), energy: energy(energyWh, $language) }}
+        {@const cap = { ...atMost, amount: stop.priceCap.amount + atMost.amount }}
+        <strong>{$t(until === stop.window.until ? 'extend.energy' : 'extend.time', values)}</strong>
+        <span class="soft">{$t('extend.max', { price: money(cap, $language) })}</span>
+      {/snippet}
+    </Options>
+  {/if}
+</Dialog>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  // The terms of one stop, the same before and after it is reserved.
+  import { energy, money } from '../../shared/format';
+  import { language, wallMs } from '../../shared/reader';
+  import type { Money, Window } from '../contract';
+  import { driver } from '../driver.svelte';
+  import { cancellationText, percent, period } from './format';
+  import { t } from './trips.texts';
+
+  interface Props {
+    window: Window;
+    energyWh: number;
+    priceCap: Money;
+    estimate?: Money | undefined;
+    targetPermille?: number | undefined;
+    noShowFee?: Money | undefined;
+    freeUntil?: string | undefined;
+  }
+  const { window, energyWh, priceCap, estimate, targetPermille, noShowFee, freeUntil }: Props =
+    $props();
+</script>
+
+<dl>
+  <dt>{$t('window')}</dt>
+  <dd>{$period(window)}</dd>
+  {#if targetPermille !== undefined}
+    <dt>{$t('target')}</dt>
+    <dd>{percent(targetPermille)}</dd>
+  {/if}
+  <dt>{$t('limit')}</dt>
+  <dd>{energy(energyWh, $language)}</dd>
+  {#if estimate}
+    <dt>{$t('estimate')}</dt>
+    <dd>{money(estimate, $language)}</dd>
+  {/if}
+  <dt>{$t('max')}</dt>
+  <dd>{money(priceCap, $language)}</dd>
+  {#if noShowFee}
+    <dt>{$t('noShow')}</dt>
+    <dd>{noShowFee.amount > 0 ? money(noShowFee, $language) : $t('fee.none')}</dd>
+    <dt>{$t('cancellation')}</dt>
+    <dd>{$cancellationText(noShowFee, freeUntil, driver.now($wallMs))}</dd>
+  {/if}
+</dl>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: fit-content(50%) minmax(0, 1fr);
+    gap: 0.3rem 0.8rem;
+    margin: 0;
+  }
+
+  dt {
+    color: var(--soft);
+  }
+
+  dd {
+    margin: 0;
+    font-variant-numeric: tabular-nums;
+    font-weight: 550;
+    text-align: right;
+  }
+</style>

@@ -1,0 +1,202 @@
+<script lang="ts">
+  import { visible } from '../../shared/format';
+  import { wallMs } from '../../shared/reader';
+  import Badge from '../../shared/ui/Badge.svelte';
+  import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import ActiveCharge from '../charge/ActiveCharge.svelte';
+  import { sessions } from '../charge/sessions.svelte';
+  import StartButton from '../charge/StartButton.svelte';
+  import { driver } from '../driver.svelte';
+  import { Limits } from '../limits';
+  import CancelDialog from './CancelDialog.svelte';
+  import Charger from './Charger.svelte';
+  import ExtendDialog from './ExtendDialog.svelte';
+  import { moment, percent } from './format';
+  import {
+    isReserved, nextStop, replacementsOf, statusOf, tones, tripOf, type Journey, type ShownStop,
+  } from './model';
+  import Navigate from './Navigate.svelte';
+  import { journeyName, sceneOf, spotOf } from './places';
+  import ReplaceDialog from './ReplaceDialog.svelte';
+  import StopDetails from './StopDetails.svelte';
+  import StopFacts from './StopFacts.svelte';
+  import StopRow from './StopRow.svelte';
+  import { targetOf, trips } from './store.svelte';
+  import { t } from './trips.texts';
+  import Waiting from './Waiting.svelte';
+  import WithMap from './WithMap.svelte';
+
+  const { journey }: { journey: Journey } = $props();
+  const { trip, stops, status } = $derived(journey);
+
+  type Change = 'cancel' | 'extend' | 'replace';
+  let dialog = $state.raw<{ kind: Change; leg: string } | 'cancelAll' | null>(null);
+
+  const now = $derived(driver.now($wallMs));
+  const route = $derived(trip.itinerary?.route);
+  const next = $derived(nextStop(stops, now));
+  const isStarted = $derived(
+    [...sessions.waiting, ...sessions.running].some((each) => each.leg === next?.leg));
+  const reserved = $derived(stops.filter((each) => isReserved(each, now)));
+  const problems = $derived(stops.filter((each) => statusOf(each, now) === 'problem'));
+  const isBusy = $derived(trips.orders.some((order) =>
+    stops.some((stop) => tripOf(stop) === targetOf(order))));
+  const changed = $derived(stops.find((each) => dialog !== 'cancelAll' && each.leg === dialog?.leg));
+  const scene = $derived(sceneOf(
+    route ? [route.from, ...route.vias, route.to] : [],
+    stops.map(spotOf),
+    (route?.path ?? []).map(([latitude, longitude]) => ({ latitude, longitude })),
+  ));
+
+  // No event announces that a charger works again, or that its alternatives have changed.
+  const troubled = $derived([...new Set(problems.map(tripOf))].join());
+  $effect(() => {
+    const ids = troubled === '' ? [] : troubled.split(',');
+    const timer = setInterval(
+      () => driver.state === 'online' && ids.forEach((id) => void trips.refresh(id)),
+      Limits.problemRefreshMs);
+    return () => clearInterval(timer);
+  });
+
+  async function change(kind: Change, stop: ShownStop) {
+    // Offers come from the node. A cancellation also works offline.
+    if (kind !== 'cancel') {
+      await trips.refresh(tripOf(stop));
+    }
+    dialog = { kind, leg: stop.leg };
+  }
+  const close = () => (dialog = null);
+</script>
+
+<WithMap {scene}>
+  {#snippet first()}
+    <PageHeader
+      title={journeyName(journey)}
+      subtitle={route && status !== 'canceled' && status !== 'unused'
+        ? $t('arrival', { time: $moment(route.arrival), battery: percent(route.arrivalSocPermille) })
+        : undefined}
+    >
+      <Badge text={$t(`status.${status}`)} tone={tones[status]} />
+    </PageHeader>
+
+    {#each problems as stop (stop.leg)}
+      <div class="note bad stack" role="alert">
+        <strong>
+          {$t(stop.state === 'BROKEN' ? 'problem.failed' : 'problem.down', { place: spotOf(stop).name })}
+        </strong>
+        {#if replacementsOf(stop, now).length === 0}
+          <p>{$t('problem.none')} <a href="#/plan">{$t('plan')}</a></p>
+        {:else}
+          <button
+            type="button"
+            class="button primary"
+            disabled={isBusy || driver.state !== 'online'}
+            onclick={() => void change('replace', stop)}>{$t('problem.choose')}</button
+          >
+        {/if}
+      </div>
+    {/each}
+
+    {#if trip.state === 'WAITING'}<Waiting {trip} {isBusy} />{/if}
+
+    {#each stops as stop (stop.leg)}<ActiveCharge leg={stop.leg} />{/each}
+
+    {#if next}
+      {@const spot = spotOf(next)}
+      {@const isCharging = next.state === 'CHARGING'}
+      {@const isDue = Date.parse(next.window.from) <= now}
+      <section class="card next" aria-label={$t(isCharging ? 'current' : 'next')}>
+        <div>
+          <p class="label">{$t(isCharging ? 'current' : 'next')}</p>
+          <h2>{spot.name}</h2>
+          <p class="soft">{spot.address}</p>
+          <Charger evse={next.evse} />
+        </div>
+        {#if !isCharging && !isStarted}
+          {#if isDue}
+            {#key next.leg}<StartButton evse={next.evse} leg={next.leg} />{/key}
+          {/if}
+          <Navigate place={spot} isPrimary={!isDue} />
+          {#if !isDue}<p class="soft small">{$t('notDue', { time: $moment(next.window.from) })}</p>{/if}
+        {/if}
+        <StopFacts stop={next} />
+        <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
+      </section>
+    {:else if route && status === 'completed' && now < Date.parse(route.arrival)}
+      <Navigate place={route.to} label={$t('navigate.end', { place: visible(route.to.name) })} isPrimary />
+    {/if}
+  {/snippet}
+
+  <section class="card">
+    <h2>{$t('stops')}</h2>
+    <ol aria-label={$t('stops')}>
+      {#each stops as stop, i (stop.leg)}
+        <StopRow {stop} number={i + 1} status={statusOf(stop, now)}>
+          {#if stop.leg !== next?.leg && isReserved(stop, now)}
+            <details>
+              <summary>{$t('details')}</summary>
+              <div class="next">
+                <div><p class="soft">{spotOf(stop).address}</p><Charger evse={stop.evse} /></div>
+                <StopFacts {stop} />
+                <Navigate place={spotOf(stop)} />
+                <StopDetails {stop} {isBusy} change={(kind) => void change(kind, stop)} />
+              </div>
+            </details>
+          {/if}
+        </StopRow>
+      {/each}
+    </ol>
+  </section>
+  <div class="actions spread">
+    {#if reserved.length > 0}
+      <button
+        type="button"
+        class="button danger"
+        disabled={isBusy}
+        onclick={() => (dialog = 'cancelAll')}>{$t('cancel.trip')}</button
+      >
+    {/if}
+    <a href="/#/trips/{trip.id}" target="_blank">{$t('record')}</a>
+  </div>
+</WithMap>
+
+{#if dialog === 'cancelAll'}
+  <CancelDialog stops={reserved} isWhole {close} />
+{:else if changed && dialog?.kind === 'cancel'}
+  <CancelDialog stops={[changed]} isWhole={false} {close} />
+{:else if changed && dialog?.kind === 'extend'}
+  <ExtendDialog stop={changed} {close} />
+{:else if changed && replacementsOf(changed, now).length > 0}
+  <ReplaceDialog stop={changed} candidates={replacementsOf(changed, now)} {close} />
+{/if}
+
+<style>
+  .next {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.7rem;
+  }
+
+  .next h2 {
+    font-size: 1.25rem;
+    overflow-wrap: anywhere;
+  }
+
+  .label {
+    color: var(--accent);
+    font-size: 0.85rem;
+    font-weight: 620;
+  }
+
+  ol {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  summary {
+    padding: 0.4rem 0;
+    color: var(--accent);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,235 @@
+// A driver's trips, and the rules for showing them. Nothing here does any IO.
+import type { Position } from '../../shared/map/geo';
+import type { Place } from '../../shared/map/places';
+import type { Tone } from '../../shared/ui/types';
+import type { Alternative, LegCosts, Money, OtherStop, Window } from '../contract';
+
+export interface Stop {
+  /** TRIP/NUMBER */
+  leg: string;
+  evse: string;
+  window: Window;
+  /** Charging stops at this energy. */
+  energyWh: number;
+  priceCap: Money;
+  state: string;
+  tariff?: string;
+  connector?: number;
+  plugCode?: string;
+  canceledAt?: string;
+  costs?: LegCosts;
+  alternatives?: Alternative[];
+  /** Billed for a no-show or a late cancellation. */
+  fee?: Money;
+  chargedWh?: number;
+  price?: Money;
+}
+
+/** What the plan said about a stop. The ledger has none of it. */
+export interface Planned {
+  name: string;
+  address: string;
+  at?: Position | undefined;
+  price: Money;
+  arrivalSocPermille?: number | undefined;
+  departureSocPermille?: number | undefined;
+  others?: OtherStop[] | undefined;
+}
+
+export interface Places {
+  from: Place;
+  to: Place;
+  vias: Place[];
+}
+
+export interface Route extends Places {
+  departure: string;
+  arrival: string;
+  arrivalSocPermille: number;
+  /** Latitude and longitude. */
+  path: [number, number][];
+}
+
+/** The node stores this with the trip, so that the driver's other devices get it too. */
+export interface Itinerary {
+  route?: Route | undefined;
+  stops: Planned[];
+  within?: Trip['within'];
+}
+
+export interface Trip {
+  id: string;
+  state: string;
+  legs: Stop[];
+  /** The id of the request that reserved it. */
+  request?: string;
+  snoozedUntil?: string | undefined;
+  itinerary?: Itinerary | undefined;
+  /** The stop of another trip that this trip replaces. The driver sees both as one trip. */
+  within?: { trip: string; leg: number } | undefined;
+}
+
+export interface ShownStop extends Stop {
+  planned: Planned | undefined;
+}
+
+export const numberOf = (stop: { leg: string }) => Number(stop.leg.split('/')[1]);
+export const tripOf = (stop: { leg: string }) => stop.leg.split('/')[0] ?? '';
+
+const undecided = new Set(['HELD', 'ACCEPTED', 'WAITING']);
+const unreserved = new Set(['HELD', 'REFUSED', 'EXPIRED']);
+
+/** Whether the ledger can still change the trip. */
+export const isLive = (trip: Trip) => trip.legs.some(({ state }) =>
+  undecided.has(state) || state === 'CONFIRMED' || state === 'CHARGING');
+
+/** Whether a trip in this state was reserved or is on the waiting list. */
+export const isListed = (state: string) => !unreserved.has(state);
+
+/** Returns a trip's stops in driving order, with each replacement in the place of its original. */
+export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
+  return trip.legs.flatMap((leg, i) => {
+    const stop = { ...leg, planned: trip.itinerary?.stops[i] };
+    const replacement = trips.find((each) => isListed(each.state)
+      && each.within?.trip === trip.id && each.within.leg === numberOf(leg));
+    const wasUsed = leg.state === 'CHARGING' || leg.state === 'FULFILLED' || (leg.fee?.amount ?? 0) > 0;
+    return replacement ? [...(wasUsed ? [stop] : []), ...stopsOf(replacement, trips)] : [stop];
+  });
+}
+
+/** Returns the trip that shows a given trip: the original, for a replacement. */
+export function rootOf(id: string, trips: readonly Trip[]): Trip | undefined {
+  const trip = trips.find((each) => each.id === id);
+  return (trip?.within && rootOf(trip.within.trip, trips)) ?? trip;
+}
+
+/** The first status that any stop has is also the status of the trip. */
+const statuses = [
+  'problem', 'charging', 'reserved', 'waiting', 'completed', 'failed', 'unused', 'canceled', 'ended',
+] as const;
+export type Status = (typeof statuses)[number];
+
+export const tones: Record<Status, Tone> = {
+  problem: 'bad', charging: 'good', reserved: 'good', waiting: 'wait', completed: 'calm',
+  failed: 'bad', unused: 'calm', canceled: 'calm', ended: 'calm',
+};
+
+/**
+ * Returns the status that the driver sees. The ledger keeps a leg CONFIRMED after a late
+ * cancellation, and for a day after its window, although the driver can no longer use it.
+ */
+export function statusOf(stop: Stop, nowMs: number): Status {
+  const isOver = Date.parse(stop.window.until) <= nowMs;
+  if (stop.alternatives && !isOver) {
+    return 'problem';
+  }
+  switch (stop.state) {
+    case 'CONFIRMED':
+      return stop.canceledAt ? 'canceled' : isOver ? 'unused' : 'reserved';
+    case 'UNUSED':
+      return stop.canceledAt ? 'canceled' : 'unused';
+    case 'CHARGING':
+      return 'charging';
+    case 'FULFILLED':
+      return 'completed';
+    case 'BROKEN':
+      return 'failed';
+    case 'CANCELED': case 'REPLACED': case 'RELEASED':
+      return 'canceled';
+    default:
+      return undecided.has(stop.state) ? 'waiting' : 'ended';
+  }
+}
+
+export const tripStatus = (stops: readonly Stop[], nowMs: number): Status =>
+  statuses.find((status) => stops.some((stop) => statusOf(stop, nowMs) === status)) ?? 'ended';
+
+export const isActive = (status: Status) => statuses.indexOf(status) <= statuses.indexOf('waiting');
+
+/** Whether the driver holds the stop and can still start or cancel it. */
+export const isReserved = (stop: Stop, nowMs: number) =>
+  stop.state === 'CONFIRMED' && isActive(statusOf(stop, nowMs));
+
+/** Returns the stop where the driver charges now or goes next. */
+export const nextStop = <T extends Stop>(stops: readonly T[], nowMs: number): T | undefined =>
+  stops.find((each) => each.state === 'CHARGING') ?? stops.find((each) => isReserved(each, nowMs));
+
+/** Returns the chargers that could replace a stop: the node's after a fault, else the plan's. */
+export const replacementsOf = (stop: ShownStop, nowMs: number): (Alternative | OtherStop)[] =>
+  stop.alternatives
+  ?? (stop.planned?.others ?? []).filter((each) => Date.parse(each.window.from) > nowMs);
+
+export interface Journey {
+  trip: Trip;
+  stops: ShownStop[];
+  status: Status;
+}
+
+export function journeyOf(trip: Trip, trips: readonly Trip[], nowMs: number): Journey {
+  const stops = stopsOf(trip, trips);
+  return { trip, stops, status: tripStatus(stops, nowMs) };
+}
+
+/** Returns the trips as the driver sees them: active ones by their next stop, then the newest. */
+export function journeysOf(trips: readonly Trip[], nowMs: number): Journey[] {
+  const timeOf = ({ stops }: Journey) => Date.parse(
+    (stops.find((each) => isActive(statusOf(each, nowMs))) ?? stops[0])?.window.from ?? '');
+  const all = trips
+    .filter((each) => isListed(each.state) && rootOf(each.id, trips) === each)
+    .map((each) => journeyOf(each, trips, nowMs))
+    .filter((each) => each.stops.length > 0)
+    .sort((one, other) => timeOf(one) - timeOf(other));
+  return [
+    ...all.filter((each) => isActive(each.status)),
+    ...all.filter((each) => !isActive(each.status)).reverse(),
+  ];
+}
+
+export interface TripReply extends Pick<Trip, 'state' | 'legs' | 'snoozedUntil'> {
+  trip: string;
+  request: string;
+  itinerary?: Partial<Itinerary>;
+}
+
+/** Applies the node's reply. It has no legs once the trip has left the ledger's state. */
+export function merge(known: Trip | undefined, reply: TripReply): Trip {
+  // Another client of the same car may store any object.
+  const itinerary = Array.isArray(reply.itinerary?.stops) ? reply.itinerary as Itinerary : undefined;
+  const legs = reply.legs.map((leg, i) => {
+    const { chargedWh, price, fee } = known?.legs[i] ?? {};
+    return { ...(price && { price, chargedWh: chargedWh ?? 0 }), ...(fee && { fee }), ...leg };
+  });
+  return {
+    id: reply.trip,
+    state: reply.state,
+    request: reply.request,
+    snoozedUntil: reply.snoozedUntil,
+    legs: legs.length > 0 ? legs : known?.legs ?? [],
+    itinerary,
+    within: itinerary?.within ?? known?.within,
+  };
+}
+
+export interface PublicLeg extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
+  cdr?: { total: Money; energyWh: number };
+}
+
+/** Adds what was billed. With `hasEnded`, the public record also replaces the legs' states. */
+export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: boolean): Trip {
+  const legs = record.map(({ evse, window, energyWh, priceCap, state, cdr }, i): Stop => {
+    const known = trip.legs[i];
+    const ended = {
+      leg: `${trip.id}/${i + 1}`, evse, window, energyWh, priceCap, state,
+      ...(known?.canceledAt && { canceledAt: known.canceledAt }),
+      ...(known?.fee && { fee: known.fee }),
+    };
+    return {
+      ...(hasEnded ? ended : known ?? ended),
+      ...(cdr && { price: cdr.total, chargedWh: cdr.energyWh }),
+    };
+  });
+  return { ...trip, legs };
+}
+
+/** Splits a code into groups that are easy to type. */
+export const grouped = (code: string) => code.match(/.{1,4}/g)?.join(' ') ?? code;

@@ -1,0 +1,53 @@
+// The prices that the driver sees before reserving.
+import type { Tariff } from '../../shared/prices';
+import type { Leg, Money, Reply } from '../contract';
+import { driver } from '../driver.svelte';
+import { network } from '../network.svelte';
+
+interface Previewed {
+  tariff: string;
+  priceCap: Money;
+  noShowFee: Money;
+  freeUntil: string;
+}
+
+export interface Terms extends Previewed {
+  /** Names the tariff, so the node reserves it on these terms or not at all. */
+  leg: Leg;
+  prices: Tariff;
+}
+
+export type Preview = { terms: Terms[] } | { rejection: Pick<Reply, 'code' | 'reason'> };
+
+/** Returns a current tariff by its hash, without the no-show fee, which the node computes. */
+export function pricesOf(hash: string | undefined): Tariff | undefined {
+  const tariff = [...network.tariffs.values()].find((each) => each.hash === hash);
+  if (!tariff?.ocpi) {
+    return tariff;
+  }
+  const elements = tariff.ocpi.elements
+    .filter((each) => each.restrictions?.reservation !== 'RESERVATION_EXPIRES');
+  return { ...tariff, ocpi: { ...tariff.ocpi, elements } };
+}
+
+/** Asks the node for the terms of legs, and finds the prices of the tariffs that it names. */
+export async function preview(legs: Leg[]): Promise<Preview> {
+  const reply = await driver.ask<{ legs: Previewed[] }>('preview', { legs });
+  if (!reply.ok || !reply.body) {
+    return { rejection: reply };
+  }
+  const previewed = reply.body.legs;
+  const find = () => legs.flatMap((leg, i) => {
+    const terms = previewed[i];
+    const prices = pricesOf(terms?.tariff);
+    return terms && prices ? { ...terms, prices, leg: { ...leg, tariff: terms.tariff } } : [];
+  });
+  let terms = find();
+  if (terms.length < legs.length) {
+    await network.readTariffs();
+    terms = find();
+  }
+  return terms.length === legs.length
+    ? { terms }
+    : { rejection: { code: 'CONFLICT', reason: 'PRICE_CHANGED' } };
+}
