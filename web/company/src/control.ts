@@ -1,7 +1,7 @@
 // The client of the control API.
 import { HttpError, request, textOf, type Fetch } from '../../shared/http';
 import type {
-  Accounts, CdrPage, Device, Estimate, Facts, Network, Published, RulesAnswer, Running, SignIn,
+  Accounts, CdrPage, Device, Facts, Network, Published, RulesAnswer, Running, SignIn,
   Statement, Station, Status,
 } from './answers';
 import type { Access, AuditPage, PasskeyChallenge, SignInMethods } from './answers';
@@ -114,12 +114,6 @@ export class Control {
     return this.get(`/statements/${period}${before === undefined ? '' : `?before=${before}`}`);
   }
 
-  /** What a driver would pay by a price list that is not published. */
-  estimate(list: Published, zone: string, at: string): Promise<Estimate> {
-    const query = new URLSearchParams({ zone, ...(at === '' ? {} : { at }) });
-    return this.send('POST', `/prices/estimate?${query.toString()}`, list);
-  }
-
   /** Signs a transaction in the company's name and waits until it is decided. */
   submit(kind: string, body: object): Promise<unknown> {
     return this.send('POST', '/transactions', { kind, body });
@@ -132,15 +126,6 @@ export class Control {
 
   async invitation(): Promise<string> {
     return textOf(await this.get('/network/invitation'), 'text');
-  }
-
-  /** A token for a device: it is shown once. */
-  async admit(kind: string, id: string): Promise<string> {
-    return textOf(await this.send('POST', '/devices/tokens', { kind, id }), 'secret');
-  }
-
-  revoke(kind: string, id: string): Promise<unknown> {
-    return this.send('POST', '/devices/revoked', { kind, id });
   }
 
   /** Null while there is no network. */

@@ -32,11 +32,11 @@ export const sections: Section[] = [
   },
   {
     name: 'tariffs', icon: Tag, paths: ['tariffs'],
-    script: () => import('./views/Prices.svelte'),
+    script: () => import('./tariffs/Tariffs.svelte'),
   },
   {
-    name: 'drivers', icon: Users, paths: ['drivers', 'devices'],
-    script: () => import('./views/Devices.svelte'),
+    name: 'drivers', icon: Users, paths: ['drivers', 'cards', 'devices'],
+    script: () => import('./drivers/Drivers.svelte'),
   },
   {
     name: 'sessions', icon: BatteryCharging, paths: ['sessions'],

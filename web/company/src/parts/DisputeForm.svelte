@@ -2,7 +2,7 @@
   // A company does not owe a bill or a penalty, or not all of it.
   import { exponent, isDigest } from '../../../shared/format';
   import type { Money } from '../answers';
-  import { readPrice } from '../prices';
+  import { readPrice } from '../tariffs/draft';
   import { cash, control, t } from '../world';
   import Action from './Action.svelte';
   import Evidence from './Evidence.svelte';

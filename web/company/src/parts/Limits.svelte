@@ -2,7 +2,7 @@
   import { decimalDigits, exponent, share } from '../../../shared/format';
   import type { Facts, Limit } from '../answers';
   import { isReached } from '../matters';
-  import { readPrice } from '../prices';
+  import { readPrice } from '../tariffs/draft';
   import { cash, control, language, named, t } from '../world';
   import Action from './Action.svelte';
 

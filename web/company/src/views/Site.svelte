@@ -2,7 +2,6 @@
   import { power, visible } from '../../../shared/format';
   import { plugName } from '../../../shared/station';
   import Action from '../parts/Action.svelte';
-  import Opening from '../parts/Opening.svelte';
   import Status from '../parts/Status.svelte';
   import When from '../parts/When.svelte';
   import type { Plug, Site } from '../sites';
@@ -73,7 +72,6 @@
   {/each}
 </div>
 
-<Opening location={site.location} />
 
 <style>
   .plugs {

@@ -1,11 +1,11 @@
 // Opening hours as people type them: "08:00-12:00, 14:00-20:00", a line for each weekday.
-import { clockAt, weekdays } from '../../shared/station';
-import type { Hours, Weekly } from './answers';
+import { clockAt, weekdays } from '../../../shared/station';
+import type { Hours, Weekly } from '../answers';
 
 export const days = weekdays;
 const dayMinutes = 1_440;
 
-/** One line for each day; a closed one is empty. */
+/** Returns one line for each day. The line of a closed day is empty. */
 export const linesOf = (hours: Hours | undefined): string[] =>
   days.map((day) =>
     hours === undefined
@@ -16,7 +16,7 @@ export const linesOf = (hours: Hours | undefined): string[] =>
           .map((each) => `${clockAt(each.fromMinute)}-${clockAt(each.untilMinute)}`)
           .join(', '));
 
-/** The spans of a line; null when it says no hours. */
+/** Returns the ranges of a line, or null if it is invalid. */
 export function readLine(day: string, line: string): Weekly[] | null {
   const spans = line.split(/[,;]/).map((each) => each.trim()).filter((each) => each !== '')
     .map((each): Weekly | null => {
@@ -34,8 +34,8 @@ export function readLine(day: string, line: string): Weekly[] | null {
 }
 
 /**
- * The hours of seven lines; undefined is day and night, null when a line cannot be read. Exceptions
- * stay as they were.
+ * Returns the hours of seven lines: undefined if always open, and null if a line is invalid.
+ * Exceptional openings and closings are kept.
  */
 export function readLines(
   lines: readonly string[], before: Hours | undefined,

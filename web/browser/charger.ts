@@ -1,0 +1,69 @@
+// A simulated OCPP 1.6 charging station that a test operates step by step.
+import { once } from 'node:events';
+import { WebSocket } from 'ws';
+
+type Frame = [type: number, id: string, ...rest: unknown[]];
+const [call, result] = [2, 3];
+
+export class Charger {
+  private readonly waiting = new Map<string, (frame: Frame) => void>();
+  private sent = 0;
+
+  private constructor(private readonly socket: WebSocket) {
+    socket.on('message', (data: Buffer) => {
+      const frame = JSON.parse(data.toString()) as Frame;
+      const [type, id, action] = frame;
+      if (type === call) {
+        const answer = action === 'GetConfiguration' ? { configurationKey: [] } : { status: 'Accepted' };
+        socket.send(JSON.stringify([result, id, answer]));
+      } else {
+        this.waiting.get(id)?.(frame);
+      }
+    });
+  }
+
+  /** Connects and boots. Throws if the gateway rejects the password or does not listen yet. */
+  static async connect(url: string, user: string, password: string): Promise<Charger> {
+    const socket = new WebSocket(url, 'ocpp1.6', { auth: `${user}:${password}` });
+    const charger = new Charger(socket);
+    await once(socket, 'open');
+    await charger.call('BootNotification', { chargePointVendor: 'Acme', chargePointModel: 'DC60' });
+    await charger.report('Available');
+    return charger;
+  }
+
+  async call<T>(action: string, payload: object): Promise<T> {
+    const id = String(++this.sent);
+    const answered = new Promise<Frame>((resolve) => this.waiting.set(id, resolve));
+    this.socket.send(JSON.stringify([call, id, action, payload]));
+    const frame = await answered;
+    if (frame[0] !== result) {
+      throw new Error(`${action} failed: ${JSON.stringify(frame)}`);
+    }
+    return frame[2] as T;
+  }
+
+  report(status: string): Promise<unknown> {
+    return this.call('StatusNotification', { connectorId: 1, errorCode: 'NoError', status });
+  }
+
+  /** Taps a card and returns the gateway's decision, such as "Accepted". */
+  async authorize(idTag: string): Promise<string> {
+    return (await this.call<{ idTagInfo: { status: string } }>('Authorize', { idTag })).idTagInfo.status;
+  }
+
+  /** Runs a whole session at connector 1. */
+  async charge(idTag: string, energyWh: number): Promise<void> {
+    const now = () => new Date().toISOString();
+    await this.report('Preparing');
+    const { transactionId } = await this.call<{ transactionId: number }>(
+      'StartTransaction', { connectorId: 1, idTag, meterStart: 5_000, timestamp: now() });
+    await this.report('Charging');
+    await this.call('StopTransaction', { transactionId, meterStop: 5_000 + energyWh, timestamp: now() });
+    await this.report('Available');
+  }
+
+  close(): void {
+    this.socket.terminate();
+  }
+}

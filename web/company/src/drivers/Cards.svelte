@@ -1,0 +1,138 @@
+<script lang="ts">
+  // The cards of one driver, or all cards of the company.
+  import Plus from '@lucide/svelte/icons/plus';
+  import { visible } from '../../../shared/format';
+  import { when } from '../../../shared/reader';
+  import { resource } from '../../../shared/resource.svelte';
+  import { link } from '../../../shared/router';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import { t as ui } from '../../../shared/ui/texts';
+  import Action from '../parts/Action.svelte';
+  import type { Schemas } from '../setup/api';
+  import { control, may } from '../world';
+  import { findDrivers } from './api';
+  import CardFields from './CardFields.svelte';
+  import { t } from './drivers.texts';
+
+  const { driver }: { driver?: string } = $props();
+
+  type Card = Schemas['OwnCard'];
+  const tones = { VALID: 'good', BLOCKED: 'bad', EXPIRED: 'calm' } as const;
+  const statusOf = (card: Card) => card.status as keyof typeof tones;
+  const actionsOf = (card: Card) =>
+    [card.status === 'BLOCKED' ? 'unblocked' : 'blocked', 'removed'] as const;
+
+  let card = $state({ id: '', label: '' });
+  let typed = $state('');
+  let search = $state('');
+  /** The `after` value of each page up to the current one. */
+  let pages = $state([0]);
+
+  const list = (cards: object | undefined, after = 0) =>
+    control.post<Schemas['CardPage']>('/cards/search', { cards, after });
+
+  const canSearchIds = $derived($may('operate'));
+  const page = resource(async () => {
+    const [text, maySeeIds] = [search, canSearchIds];
+    if (text === '') {
+      return list(driver === undefined ? undefined : { driver }, pages.at(-1));
+    }
+    const byLabel = await list({ label: text });
+    return byLabel.cards.length === 0 && maySeeIds && /^[ -~]{4,36}$/.test(text)
+      ? list({ id: text })
+      : byLabel;
+  });
+  const names = resource(async () => new Map(
+    driver === undefined ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
+
+  export const refresh = (): void => page.refresh();
+
+  async function add() {
+    await control.post('/cards', { id: card.id, label: card.label.trim() || null, driver });
+    card = { id: '', label: '' };
+    refresh();
+  }
+
+  const change = (path: string, { number }: Card) => () =>
+    control.post(`/cards/${path}`, { number }).then(refresh);
+
+  function find(event: SubmitEvent) {
+    event.preventDefault();
+    [search, pages] = [typed.trim(), [0]];
+  }
+</script>
+
+<section class="card stack">
+  <div class="actions spread">
+    {#if driver === undefined}
+      <form class="fields" role="search" onsubmit={find}>
+        <label class="field">
+          <span>{$t('card.find')}</span>
+          <input type="search" autocomplete="off" bind:value={typed} />
+        </label>
+        <button class="button">{$ui('search')}</button>
+      </form>
+    {:else}
+      <h2>{$t('tab.cards')}</h2>
+    {/if}
+    <Action
+      label={$t('card.add')}
+      meaning={$t(driver === undefined ? 'card.add.nobody' : 'card.add.means')}
+      needs="operate"
+      act={add}
+      icon={Plus}
+    >
+      <CardFields bind:card required />
+    </Action>
+  </div>
+  <Loaded from={page}>
+    {#snippet children({ cards, after })}
+      {#if cards.length === 0}
+        <p class="soft">{search === '' ? $t('cards.none') : $ui('results.none')}</p>
+      {:else}
+        <ul class="rows">
+          {#each cards as each (each.number)}
+            {@const name = visible(each.label ?? $t('card.number', { n: each.number }))}
+            <li class="row spread">
+              <span class="row">
+                <strong>{name}</strong>
+                <code class="soft">{visible(each.id)}</code>
+                <Badge tone={tones[statusOf(each)]} text={$t(`status.${statusOf(each)}`)} />
+                {#if each.expiresAt}
+                  <span class="soft small">{$t('card.until', { date: $when(each.expiresAt, 'day') })}</span>
+                {/if}
+                {#if driver === undefined && each.driver !== null}
+                  <a href={link(['drivers', each.driver])}>
+                    {visible(names.data?.get(each.driver) ?? each.driver)}
+                  </a>
+                {/if}
+              </span>
+              <span class="row">
+                {#each actionsOf(each) as path (path)}
+                  <Action
+                    label={$t(`card.${path}`)}
+                    meaning={$t(`card.${path}.means`, { name })}
+                    needs="operate"
+                    act={change(path, each)}
+                    quiet
+                  />
+                {/each}
+              </span>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+      {#if search === '' && (after !== null || pages.length > 1)}
+        <div class="actions">
+          <button type="button" class="button" disabled={pages.length === 1} onclick={() => pages.pop()}>
+            {$ui('previous')}
+          </button>
+          <button type="button" class="button" disabled={after === null} onclick={() => pages.push(after ?? 0)}>
+            {$ui('next')}
+          </button>
+        </div>
+      {/if}
+    {/snippet}
+  </Loaded>
+</section>

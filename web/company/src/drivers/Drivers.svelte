@@ -1,0 +1,41 @@
+<script lang="ts">
+  // The section for drivers: #/drivers, #/drivers/new, #/drivers/ID, #/cards and #/devices.
+  import Plus from '@lucide/svelte/icons/plus';
+  import { address } from '../../../shared/router';
+  import Navigation from '../../../shared/ui/Navigation.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import { may } from '../world';
+  import Cards from './Cards.svelte';
+  import Devices from './Devices.svelte';
+  import Driver from './Driver.svelte';
+  import DriverList from './DriverList.svelte';
+  import { t } from './drivers.texts';
+  import NewDriver from './NewDriver.svelte';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const [tab, id] = $derived($address.parts);
+  const tabs = $derived((['drivers', 'cards', 'devices'] as const).map((name) =>
+    ({ href: `#/${name}`, label: $t(`tab.${name}`), isCurrent: name === tab })));
+</script>
+
+{#if tab === 'drivers' && id === 'new'}
+  <NewDriver />
+{:else if tab === 'drivers' && id !== undefined}
+  {#key id}<Driver {id} />{/key}
+{:else}
+  <PageHeader title={$t('tab.drivers')}>
+    {#if $may('operate')}
+      <a class="button primary" href="#/drivers/new"><Plus aria-hidden="true" />{$t('add')}</a>
+    {/if}
+  </PageHeader>
+  <Navigation items={tabs} label={$t('tab.drivers')} />
+  {#if tab === 'cards'}
+    <Cards />
+  {:else if tab === 'devices'}
+    <Devices company={facts.status.company} />
+  {:else}
+    <DriverList />
+  {/if}
+{/if}

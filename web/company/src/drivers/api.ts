@@ -1,0 +1,19 @@
+import type { Tone } from '../../../shared/ui/types';
+import type { Schemas } from '../setup/api';
+import { control } from '../world';
+
+export type Driver = Schemas['Driver'];
+
+export const findDrivers = (search: { text?: string; id?: string }) =>
+  control.post<Schemas['DriverList']>('/drivers/search', search);
+
+export const createLink = async (id: string): Promise<string> =>
+  (await control.post<{ text: string }>('/drivers/links', { id })).text;
+
+export const accessOf = ({ access }: Driver) => access as 'SIGNED_IN' | 'INVITED' | 'NONE';
+
+export const accessTones: Record<ReturnType<typeof accessOf>, Tone> =
+  { SIGNED_IN: 'good', INVITED: 'wait', NONE: 'calm' };
+
+/** A card's ID as `CardId.Normalize` accepts it, for an input's `pattern`. */
+export const cardPattern = String.raw`[\s:\-]*([!-,.-9;-~][\s:\-]*){1,36}`;

@@ -1,0 +1,42 @@
+<script lang="ts">
+  // The settings to enter in an OCPP charging station, and whether it has connected.
+  import { visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Copy from '../../../shared/ui/Copy.svelte';
+  import { control } from '../world';
+  import type { Schemas } from './api';
+  import { t } from './setup.texts';
+
+  const { access }: { access: Schemas['ChargerAccess'] } = $props();
+
+  const periodMs = 2_000;
+  const chargers = resource(
+    (signal) => control.get<Schemas['Charger'][]>('/ocpp/chargers', signal), periodMs);
+  const charger = $derived(chargers.data?.find((each) => each.charger === access.name));
+  const settings = $derived([
+    [$t('access.url'), access.address],
+    [$t('access.user'), access.name],
+    [$t('access.password'), access.password ?? ''],
+  ] as const);
+</script>
+
+<p>{$t('access.how')}</p>
+<dl class="facts">
+  {#each settings as [name, value] (name)}
+    <dt>{name}</dt>
+    <dd><code>{visible(value)}</code> <Copy {value} what={name} /></dd>
+  {/each}
+  <dt>{$t('access.protocol')}</dt>
+  <dd>OCPP 1.6-J, OCPP 2.0.1</dd>
+  <dt>{$t('access.status')}</dt>
+  <dd aria-live="polite">
+    {#if charger?.isConnected}
+      <Badge tone="good" text={$t('access.connected')} /> {visible(charger.model)}
+    {:else}
+      <Badge tone="wait" text={$t('access.waiting')} />
+    {/if}
+  </dd>
+</dl>
+<p class="note">{$t('access.once')}</p>
+{#if access.address.startsWith('ws:')}<p class="soft small">{$t('access.plain')}</p>{/if}

@@ -1,0 +1,49 @@
+<script lang="ts">
+  // The page that adds an OCPP charging station: #/chargers/new?location=ID.
+  import MapPin from '@lucide/svelte/icons/map-pin';
+  import Tag from '@lucide/svelte/icons/tag';
+  import { resource } from '../../../shared/resource.svelte';
+  import { address, link } from '../../../shared/router';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import { control } from '../world';
+  import type { Schemas } from './api';
+  import ChargerEditor from './ChargerEditor.svelte';
+  import { readLocations, readTariffIds } from './published';
+  import { t } from './setup.texts';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const id = $derived($address.query.get('location'));
+  const back = $derived(id === null ? '#/locations' : link(['locations', id]));
+  const needed = resource(async (signal) => {
+    const [published, tariffs, chargers, gateway] = await Promise.all([
+      readLocations(id, signal),
+      readTariffIds(signal),
+      control.get<Schemas['Charger'][]>('/ocpp/chargers', signal),
+      control.get<Schemas['Gateway']>('/ocpp/gateway', signal),
+    ]);
+    return { ...published, tariffs, chargers, gateway };
+  });
+</script>
+
+<PageHeader title={$t('charger.add')} back={{ href: back, label: $t('back') }} />
+<Loaded from={needed}>
+  {#snippet children(data)}
+    {#if data.locations.length === 0}
+      <Empty icon={MapPin} title={$t('charger.needsLocation')} text={$t('step.location.how')}>
+        <a class="button primary" href="#/locations/new">{$t('step.location.go')}</a>
+      </Empty>
+    {:else if data.tariffs.length === 0}
+      <Empty icon={Tag} title={$t('charger.needsTariff')} text={$t('step.tariff.how')}>
+        <a class="button primary" href="#/tariffs/new">{$t('step.tariff.go')}</a>
+      </Empty>
+    {:else}
+      {#key data}
+        <ChargerEditor {...data} {back} hasLabels={(facts.network.upgrade?.edition ?? 1) >= 3} />
+      {/key}
+    {/if}
+  {/snippet}
+</Loaded>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  // The page that adds a location (#/locations/new) or edits one (#/locations/ID/edit).
+  import { resource } from '../../../shared/resource.svelte';
+  import { address, link } from '../../../shared/router';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import LocationEditor from './LocationEditor.svelte';
+  import { readLocations } from './published';
+  import { t } from './setup.texts';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const id = $derived($address.parts[2] === 'edit' ? $address.parts[1] ?? null : null);
+  const back = $derived(id === null ? '#/locations' : link(['locations', id]));
+  const found = resource(async (signal) =>
+    ({ id, location: id === null ? undefined : (await readLocations(id, signal)).locations[0] }));
+</script>
+
+<PageHeader
+  title={$t(id === null ? 'location.add' : 'location.edit')}
+  back={{ href: back, label: $t('back') }}
+/>
+<Loaded from={found}>
+  {#snippet children(data)}
+    {#if data.id !== null && data.location === undefined}
+      <Empty title={$t('location.missing')} />
+    {:else}
+      {#key data}
+        <LocationEditor company={facts.status.company} before={data.location} {back} />
+      {/key}
+    {/if}
+  {/snippet}
+</Loaded>

@@ -1,0 +1,25 @@
+import type { Published, PutEvse, PutLocation } from '../answers';
+import { control } from '../world';
+import type { Schemas } from './api';
+
+export const readTariffs = (signal?: AbortSignal) =>
+  control.get<Schemas['OwnTariffs']>('/tariffs', signal);
+
+/** Returns the IDs of the company's tariffs. */
+export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
+  (await readTariffs(signal)).tariffs.flatMap(({ published }) =>
+    published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff' ? [published.body.id] : []);
+
+/** Returns one location with its EVSEs, or without an ID all of them. */
+export async function readLocations(
+  id: string | null, signal?: AbortSignal,
+): Promise<{ locations: PutLocation[]; evses: PutEvse[] }> {
+  const query = id === null ? '' : `?location=${encodeURIComponent(id)}`;
+  const all = await control.get<Published[]>(`/published${query}`, signal);
+  const isWanted = ({ location }: { location: string }) => id === null || location === id;
+  return {
+    locations: all.flatMap((each) => (each.kind === 'PutLocation' ? [each.body] : []))
+      .filter(isWanted),
+    evses: all.flatMap((each) => (each.kind === 'PutEvse' ? [each.body] : [])).filter(isWanted),
+  };
+}
