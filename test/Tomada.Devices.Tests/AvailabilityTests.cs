@@ -56,6 +56,17 @@ public sealed class AvailabilityTests : IDisposable
     }
 
     [Fact]
+    public void Paused_reservations_stay_paused_after_a_fault_and_its_repair()
+    {
+        _ledger.Submit(new SetEvseAvailability(s_evse, Availability.Available, _until, false));
+        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
+        Assert.Equal(Availability.OutOfOrder, OnLedger);
+        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause);
+        Assert.Equal(Availability.Available, OnLedger);
+        Assert.False(_ledger.State.Evses[s_evse].IsOffered(_ledger.Now()));
+    }
+
+    [Fact]
     public void A_fault_that_flickers_is_told_to_nobody()
     {
         for (int i = 0; i < 20; i++)

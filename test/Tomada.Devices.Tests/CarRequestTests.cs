@@ -188,6 +188,30 @@ public class CarRequestTests
     }
 
     [Fact]
+    public async Task A_paused_or_withdrawn_EVSE_stays_on_for_its_reservations()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        TripId trip = (await world.ConfirmedAsync(slot: 40)).Trip!.Value;
+        Timestamp until = world.Ledger.Now().Plus(TimeSpan.FromDays(10));
+
+        world.Ledger.Submit(
+            new SetEvseAvailability(TripWorld.Evse, Availability.Available, until, false));
+        Assert.False(ShouldBeOff(isOff: true));
+        Assert.False((await world.ReserveAsync(slot: 50)).Ok);
+
+        world.Ledger.Submit(new WithdrawEvse(TripWorld.Evse));
+        Assert.False(ShouldBeOff(isOff: false));
+        Assert.True(ShouldBeOff(isOff: true));
+        Assert.Equal(TripState.Confirmed, world.Ledger.State.Trips[trip].State);
+
+        Assert.True((await world.Car.CancelAsync(trip, null, Stop)).Ok);
+        Assert.True(ShouldBeOff(isOff: false));
+
+        bool ShouldBeOff(bool isOff) => Node.Handlers.Stations.StationOrders.ShouldBeOff(
+            world.Ledger.State, TripWorld.Evse, isOff);
+    }
+
+    [Fact]
     public async Task A_driver_without_a_reservation_asks_his_company_and_is_told_when_to_leave()
     {
         await using TripWorld world = await TripWorld.StartAsync();

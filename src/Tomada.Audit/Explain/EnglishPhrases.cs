@@ -91,6 +91,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             $"the EVSE {each.Evse} with {Count(each.Connectors.Length, "connector")}"),
         PutTariff each => new("published", "publish", $"the tariff {each.Id}"),
         PutOcpiTariff each => new("published", "publish", $"the tariff {each.Id}"),
+        SetEvseAvailability { Availability: Availability.Available, Reservable: false } each =>
+            new("paused", "pause", $"new reservations of the EVSE {each.Evse}"),
         SetEvseAvailability each => new(
             "declared", "declare",
             $"the EVSE {each.Evse} {StateOf(each.Availability)} until {Time(each.ValidUntil)}"),

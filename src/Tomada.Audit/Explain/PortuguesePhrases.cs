@@ -93,6 +93,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             $"o EVSE {each.Evse} com {Count(each.Connectors.Length, "conector", "conectores")}"),
         PutTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
         PutOcpiTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
+        SetEvseAvailability { Availability: Availability.Available, Reservable: false } each =>
+            new("pausou", "pausar", $"novas reservas do EVSE {each.Evse}"),
         SetEvseAvailability each => new(
             "declarou", "declarar",
             $"o EVSE {each.Evse} {StateOf(each.Availability)} até {Time(each.ValidUntil)}"),

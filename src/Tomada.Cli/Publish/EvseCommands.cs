@@ -21,9 +21,12 @@ internal static class EvseCommands
         word => word != "-" && word.Count(each => each == '/') <= 1 && word is [not '/', ..]
             && word.All(each => each is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '/'));
 
+    private const string Paused = "no-reservations";
+
     private static readonly Dictionary<string, Availability> s_statuses = new()
     {
         ["available"] = Availability.Available,
+        [Paused] = Availability.Available,
         ["inoperative"] = Availability.Inoperative,
         ["out-of-order"] = Availability.OutOfOrder,
     };
@@ -32,7 +35,8 @@ internal static class EvseCommands
     {
         Argument<string?> status = new("status")
         {
-            Description = "available, inoperative or out-of-order. Required unless you use a file.",
+            Description = "available, no-reservations, inoperative or out-of-order. Required "
+                + "unless you use a file.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         status.AcceptOnlyFromAmong([.. s_statuses.Keys]);
@@ -46,11 +50,15 @@ internal static class EvseCommands
             Offer an EVSE for reservation, or stop offering it.
 
             Drivers of all companies can reserve an available EVSE until the offer expires. Run the
-            command again to renew the offer. Existing reservations are not affected.
+            command again to renew the offer.
+
+            With no-reservations, the EVSE stays in service and existing reservations stand. With
+            inoperative, the EVSE is switched off. A reservation whose lead time starts while it is
+            off is canceled, and you owe the penalty. The staff app shows those penalties first.
 
             Examples:
               tomada company set-availability posto-1-1 available --for 30d --data aratu
-              tomada company set-availability posto-1-1 inoperative --data aratu
+              tomada company set-availability posto-1-1 no-reservations --data aratu
             """, SetEvseAvailability.Codec)
         {
             Subject = s_evse,
@@ -58,15 +66,22 @@ internal static class EvseCommands
             Build = async (word, parsed, node) =>
             {
                 string typed = parsed.GetValue(status) ?? throw Typed.Error(
-                    $"the status is missing after '{word}'; add available, inoperative or "
-                    + "out-of-order");
+                    $"the status is missing after '{word}'; add available, no-reservations, "
+                    + "inoperative or out-of-order");
                 EvseId evse = await FindAsync(word, node);
                 Timestamp until = Until(parsed.GetValue(duration) ?? OfferDefault, node);
-                return new SetEvseAvailability(evse, s_statuses[typed], until);
+                return new SetEvseAvailability(
+                    evse, s_statuses[typed], until, typed == Paused ? false : null);
             },
-            Describe = (body, _) => Task.FromResult(body.Availability == Availability.Available
-                ? $"EVSE {body.Evse} can be reserved until {Display.Time(body.ValidUntil)}."
-                : $"EVSE {body.Evse} is no longer offered. Existing reservations remain."),
+            Describe = (body, _) => Task.FromResult(body switch
+            {
+                { Availability: Availability.Available, Reservable: false } =>
+                    $"EVSE {body.Evse} takes no new reservations. Existing reservations stand.",
+                { Availability: Availability.Available } =>
+                    $"EVSE {body.Evse} can be reserved until {Display.Time(body.ValidUntil)}.",
+                _ => $"EVSE {body.Evse} is no longer offered.\nA reservation that becomes due "
+                    + "while the EVSE is off or faulted is canceled, with a penalty.",
+            }),
         }.Create();
     }
 

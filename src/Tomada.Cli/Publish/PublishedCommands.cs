@@ -150,8 +150,13 @@ internal static class PublishedCommands
         string plugs = string.Join(", ", evse.Connectors.Select(each => string.Create(
             CultureInfo.InvariantCulture,
             $"{ConnectorStandards.OcpiName(each.Standard)} {each.MaxPowerW / 1_000m:0.#} kW")));
-        string offered = offer?.Availability == Availability.Available
-            ? $"offered until {Display.Time(offer.ValidUntil)}" : "not offered";
+        string offered = offer switch
+        {
+            { Availability: Availability.Available, Reservable: false } => "reservations paused",
+            { Availability: Availability.Available } =>
+                $"offered until {Display.Time(offer.ValidUntil)}",
+            _ => "not offered",
+        };
         string label = evse.Label is null ? "" : $"labelled {evse.Label}, ";
         return $"{label}{plugs}, tariff {evse.Tariff.Name}, {offered}";
     }

@@ -76,7 +76,8 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
             await SubmitAllAsync(
                 stations.Evses.Where(each => each.IsOffered && !IsOffered(each.Id, now, time))
                     .Select(each => new SetEvseAvailability(
-                        each.Id, Availability.Available, now.Plus(time)))
+                        each.Id, Availability.Available, now.Plus(time),
+                        _offers.GetValueOrDefault(each.Id)?.Reservable))
                     .Concat(stations.Evses
                         .Where(each => !each.IsOffered && HasValidOffer(each.Id, now))
                         .Select(each => new SetEvseAvailability(

@@ -161,6 +161,9 @@ public readonly record struct Edition(int Number)
     /// </summary>
     public bool DescribesEvsesFully => Number >= 3;
 
+    /// <summary>Whether an EVSE can stay in service without taking new reservations.</summary>
+    public bool PausesReservations => Number >= 3;
+
     /// <summary>
     /// Whether a company keeps its id when its keys are lost or stolen: a new identity key waits,
     /// and a vote or a recovery key can replace all keys.
@@ -187,6 +190,7 @@ public readonly record struct Edition(int Number)
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
         PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,
+        SetEvseAvailability { Reservable: not null } => PausesReservations,
         ProposeMember { Change: MemberChange.ReplaceKeys } => ProtectsKeys,
         ProposeMember { Change: MemberChange.Rotate { Key: KeyChange.RecoveryKey } } =>
             ProtectsKeys,

@@ -128,12 +128,15 @@ public sealed record WithdrawLocation(LocationId Location) : Body
 /// <param name="Evse">One of the sender's EVSEs.</param>
 /// <param name="Availability">The availability. AVAILABLE is a binding offer by the CPO.</param>
 /// <param name="ValidUntil">The time at which the offer expires unless it is renewed.</param>
+/// <param name="Reservable">False if the EVSE stays in service but takes no new reservations.
+/// Absent means true.</param>
 public sealed record SetEvseAvailability(
-    EvseId Evse, Availability Availability, Timestamp ValidUntil) : Body
+    EvseId Evse, Availability Availability, Timestamp ValidUntil, bool? Reservable = null) : Body
 {
     public static new Codec<SetEvseAvailability> Codec { get; } =
         RecordCodec<SetEvseAvailability>.Versioned(1)
         .Field(1, "evse", x => x.Evse, EvseId.Codec)
         .Field(2, "availability", x => x.Availability, Codecs.Enum<Availability>())
-        .Field(3, "validUntil", x => x.ValidUntil, Timestamp.Codec);
+        .Field(3, "validUntil", x => x.ValidUntil, Timestamp.Codec)
+        .OptionalValue(4, "reservable", x => x.Reservable, Codecs.Bool);
 }

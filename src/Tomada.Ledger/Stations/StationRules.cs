@@ -156,12 +156,17 @@ internal static class StationRules
             return Outcome.Refused(ReasonCode.OfferOutOfRange, body.ValidUntil, state.Time);
         }
 
-        if (known.Availability != body.Availability || known.AvailableUntil != body.ValidUntil)
+        bool? reservable = body.Reservable == false ? false : null;
+        bool isChanged = known.Availability != body.Availability || known.Reservable != reservable;
+        if (isChanged || known.AvailableUntil != body.ValidUntil)
         {
-            state.Evses.Put(
-                body.Evse,
-                known with { Availability = body.Availability, AvailableUntil = body.ValidUntil });
-            if (known.Availability != body.Availability || !known.IsOffered(state.Time))
+            state.Evses.Put(body.Evse, known with
+            {
+                Availability = body.Availability,
+                AvailableUntil = body.ValidUntil,
+                Reservable = reservable,
+            });
+            if (isChanged || !known.IsOffered(state.Time))
             {
                 WaitingList.OfferAll(state, body.Evse);
             }

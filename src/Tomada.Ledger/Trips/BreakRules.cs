@@ -46,9 +46,12 @@ internal static class BreakRules
         bool isOwnFault = said.Reason == BreakReason.Occupied && IsBlockedByEmsp(state, trip, leg);
         Break(
             state, said.Leg, said.Reason, body.StationSignature is not null,
-            isOwnFault ? 0 : state.Rules.BreakPenaltyPermille ?? 0);
+            isOwnFault ? 0 : PermilleOf(state));
         return Outcome.Applied;
     }
+
+    /// <summary>Returns the penalty rate for a leg that its CPO fails to honor.</summary>
+    internal static int PermilleOf(Working state) => state.Rules.BreakPenaltyPermille ?? 0;
 
     /// <summary>Ends a confirmed leg as broken; its CPO owes that share of its price.</summary>
     internal static void Break(

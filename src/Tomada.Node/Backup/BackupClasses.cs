@@ -56,6 +56,7 @@ public static class BackupClasses
 
         // Kept for diagnosis only.
         ("last-import.json", BackupClass.Excluded),
+        ("evse-status.db", BackupClass.Excluded),
         ("damaged/*", BackupClass.Excluded),
         ("replaced/*", BackupClass.Excluded),
         ("lost+found/*", BackupClass.Excluded),

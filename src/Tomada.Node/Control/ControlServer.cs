@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Chargers;
+using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
@@ -56,6 +57,8 @@ internal static class ControlServer
         routes.MapStatus(status);
         routes.MapTransactions();
         routes.MapPublished(status);
+        routes.MapEvses(status, dataDirectory);
+        routes.MapOffers(status);
         routes.MapPriceEstimate(status);
         routes.MapNoShows(status);
         routes.MapTrips(status);

@@ -81,6 +81,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The uptime of all EVSEs; null until devices are served.</summary>
     public Storage.Outages.UptimeReport? Uptime { get; set; }
 
+    /// <summary>The status of this company's EVSEs; null until devices are served.</summary>
+    public Evses.EvseMonitor? Evses { get; set; }
+
     /// <summary>The public page; null until it is served.</summary>
     public Uri? Explorer { get; set; }
 

@@ -11,12 +11,19 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal static class PublishedEndpoints
 {
+    private static readonly ControlParameter s_kind = new(
+        "kind", typeof(string), "Only `tariffs` or only `locations`. Default: everything.");
+
+    private static readonly ControlParameter s_location = new(
+        "location", typeof(string), "Only this location and its EVSEs, as COMPANY/LOCATION.");
+
     public static void MapPublished(this ControlRoutes routes, NodeStatus status)
     {
         routes.Get(
             new("/published", "listPublished", StaffRole.Look,
-                "List this company's tariffs, locations and EVSEs as transactions."),
-            _ => BodiesOf(status.RequireLedger().State, status.Company).ToArray());
+                "List this company's tariffs, locations and EVSEs as transactions.", s_kind,
+                s_location),
+            context => Filter(BodiesOf(status.RequireLedger().State, status.Company), context));
         routes.Get(
             new("/prices", "listTariffs", StaffRole.Look,
                 "List every company's tariffs as transactions."),
@@ -31,6 +38,35 @@ internal static class PublishedEndpoints
         state.Tariffs.TryGetValue(hash, out Tariff? tariff)
             ? new PutTariff(id, tariff)
             : new PutOcpiTariff(id, state.OcpiTariffs[hash]);
+
+    private static Body[] Filter(IEnumerable<Body> all, HttpContext context)
+    {
+        all = s_kind.Text(context) switch
+        {
+            null => all,
+            "tariffs" => all.TakeWhile(each => each is PutTariff or PutOcpiTariff),
+            "locations" => all.OfType<PutLocation>(),
+            var kind => throw ControlProblem.Invalid("kind", kind, "'tariffs' or 'locations'"),
+        };
+        if (s_location.Text(context) is not { } location)
+        {
+            return [.. all];
+        }
+
+        Body[] bodies = [.. all];
+        HashSet<EvseId> evses =
+        [
+            .. bodies.OfType<PutEvse>()
+                .Where(each => each.Location.ToString() == location).Select(each => each.Evse),
+        ];
+        return Array.FindAll(bodies, body => body switch
+        {
+            PutLocation each => each.Location.ToString() == location,
+            PutEvse each => evses.Contains(each.Evse),
+            SetEvseAvailability each => evses.Contains(each.Evse),
+            _ => false,
+        });
+    }
 
     /// <summary>Lists the transactions in an order that the ledger accepts.</summary>
     private static IEnumerable<Body> BodiesOf(LedgerState state, CompanyId company)
@@ -53,7 +89,7 @@ internal static class PublishedEndpoints
         {
             yield return each.Published;
             yield return new SetEvseAvailability(
-                each.Published.Evse, each.Availability, each.AvailableUntil);
+                each.Published.Evse, each.Availability, each.AvailableUntil, each.Reservable);
         }
     }
 }

@@ -107,6 +107,7 @@ public static class NodeHost
         .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
         .AddFeature<DriverAppFeature>()
+        .AddFeature<EvseMonitorFeature>()
         .AddFeature<ShippingFeature>()
         .AddFeature<UptimeFeature>()
         .AddFeature<PublicApiFeature>()

@@ -45,6 +45,14 @@ public sealed class ControlRouteTests : IAsyncLifetime
             await _node.CallAsync($"GET {path}");
         }
 
+        foreach (string path in (string[])
+            ["/overview", "/evses", "/evses/posto-1", "/evses/posto-1/log", "/reservations"])
+        {
+            await _node.CallAsync($"GET {path}");
+        }
+
+        await _node.CallAsync("POST /evses/posto-1/mode", """{"mode":"OUT_OF_SERVICE"}""");
+        await _node.CallAsync("POST /offer-renewals", "{}");
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);

@@ -17,6 +17,7 @@ public partial class LimitReferenceTests
         ("MQTT API", "DeviceApi", "DeviceLimits"),
         ("Public API", "Node", "PublicApiLimits"),
         ("Staff accounts and the audit log", "Node", "StaffLimits"),
+        ("Dashboard and EVSE history", "Node", "EvseLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
         ("Keys", "Ledger", "KeyLimits"),

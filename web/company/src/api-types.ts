@@ -184,6 +184,146 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get this company's energy, revenue, uptime and unusable EVSEs.
+         * @description Role: `look`.
+         */
+        get: operations["getOverview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/evses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List this company's locations and EVSEs with their live status.
+         * @description Role: `look`.
+         */
+        get: operations["listEvses"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/evses/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an EVSE with its charging station and status history.
+         * @description Role: `look`.
+         */
+        get: operations["getEvse"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/evses/{name}/log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the newest messages of an EVSE's charging station.
+         * @description Role: `operate`.
+         */
+        get: operations["getEvseLog"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/reservations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the reservations of this company's EVSEs, with their penalties.
+         * @description Role: `look`.
+         */
+        get: operations["listReservations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/evses/{name}/mode": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Open or pause reservations, or take an EVSE out of service.
+         * @description Role: `operate`.
+         */
+        post: operations["setEvseMode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/offer-renewals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Renew the offers of the EVSEs that are in service.
+         * @description Role: `operate`.
+         */
+        post: operations["renewOffers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/prices/estimate": {
         parameters: {
             query?: never;
@@ -762,6 +902,126 @@ export interface paths {
          * @description Role: `operate`.
          */
         post: operations["removeCards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/fault-reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List drivers' fault reports, newest first.
+         * @description Role: `look`.
+         */
+        get: operations["listFaultReports"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/fault-reports/resolved": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mark a fault report as resolved.
+         * @description Role: `operate`.
+         */
+        post: operations["resolveFaultReport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/driver-app": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the driver app's settings.
+         * @description Role: `look`.
+         */
+        get: operations["getDriverApp"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/driver-app/support": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace the support contact that drivers see.
+         * @description Role: `operate`.
+         */
+        post: operations["setSupportContact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/driver-app/push": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Turn push notifications on or off.
+         * @description Role: `operate`.
+         */
+        post: operations["setPush"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/driver-app/push-services": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Choose the push services that the node may contact.
+         * @description Role: `admin`.
+         */
+        post: operations["setPushServices"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2696,6 +2956,13 @@ export interface components {
              */
             cards: number;
         };
+        /** @description The settings of the company's driver app. */
+        DriverAppSettings: {
+            /** @description The contact that drivers see. */
+            support: components["schemas"]["SupportContact"];
+            /** @description The settings for push notifications. */
+            push: components["schemas"]["PushSettings"];
+        };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
             /** @description The driver's car ID. */
@@ -2786,6 +3053,175 @@ export interface components {
             energyWh: number;
             /** @description Its cost, including taxes. */
             total: components["schemas"]["Money"];
+        };
+        /** @description The number of EVSEs with a status. */
+        EvseCount: {
+            /** @description The status. */
+            status: string;
+            /**
+             * Format: int32
+             * @description The number.
+             */
+            count: number;
+        };
+        /** @description One EVSE with its charging station and history. */
+        EvseDetail: {
+            /** @description Its live status. */
+            evse: components["schemas"]["EvseSummary"];
+            /** @description Its location. */
+            location: components["schemas"]["LocationSummary"];
+            /** @description The PutEvse transaction that describes it. */
+            published: components["schemas"]["LedgerBody"];
+            /** @description The MQTT device that has served it since the node started. */
+            station: null | string;
+            /** @description Its OCPP charging station, if it has one. */
+            charger: null | components["schemas"]["Charger"];
+            /** @description Its status changes, newest first. */
+            history: components["schemas"]["EvseStatusChange"][];
+        };
+        /** @description The company's locations and EVSEs. */
+        EvseList: {
+            /** @description The locations, in the order of their IDs. */
+            locations: components["schemas"]["LocationSummary"][];
+            /** @description The EVSEs that are not withdrawn, in the order of their IDs. */
+            evses: components["schemas"]["EvseSummary"][];
+            /** @description The address of the company's public page, for printed QR codes. */
+            page: null | string;
+        };
+        /** @description A message between the node and the charging station of an EVSE. */
+        EvseLogEntry: {
+            /** @description Its time, on the ledger clock. */
+            at: components["schemas"]["Time"];
+            /** @description OCPP or MQTT. */
+            protocol: string;
+            /** @description Whether the charging station sent it. */
+            isFromStation: boolean;
+            /** @description The OCPP message with card IDs masked, or the reported status. */
+            text: string;
+        };
+        /** @description The service mode of an EVSE. */
+        EvseModeRequest: {
+            /** @description RESERVABLE, NO_RESERVATIONS or OUT_OF_SERVICE. Only OUT_OF_SERVICE switches the EVSE off and puts its reservations at risk. */
+            mode: string;
+            /** @description For OUT_OF_SERVICE, the IDs of the reservations that you accept to lose. The request is rejected if the EVSE has another one. */
+            reservations?: string[];
+        };
+        /** @description An EVSE that drivers cannot use. */
+        EvseProblem: {
+            /** @description Its live status. */
+            evse: components["schemas"]["EvseSummary"];
+            /** @description The name of its location. */
+            locationName: string;
+        };
+        /** @description A current or future reservation of one of this company's EVSEs. */
+        EvseReservation: {
+            /** @description Its ID, as TRIP/NUMBER. */
+            leg: string;
+            /** @description The EVSE. */
+            evse: string;
+            /** @description The driver's company. */
+            emsp: string;
+            /** @description HELD, ACCEPTED, CONFIRMED or CHARGING. */
+            state: string;
+            /** @description The start of its window. */
+            from: components["schemas"]["Time"];
+            /** @description The end of its window. */
+            until: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The reserved energy, in Wh.
+             */
+            energyWh: number;
+            /** @description The start of its lead time. From then on, it is canceled if the EVSE is switched off or faulted. */
+            dueAt: components["schemas"]["Time"];
+            /** @description What this company owes if that happens. Null once its session has started. */
+            penalty: null | components["schemas"]["Money"];
+        };
+        /** @description A change of an EVSE's status. */
+        EvseStatusChange: {
+            /** @description When the node saw it, on the ledger clock. */
+            at: components["schemas"]["Time"];
+            /** @description The new status. */
+            status: string;
+        };
+        /** @description An EVSE of this company, with its live status. */
+        EvseSummary: {
+            /** @description Its ID, as COMPANY/EVSE. */
+            id: string;
+            /** @description The ID of its location. */
+            location: string;
+            /** @description The number that is printed on it. */
+            label: null | string;
+            /** @description The OCPI standards of its connectors. */
+            connectors: string[];
+            /**
+             * Format: int32
+             * @description The power of its fastest connector, in W.
+             */
+            maxPowerW: number;
+            /** @description AVAILABLE, RESERVED, CHARGING, BLOCKED, FAULTED, OFFLINE, SWITCHED_OFF (at the charging station) or OUT_OF_SERVICE (on the ledger). */
+            status: string;
+            /** @description When this status began, if the node has recorded it. */
+            since: null | components["schemas"]["Time"];
+            /** @description OPEN if it takes reservations, PAUSED if the company has stopped them, EXPIRED if the offer was not renewed, or CLOSED while it is out of service. */
+            offer: string;
+            /** @description When the offer expires. */
+            offerUntil: components["schemas"]["Time"];
+            /**
+             * Format: int32
+             * @description The number of reservations whose session has not started.
+             */
+            reservations: number;
+            /**
+             * Format: int32
+             * @description Its uptime in the last 30 days, in thousandths. Null if it was not offered in that time.
+             */
+            uptimePermille: null | number;
+        };
+        /** @description A fault that a driver reported. */
+        FaultReport: {
+            /**
+             * Format: int64
+             * @description The report's number in this node.
+             */
+            number: number;
+            /** @description The EVSE's ID. */
+            evse: string;
+            /** @description The name of its location. */
+            location: null | string;
+            /** @description The number that is printed on it. */
+            label: null | string;
+            /** @description NO_START, INTERRUPTED, DAMAGED, BLOCKED or OTHER. */
+            problem: string;
+            /** @description The driver's text. */
+            comment: null | string;
+            /** @description The time of the report, in ledger time. */
+            at: components["schemas"]["Time"];
+            /** @description The driver's company. */
+            emsp: string;
+            /** @description The car's ID, for a driver of this company. */
+            driver: null | string;
+            /** @description That driver's name. */
+            driverName: null | string;
+            /** @description RECEIVED for this company's EVSE. For another CPO's EVSE: SENDING, DELIVERED or FAILED. */
+            delivery: string;
+            /** @description The time at which this company marked it as resolved. */
+            resolvedAt: null | components["schemas"]["Time"];
+        };
+        /** @description A page of fault reports, newest first. */
+        FaultReportPage: {
+            /** @description The reports. */
+            items: components["schemas"]["FaultReport"][];
+            /**
+             * Format: int32
+             * @description The number of unresolved reports on all pages.
+             */
+            openCount: number;
+            /**
+             * Format: int64
+             * @description The value that gets the next page; null on the last page.
+             */
+            before: null | number;
         };
         /** @description The OCPP gateway of this company. */
         Gateway: {
@@ -3996,6 +4432,8 @@ export interface components {
             availability: string;
             /** @description The time at which the offer expires unless it is renewed. */
             validUntil: components["schemas"]["Time"];
+            /** @description False if the EVSE stays in service but takes no new reservations. Absent means true. True or false. */
+            reservable?: boolean;
         };
         /** @description One member's vote for new rules. They take effect in the block in which a quorum of members has voted for the same rules with the next version number. */
         LedgerSetRules: {
@@ -4234,6 +4672,27 @@ export interface components {
             /** @description The exact car ID of one driver. */
             id?: string;
         };
+        /** @description A location of this company. */
+        LocationSummary: {
+            /** @description Its ID, as COMPANY/LOCATION. */
+            id: string;
+            /** @description Its name. */
+            name: string;
+            /** @description Its street address. */
+            address: string;
+            /** @description Its city. */
+            city: string;
+            /**
+             * Format: int64
+             * @description Its latitude, in millionths of a degree.
+             */
+            latitudeE6: number;
+            /**
+             * Format: int64
+             * @description Its longitude, in millionths of a degree.
+             */
+            longitudeE6: number;
+        };
         /** @description The size and root of the log, for verifying the receipt of an entry. */
         LogHead: {
             /**
@@ -4414,6 +4873,59 @@ export interface components {
             /** @description The members that voted to write it off; absent before edition 3. */
             writeOffVotes?: string[];
         };
+        /** @description The figures of the staff app's dashboard. */
+        Overview: {
+            /** @description The requested days and as many days before them, oldest first. */
+            days: components["schemas"]["OverviewDay"][];
+            /**
+             * Format: int32
+             * @description The uptime of all EVSEs in the requested days, in thousandths. Null if none was offered.
+             */
+            uptimePermille: null | number;
+            /**
+             * Format: int32
+             * @description The number of locations.
+             */
+            locations: number;
+            /** @description The number of EVSEs with each status. */
+            statuses: components["schemas"]["EvseCount"][];
+            /**
+             * Format: int32
+             * @description The number of reservations whose session has not started.
+             */
+            reservations: number;
+            /**
+             * Format: int32
+             * @description The number of offers that expire soon.
+             */
+            offersExpiring: number;
+            /**
+             * Format: int32
+             * @description The number of offers that have expired.
+             */
+            offersExpired: number;
+            /** @description The most urgent EVSEs that drivers cannot use. */
+            problems: components["schemas"]["EvseProblem"][];
+        };
+        /** @description The CDRs that this company issued on one day, in UTC. */
+        OverviewDay: {
+            /** @description The start of the day. */
+            day: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The number of sessions.
+             */
+            sessions: number;
+            /**
+             * Format: int64
+             * @description Their energy, in Wh.
+             */
+            energyWh: number;
+            /** @description Their total for each currency, less the credits of that day. */
+            revenue: components["schemas"]["Money"][];
+            /** @description The part of it that other companies owe. */
+            roamingRevenue: components["schemas"]["Money"][];
+        };
         /** @description One of the company's cards. */
         OwnCard: {
             /**
@@ -4592,6 +5104,13 @@ export interface components {
             /** @description The members that voted for them. */
             votes: string[];
         };
+        /** @description The settings for Web Push notifications. */
+        PushSettings: {
+            /** @description Whether drivers can get notifications. */
+            enabled: boolean;
+            /** @description The origins that the node may contact. Null stands for the push services of Apple, Google, Microsoft and Mozilla. */
+            services: null | string[];
+        };
         /** @description This node's copy of another eMSP's card list. */
         ReceivedCards: {
             /**
@@ -4706,6 +5225,27 @@ export interface components {
             /** @description Its identity, as it was spelled when it was added. */
             charger: string;
         };
+        /** @description The result of a renewal. */
+        RenewOffers: {
+            /**
+             * Format: int32
+             * @description The number of offers that this request renewed.
+             */
+            renewed: number;
+            /**
+             * Format: int32
+             * @description The number that is left for further requests.
+             */
+            remaining: number;
+        };
+        /** @description The offers to renew. EVSEs that are out of service are left out. */
+        RenewOffersRequest: {
+            /**
+             * @description Whether to include offers that have already expired.
+             * @default false
+             */
+            expired: boolean;
+        };
         /** @description A member to replace with a candidate. */
         ReplaceMemberRequest: {
             /** @description The member that leaves. */
@@ -4714,6 +5254,14 @@ export interface components {
             with: string;
             /** @description Why. It is published on the ledger, and long text is truncated. */
             reason?: string;
+        };
+        /** @description Selects the fault report to mark as resolved. */
+        ResolveFaultRequest: {
+            /**
+             * Format: int64
+             * @description The report's number.
+             */
+            number: number;
         };
         /** @description What the latest restore of this node has suspended or lost. */
         Restore: {
@@ -4809,6 +5357,16 @@ export interface components {
         SessionNoteRequest: {
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+        };
+        /** @description Turns push notifications on or off. */
+        SetPushRequest: {
+            /** @description Whether drivers can get notifications. */
+            enabled: boolean;
+        };
+        /** @description Replaces the list of push services. */
+        SetPushServicesRequest: {
+            /** @description HTTPS origins, or HTTP origins on the node's machine. Omit it to allow the browser vendors' services. */
+            services?: string[];
         };
         /** @description The steps that a new company has completed on the way to its first charge. */
         Setup: {
@@ -5114,6 +5672,15 @@ export interface components {
             /** @description The result in English. */
             explanation: string;
         };
+        /** @description How drivers reach the company. An empty value is removed. */
+        SupportContact: {
+            /** @description A phone number. */
+            phone: null | string;
+            /** @description An email address. */
+            email: null | string;
+            /** @description The HTTPS address of a website. */
+            url: null | string;
+        };
         /** @description A response that consists of one text. */
         Text: {
             /** @description The text. */
@@ -5412,7 +5979,12 @@ export interface operations {
     };
     listPublished: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only `tariffs` or only `locations`. Default: everything. */
+                kind?: string;
+                /** @description Only this location and its EVSEs, as COMPANY/LOCATION. */
+                location?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -5448,6 +6020,197 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LedgerBody"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getOverview: {
+        parameters: {
+            query?: {
+                /** @description The number of days, 1 to 365. Default: 30. */
+                days?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Overview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listEvses: {
+        parameters: {
+            query?: {
+                /** @description Only this location, as COMPANY/LOCATION. */
+                location?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EvseList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getEvse: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The EVSE's ID without the company, such as `posto-1-1`. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EvseDetail"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getEvseLog: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The EVSE's ID without the company, such as `posto-1-1`. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EvseLogEntry"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listReservations: {
+        parameters: {
+            query?: {
+                /** @description Only this location, as COMPANY/LOCATION. */
+                location?: string;
+                /** @description Only this EVSE, as COMPANY/EVSE. */
+                evse?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EvseReservation"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setEvseMode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The EVSE's ID without the company, such as `posto-1-1`. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EvseModeRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Submit"];
+                };
+            };
+            /** @description The transaction was rejected or was not decided. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Submit"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    renewOffers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenewOffersRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RenewOffers"];
                 };
             };
             "4XX": components["responses"]["Problem"];
@@ -6265,6 +7028,161 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChangedCards"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listFaultReports: {
+        parameters: {
+            query?: {
+                /** @description Only reports about the EVSE with this ID. */
+                evse?: string;
+                /** @description Whether to leave out resolved reports. */
+                open?: boolean;
+                /** @description The `before` field of the previous page. Omit it for the first. */
+                before?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FaultReportPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    resolveFaultReport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResolveFaultRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getDriverApp: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverAppSettings"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setSupportContact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SupportContact"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverAppSettings"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setPush: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetPushRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverAppSettings"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setPushServices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetPushServicesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverAppSettings"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -2521,6 +2521,8 @@ export interface components {
             availability: string;
             /** @description The time at which the offer expires unless it is renewed. */
             validUntil: components["schemas"]["Time"];
+            /** @description False if the EVSE stays in service but takes no new reservations. Absent means true. True or false. */
+            reservable?: boolean;
         };
         /** @description One member's vote for new rules. They take effect in the block in which a quorum of members has voted for the same rules with the next version number. */
         LedgerSetRules: {

@@ -16,6 +16,22 @@ public static class ChargerList
             : [];
     }
 
+    /// <summary>Returns the station that serves an EVSE, and its folder.</summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    internal static (ChargerAnswer Charger, string Folder)? Find(
+        string dataDirectory, Primitives.EvseId evse)
+    {
+        string file = GatewayFile.PathOf(dataDirectory);
+        ChargerConfig? found = File.Exists(file)
+            ? GatewayFile.Load(file).Chargers.FirstOrDefault(
+                each => each.Evses.Any(served => served.Id == evse))
+            : null;
+        return found is null
+            ? null
+            : (Describe(found, file),
+                Gateway.FolderOf(Path.GetDirectoryName(file)!, found.Station));
+    }
+
     private static ChargerAnswer Describe(ChargerConfig charger, string file)
     {
         string folder = Gateway.FolderOf(Path.GetDirectoryName(file)!, charger.Station);

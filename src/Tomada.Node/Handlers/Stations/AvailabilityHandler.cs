@@ -65,7 +65,7 @@ internal sealed class AvailabilityHandler(
         _watches[id] = watch with { SaidAt = wall.GetTimestamp(), Said = watch.Said + 1 };
         submitter.Submit(
             $"availability {id} {watch.Said}",
-            new SetEvseAvailability(id, to, evse.AvailableUntil), ct);
+            new SetEvseAvailability(id, to, evse.AvailableUntil, evse.Reservable), ct);
     }
 
     private sealed record Watch(bool IsBroken, long Since, long? SaidAt, int Said);

@@ -42,8 +42,9 @@ internal sealed class StationOrders(
         LedgerState state = ledger.State();
         foreach (EvseId evse in stations.Evses)
         {
-            bool isOff = state.Evses.TryGetValue(evse, out Evse? known)
-                && known.Availability == Availability.Inoperative;
+            bool isOff = ShouldBeOff(
+                state, evse, _switches.GetValueOrDefault(evse)?.IsOff
+                    ?? stations.Shown(evse).Status == EvseStatus.Inoperative);
             if (!_switches.TryGetValue(evse, out Switch? last) || last.IsOff != isOff)
             {
                 bool isSo = last is null
@@ -81,6 +82,14 @@ internal sealed class StationOrders(
             ? decided
             : Silent(id, request.Evse);
     }
+
+    /// <summary>A withdrawn EVSE stays on or off as it is, until its reservations end.</summary>
+    internal static bool ShouldBeOff(LedgerState state, EvseId evse, bool isOff) =>
+        state.Evses.GetValueOrDefault(evse) switch
+        {
+            { IsWithdrawn: true } when state.Calendar.ContainsKey(evse) => isOff,
+            var known => known?.Availability == Availability.Inoperative,
+        };
 
     private static Reply Silent(MessageId id, EvseId evse) => Reply.Refused(
         id, ReplyCode.Unavailable, $"the station of {evse} is not connected");

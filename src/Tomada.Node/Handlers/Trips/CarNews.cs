@@ -50,7 +50,7 @@ internal sealed class CarNews(
         (Evse Evse, LegId Leg)[] down =
         [
             .. from evse in state.Evses.Values
-               where evse.Availability != Availability.Available
+               where evse.Availability != Availability.Available && !evse.IsWithdrawn
                from booking in state.Calendar.GetValueOrDefault(evse.Published.Evse, [])
                where booking.Window.Until > now && IsOurs(state, booking.Leg)
                select (evse, booking.Leg),

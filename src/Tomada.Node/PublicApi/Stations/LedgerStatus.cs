@@ -44,7 +44,7 @@ internal sealed record LedgerStatus(
             next = next is { } earlier && earlier < shown ? earlier : shown;
         }
 
-        return !state.IsOffered(evse, state.Time)
+        return !evse.IsInService(state.Time) || !state.Members.ContainsKey(id.Company)
             ? new("UNKNOWN", EvseStatusSource.Nobody, null)
             : new(
                 "AVAILABLE", EvseStatusSource.Owner,

@@ -1,0 +1,86 @@
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Storage.History;
+using Tomada.Node.Storage.Outages;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control.Evses;
+
+/// <summary>Computes the figures of the dashboard.</summary>
+internal static class Overview
+{
+    /// <summary>The statuses in which drivers cannot use an EVSE, most urgent first.</summary>
+    private static readonly string[] s_problems =
+    [
+        EvseSnapshot.Faulted, EvseSnapshot.Offline, EvseSnapshot.SwitchedOff,
+        EvseSnapshot.OutOfService,
+    ];
+
+    public static OverviewAnswer Of(
+        NodeStatus status, EvseSnapshot seen, StatusHistory statuses, int days)
+    {
+        IReadOnlyDictionary<EvseId, EvseUptime> uptime = UptimeOf(status, days);
+        (Evse Evse, string Status, int Reservations)[] all =
+        [
+            .. seen.Evses.Select(each => (
+                each, seen.StatusOf(each),
+                Reservations.CountPending(seen.State, each.Published.Evse, seen.Now))),
+        ];
+        Timestamp[] offers =
+        [
+            .. all.Where(each => each.Evse.Availability != Availability.Inoperative)
+                .Select(each => each.Evse.AvailableUntil),
+        ];
+        Timestamp soon = seen.Now.Plus(EvseLimits.OfferWarning);
+        EvseUptime[] own =
+            [.. uptime.Where(each => each.Key.Company == status.Company).Select(x => x.Value)];
+        return new OverviewAnswer(
+            ReadDays(status, DayRows.DayOf(seen.Now), 2 * days),
+            Permille(new(own.Sum(each => each.OfferedMs), own.Sum(each => each.OutageMs))),
+            seen.Locations.Count(),
+            [.. all.CountBy(each => each.Status).Select(x => new EvseCountAnswer(x.Key, x.Value))],
+            all.Sum(each => each.Reservations),
+            offers.Count(until => seen.Now < until && until < soon),
+            offers.Count(until => until <= seen.Now),
+            [
+                .. all.Where(each => s_problems.Contains(each.Status))
+                    .OrderByDescending(each => each.Reservations > 0)
+                    .ThenBy(each => Array.IndexOf(s_problems, each.Status))
+                    .Take(EvseLimits.ProblemsMax)
+                    .Select(each => new EvseProblemAnswer(
+                        seen.Describe(each.Evse, statuses, null),
+                        seen.State.Locations[each.Evse.Published.Location].Name)),
+            ]);
+    }
+
+    public static IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(NodeStatus status, int days) =>
+        status is { Uptime: { } report, History: { } history }
+            ? report.ByEvse(history(), days)
+            : new Dictionary<EvseId, EvseUptime>();
+
+    /// <summary>Rounds down, so that any outage shows.</summary>
+    public static int? Permille(EvseUptime time) => time.OfferedMs == 0
+        ? null
+        : (int)((Int128)(time.OfferedMs - time.OutageMs) * 1_000 / time.OfferedMs);
+
+    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    {
+        int first = today - count + 1;
+        ILookup<(int Day, DayMeasure Measure), DaySum> sums = status.History!().Index
+            .Read(connection => DayRows.ReadSums(connection, first, today))
+            .Where(each => each.Company == status.Company)
+            .ToLookup(each => (each.Day, each.Measure));
+        return
+        [
+            .. Enumerable.Range(first, count).Select(day => new OverviewDayAnswer(
+                new Timestamp(day * DayRows.DayMs),
+                sums[(day, DayMeasure.Sessions)].Sum(each => each.Value),
+                sums[(day, DayMeasure.EnergyWh)].Sum(each => each.Value),
+                Amounts(sums[(day, DayMeasure.Revenue)]),
+                Amounts(sums[(day, DayMeasure.RoamingRevenue)]))),
+        ];
+
+        static Money[] Amounts(IEnumerable<DaySum> sums) =>
+            [.. sums.Select(each => new Money(each.Value, Currency.Parse(each.Unit)))];
+    }
+}

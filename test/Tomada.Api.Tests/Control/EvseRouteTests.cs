@@ -1,0 +1,162 @@
+using System.Text;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Golden.Tests;
+using Tomada.Ledger;
+using Tomada.Node.Control.Evses;
+using Tomada.Node.Control.Http;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests.Control;
+
+/// <summary>The routes behind the dashboard and the pages of locations and EVSEs.</summary>
+public sealed class EvseRouteTests
+{
+    private static readonly EvseId s_evse = EvseId.Parse("br-aaa/a-1");
+
+    [Fact]
+    public async Task Modes_and_renewals_change_the_listed_offer()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        Assert.Equal(("OUT_OF_SERVICE", "CLOSED"), await StateAsync());
+        await node.CallAsync("POST /evses/a-1/mode", """{"mode":"RESERVABLE"}""");
+        Assert.Equal(("OFFLINE", "OPEN"), await StateAsync());
+        await node.CallAsync("POST /evses/a-1/mode", """{"mode":"NO_RESERVATIONS"}""");
+        Assert.Equal(("OFFLINE", "PAUSED"), await StateAsync());
+
+        Timestamp now = Timestamp.Parse(Text(await node.CallAsync("GET /status"), "ledgerNow"));
+        await SubmitAsync(node, new SetEvseAvailability(
+            s_evse, Availability.Available, now.Plus(TimeSpan.FromDays(1)), Reservable: false));
+        Assert.Equal(1, await CountAsync("GET /overview", null, "offersExpiring"));
+        Assert.Equal(1, await CountAsync("POST /offer-renewals", "{}", "renewed"));
+        Assert.Equal(0, await CountAsync("GET /overview", null, "offersExpiring"));
+        Assert.Equal(0, await CountAsync("POST /offer-renewals", "{}", "renewed"));
+        Assert.Equal(("OFFLINE", "PAUSED"), await StateAsync());
+
+        JsonElement published = await node.CallAsync("GET /published?location=br-aaa/a");
+        Assert.Equal(3, published.GetArrayLength());
+        Assert.Equal(1, (await node.CallAsync("GET /published?kind=tariffs")).GetArrayLength());
+        await node.CallAsync("GET /published?kind=boats", null, 400);
+        await node.CallAsync("POST /evses/a-1/mode", """{"mode":"OFF"}""", 400);
+        await node.CallAsync("GET /overview?days=0", null, 400);
+        await node.CallAsync("GET /evses/A!", null, 404);
+
+        async Task<int> CountAsync(string line, string? body, string field) =>
+            (await node.CallAsync(line, body)).GetProperty(field).GetInt32();
+
+        async Task<(string, string)> StateAsync()
+        {
+            JsonElement list = await node.CallAsync("GET /evses?location=br-aaa/a");
+            JsonElement evse = Assert.Single(list.GetProperty("evses").EnumerateArray());
+            return (Text(evse, "status"), Text(evse, "offer"));
+        }
+    }
+
+    [Fact]
+    public void Out_of_service_needs_every_reservation_confirmed_and_a_pause_needs_none()
+    {
+        (LedgerState state, EvseReservationAnswer reservation) = (
+            from block in Release.Of("80d72838").Chain("network")
+            from each in Reservations.List(
+                block.After, block.After.Calendar.Keys, block.After.Time)
+            where each.Penalty?.Amount > 0
+            select (block.After, each)).First();
+        Evse evse = state.Evses[EvseId.Parse(reservation.Evse)];
+        string[] all =
+            [.. Reservations.List(state, [evse.Published.Evse], state.Time).Select(x => x.Leg)];
+
+        Assert.Equal(422, Assert.Throws<ControlProblemException>(
+            () => Change(new("OUT_OF_SERVICE", [.. all.Except([reservation.Leg])]))).Status);
+        Assert.Equal(Availability.Inoperative, Change(new("OUT_OF_SERVICE", all)).Availability);
+
+        // This chain is from before edition 3, so a pause lets the offer expire.
+        SetEvseAvailability pause = Change(new("NO_RESERVATIONS"));
+        Assert.Equal(Availability.Available, pause.Availability);
+        Assert.Equal(state.Time.Plus(EvseLimits.PauseDelay * state.Clock.Factor), pause.ValidUntil);
+        Assert.True(state.Edition.Reads(pause));
+
+        SetEvseAvailability Change(EvseModeRequest request) =>
+            OfferEndpoints.Change(state, state.Time, evse, request);
+    }
+
+    [Theory]
+    [InlineData(Availability.Available, EvseStatus.Unknown, "OFFLINE")]
+    [InlineData(Availability.Available, EvseStatus.OUTOFORDER, "FAULTED")]
+    [InlineData(Availability.Available, EvseStatus.Inoperative, "SWITCHED_OFF")]
+    [InlineData(Availability.OutOfOrder, EvseStatus.Available, "FAULTED")]
+    [InlineData(Availability.Inoperative, EvseStatus.Available, "OUT_OF_SERVICE")]
+    [InlineData(Availability.Inoperative, EvseStatus.Charging, "CHARGING")]
+    public void The_status_combines_the_ledger_and_the_station(
+        Availability published, EvseStatus reported, string expected) =>
+        Assert.Equal(expected, EvseSnapshot.StatusOf(published, reported));
+
+    [Fact]
+    public void The_history_keeps_the_newest_changes_across_restarts()
+    {
+        using Unpacked directory = new();
+        using (StatusHistory before = new(directory.Path))
+        {
+            for (int i = 0; i <= EvseLimits.HistoryMax; i++)
+            {
+                before.Record(Statuses(i % 2 == 0 ? "OFFLINE" : "AVAILABLE"), new Timestamp(i));
+            }
+        }
+
+        using StatusHistory history = new(directory.Path);
+        history.Record(Statuses("OFFLINE"), new Timestamp(9_000));
+        Assert.Equal(new Timestamp(EvseLimits.HistoryMax), history.Since(s_evse, "OFFLINE"));
+        Assert.Null(history.Since(s_evse, "AVAILABLE"));
+        Assert.Equal(EvseLimits.HistoryMax, history.Read(s_evse).Length);
+        Assert.Equal(new(new Timestamp(1), "AVAILABLE"), history.Read(s_evse)[^1]);
+
+        history.Record(new Dictionary<string, string>(), new Timestamp(9_001));
+        Assert.Empty(history.Read(s_evse));
+
+        static Dictionary<string, string> Statuses(string status) =>
+            new() { [s_evse.Name] = status };
+    }
+
+    [Fact]
+    public void The_log_has_the_newest_complete_OCPP_messages()
+    {
+        using Unpacked directory = new();
+        ClockAnchor clock = Release.Of("80d72838").Chain("network").First().After.Clock;
+        Assert.Empty(EvseLog.ReadOcpp(directory.Path, clock));
+        string folder = Path.Combine(directory.Path, "messages");
+        Directory.CreateDirectory(folder);
+        File.WriteAllText(Path.Combine(folder, "2026-11-22.log"), "2026-11-22T10:00:00Z < [2]\n");
+        File.WriteAllText(
+            Path.Combine(folder, "2026-11-23.log"),
+            $"2026-11-23T09:00:00Z < {new string('x', EvseLimits.LogBytesMax)}\n"
+            + "damaged\n2026-11-23T10:00:00Z > [3, {}]\n2026-11-23T10:00:01Z < [2,");
+
+        Assert.Equal(
+            [(false, "[3, {}]"), (true, "[2]")],
+            EvseLog.ReadOcpp(directory.Path, clock).Select(x => (x.IsFromStation, x.Text)));
+    }
+
+    private static string Text(JsonElement json, string name) =>
+        json.GetProperty(name).GetString()!;
+
+    private static Task<JsonElement> SubmitAsync(ControlNode node, Body body) =>
+        node.CallAsync("POST /transactions", Encoding.UTF8.GetString(Body.Codec.EncodeJson(body)));
+
+    private static async Task PublishAsync(ControlNode node)
+    {
+        TariffId tariff = TariffId.Parse("br-aaa/dc");
+        await SubmitAsync(node, new PutTariff(
+            tariff, new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, 1_950_000, 1)])])));
+        foreach (string name in (string[])["a", "b"])
+        {
+            LocationId location = LocationId.Parse($"br-aaa/{name}");
+            await SubmitAsync(
+                node, new PutLocation(location, name, "BR-324", "Salvador", 0, 0, "America/Bahia"));
+            await SubmitAsync(node, new PutEvse(
+                EvseId.Parse($"br-aaa/{name}-1"), location, new PublicKey(Digest.Of("key"u8)),
+                [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 150_000)],
+                tariff));
+        }
+    }
+}
