@@ -1,232 +1,341 @@
-// The driver's page on a phone: from the link that signs him in to the bill.
-import type { Browser, Page } from '@playwright/test';
-import { tomada } from './control';
+// The driver app on a phone: planning, reserving, changing and driving a trip.
+import type { Browser, Locator, Page } from '@playwright/test';
+import { ask, tomada } from './control';
 import { firstContent, scriptBytes } from './measure';
 import type { Company } from './network';
-import { expect, glance, looksWellNow, test } from './test';
+import { expect, glance, test } from './test';
 
-test.use({ viewport: { width: 390, height: 844 } });
+const viewport = { width: 390, height: 844 };
+test.use({ viewport });
 
-/** Each test has a car of its own, for all share the network. */
+/** Compressed: everything that is loaded before a signed-in driver sees their trip. */
+const scriptBytesMax = 200_000;
+
+const button = (within: Page | Locator, name: string | RegExp) =>
+  within.getByRole('button', { name, exact: true });
+const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name, exact: true });
+const tab = (page: Page, name: string) => page.getByRole('navigation', { name: 'Main navigation' })
+  .getByRole('link', { name, exact: true }).click();
+const next = (page: Page) => page.getByRole('region', { name: 'Next stop' });
+const code = (page: Page) => next(page).locator('code');
+const states = (page: Page) => page.getByRole('list', { name: 'Stops' }).locator('.badge');
+const dialog = (page: Page) => page.getByRole('dialog');
+const fact = (within: Locator, name: string) => within.locator(`dt:text-is("${name}") + dd`);
+
+/** Each test has its own car, because all tests share the network. */
 async function signIn(page: Page, { address, data }: Company, car: string): Promise<void> {
-  const said = await tomada('car', 'link', `car/${car}`, '--data', data, '--page', address);
-  await page.goto(/http\S+/.exec(said)?.[0] ?? '');
-  await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
-  // The link is spent, and not left for others to see.
-  await expect(page).toHaveURL(`${address}/drive#/`);
+  const link = await tomada('car', 'link', `car/${car}`, '--data', data, '--page', address);
+  await page.goto(/http\S+/.exec(link)?.[0] ?? '');
+  await tab(page, 'Plan');
 }
 
-async function choose(page: Page, field: string, typed: string, place: RegExp): Promise<void> {
-  await page.getByRole('combobox', { name: field }).fill(typed);
-  await page.getByRole('option', { name: place }).first().click();
+async function choose(page: Page, field: string, place: string): Promise<void> {
+  await page.getByRole('combobox', { name: field, exact: true }).fill(place);
+  await page.getByRole('listbox').getByRole('option', { name: new RegExp(`^${place}`) }).first().click();
 }
 
-async function plan(page: Page, inHours: string): Promise<void> {
-  await choose(page, 'From', 'salv', /^Salvador/);
-  await choose(page, 'To', 'recif', /^Recife/);
-  await page.getByLabel('Your car').selectOption('BYD Dolphin 44.9 kWh');
-  await page.getByLabel('Leave').selectOption(inHours);
-  await page.getByRole('button', { name: 'Find trips' }).click();
-  await expect(page.getByRole('button', { name: /^Reserve all stops/ })).toBeVisible();
+async function fill(page: Page, from: string, to: string): Promise<void> {
+  await choose(page, 'From', from);
+  await choose(page, 'To', to);
+  await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
+  await page.getByRole('combobox', { name: 'Departure' }).selectOption('24');
 }
 
-/** His time begins up to two seconds after the answer, which are minutes of this clock. */
-async function plugIn(company: Company, evse: string, typed: string): Promise<string> {
-  for (;;) {
-    try {
-      return await tomada(
-        'car', 'plug', evse, typed, '--kwh', '15',
-        '--data', company.data, '--cables', company.data.replace(/[^/]+\/node$/, 'cables'),
-      );
-    } catch (refused) {
-      if (!String(refused).includes('the reservation starts at')) {
-        throw refused;
-      }
+async function review(page: Page): Promise<void> {
+  await button(page, 'Review and reserve').click();
+  await expect(button(page, /^Reserve \d/)).toBeEnabled();
+}
+
+async function reserve(page: Page): Promise<void> {
+  await review(page);
+  await button(page, /^Reserve \d/).click();
+}
+
+interface PublicLeg { leg: string; evse: string; state: string }
+
+async function legsOf(page: Page, { address }: Company): Promise<PublicLeg[]> {
+  const id = (await page.getByRole('link', { name: 'Public record' }).getAttribute('href'))?.slice(-64);
+  const { legs } = await (await fetch(`${address}/v1/trips/${id}`)).json() as { legs: PublicLeg[] };
+  return legs.map((each, i) => ({ ...each, leg: `${id}/${i + 1}` }));
+}
+
+async function another(browser: Browser): Promise<Page> {
+  return (await browser.newContext({ viewport })).newPage();
+}
+
+test('a trip and its cancellation survive tabs, reloads, no signal and cleared storage', async ({
+  page, context, complaints, companies: [company],
+}) => {
+  await signIn(page, company, 'trip-1');
+  const other = await context.newPage();
+  await other.goto(`${company.address}/drive#/activity`);
+  await expect(other.getByText('No trips yet')).toBeVisible();
+
+  await fill(page, 'Salvador', 'Recife');
+  await button(page, 'Add via point').click();
+  await choose(page, 'Via point 1', 'Aracaju');
+  await page.getByLabel('Battery on arrival').fill('30');
+  await glance(page, 'the trip form');
+  await button(page, 'Find routes').click();
+  await expect(page.getByText(/^Via Aracaju at/)).toBeVisible();
+  expect(parseInt(await page.locator('.battery').last().innerText())).toBeGreaterThanOrEqual(30);
+  const routes = await page.getByRole('radiogroup').locator('label').allInnerTexts();
+  expect([...new Set(routes)]).toEqual(routes);
+  const target = /→ (\d+%)/.exec(await page.locator('.stop .battery').first().innerText())?.[1] ?? '';
+  const count = await page.locator('.stop').count();
+  await glance(page, 'routes');
+
+  await test.step('a reload right after Reserve opens the trip', async () => {
+    await reserve(page);
+    await page.goto('about:blank');
+    await page.goto(`${company.address}/drive`);
+    await expect(heading(page, 'Salvador → Recife')).toBeVisible();
+    await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
+    await expect(page.getByText(/^Arrival .+ with \d+%$/)).toBeVisible();
+    await expect(fact(next(page), 'Charge to')).toHaveText(target);
+    await expect(next(page).getByRole('link', { name: 'Navigate' })).toHaveAttribute('href', /-\d+\.\d+/);
+    await glance(page, 'a trip');
+  });
+  const typed = await code(page).textContent() ?? '';
+  const place = await next(page).locator('h2, h2 + p').allInnerTexts();
+
+  await test.step('a second tab has the trip, and can change it', async () => {
+    await expect(other.getByRole('list', { name: 'Trips' }).getByRole('link')).toHaveCount(1);
+    await other.getByRole('link', { name: /^Salvador → Recife/ }).click();
+    await expect(code(other)).toHaveText(typed);
+    await other.getByText('Details and changes').last().click();
+    await button(other, 'Cancel stop').last().click();
+    await button(other, 'Cancel reservation').click();
+    await expect(states(page).last()).toHaveText('Cancelled');
+    await other.close();
+  });
+
+  await test.step('cleared storage loses nothing', async () => {
+    await page.evaluate(() => localStorage.clear());
+    await page.reload();
+    await expect(heading(page, 'Salvador → Recife')).toBeVisible();
+    await expect(code(page)).toHaveText(typed);
+  });
+
+  await test.step('offline, the stop has its name, and a cancellation waits', async () => {
+    await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
+    await context.setOffline(true);
+    await page.reload();
+    await expect(page.getByText('You are offline.')).toBeVisible();
+    await expect(next(page).locator('h2, h2 + p')).toHaveText(place);
+    await expect(code(page)).toHaveText(typed);
+    await button(page, 'Cancel trip').click();
+    await expect(dialog(page)).toContainText('No fee');
+    await button(dialog(page), /^Cancel reservation/).click();
+    await page.reload();
+    await expect(page.getByText(/Confirming your cancellation…\s+It has not been confirmed/)).toBeVisible();
+    await context.setOffline(false);
+    await expect(heading(page, 'Chargers nearby')).toBeAttached();
+    await tab(page, 'Activity');
+    await page.getByRole('link', { name: /^Salvador → Recife.*Cancelled/ }).click();
+    expect((await legsOf(page, company)).map((each) => each.state))
+      .toEqual(Array<string>(count).fill('CANCELED'));
+    expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
+  });
+});
+
+test('the first load is small', async ({ page, companies: [company] }) => {
+  await signIn(page, company, 'trip-2');
+  await page.goto('about:blank');
+  await page.goto(`${company.address}/drive#/activity`);
+  // This text needs a reply, so the MQTT client has been loaded.
+  await expect(page.getByText('No trips yet')).toBeVisible();
+  await firstContent(page, '/drive');
+  const bytes = await scriptBytes(page, 'the driver app');
+  expect(bytes).toBeGreaterThan(0);
+  expect(bytes).toBeLessThanOrEqual(scriptBytesMax);
+});
+
+test('a lost stop is replaced, extended and missed', async ({ page, companies }) => {
+  const [company] = companies;
+  await signIn(page, company, 'trip-3');
+  await fill(page, 'Catu', 'Maceió');
+  await page.getByLabel('Battery at departure').fill('1');
+  await button(page, 'Find routes').click();
+  await button(page, 'PT').click();
+  await expect(page.getByRole('alert')).toContainText(/Saia com pelo menos \d+% de bateria/);
+  await button(page, 'EN').click();
+
+  // The first stop is in Salvador, where other chargers are near.
+  await choose(page, 'From', 'Salvador');
+  await choose(page, 'To', 'Alagoinhas');
+  await page.getByLabel('Battery at departure').fill('12');
+  await button(page, 'Find routes').click();
+  await reserve(page);
+  const typed = await code(page).textContent() ?? '';
+
+  const [{ leg, evse } = { leg: '', evse: '' }] = await legsOf(page, company);
+  const owner = companies[['br-aaa', 'br-bbb', 'br-ccc'].indexOf(evse.slice(0, 6))] ?? company;
+  const { ledgerNow: at } = await ask(owner, '/status') as { ledgerNow: string };
+  await ask(owner, '/transactions', {
+    kind: 'BreakLeg', body: { break: { leg, evse, reason: 'FAULTED', at } },
+  });
+  await expect(page.getByRole('alert')).toContainText('The operator cancelled your reservation');
+  await button(page, 'Choose another charger').click();
+  const maximum = await fact(dialog(page), 'Maximum').innerText();
+  await glance(page, 'other chargers');
+  await button(page, 'Reserve this charger').click();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await expect(states(page).first()).toHaveText('Reserved');
+  await expect(code(page)).not.toHaveText(typed);
+  await expect(fact(next(page), 'Maximum')).toHaveText(maximum);
+
+  await button(next(page), 'Add time or energy').click();
+  const [, limit = '', higher = ''] = /limit to (.+)\s+New maximum: (.+)/
+    .exec(await dialog(page).locator('label').first().innerText()) ?? [];
+  await button(page, 'Confirm change').click();
+  await expect(fact(next(page), 'Energy limit')).toHaveText(limit);
+  await expect(fact(next(page), 'Maximum')).toHaveText(higher);
+
+  // For the page, ten minutes are four days of this network's clock.
+  await page.clock.setFixedTime(Date.now() + 600_000);
+  await expect(states(page).first()).toHaveText('Not used');
+  await expect(next(page)).toHaveCount(0);
+  await tab(page, 'Activity');
+  await expect(page.getByRole('link', { name: /^Salvador → Alagoinhas.*Not used/ })).toBeVisible();
+});
+
+test('the second driver sees the other route first, or waits', async ({
+  page, browser, companies: [company],
+}) => {
+  const first = await another(browser);
+  await Promise.all([signIn(first, company, 'trip-4'), signIn(page, company, 'trip-5')]);
+  const { ledgerNow } = await ask(company, '/status') as { ledgerNow: string };
+  const leave = new Date(Date.parse(ledgerNow) + 48 * 3_600_000).toISOString().slice(0, 16);
+  for (const each of [first, page]) {
+    await fill(each, 'Recife', 'Aracaju');
+    await each.getByRole('combobox', { name: 'Departure' }).selectOption('date');
+    await each.getByLabel('Date and time').fill(leave);
+    await button(each, 'Find routes').click();
+    await expect(button(each, 'Review and reserve')).toBeVisible();
+  }
+  // This tab keeps the first plan while the other one looks at the alternative.
+  const other = await page.context().newPage();
+  await other.goto(`${company.address}/drive#/plan`);
+  await button(other, 'Find routes').click();
+  await review(other);
+  await reserve(first);
+  await expect(next(first)).toBeVisible();
+
+  await button(other, /^Reserve \d/).click();
+  await expect(other.getByRole('alert')).toContainText('Another driver has reserved this charger');
+  await button(other, 'View another route').click();
+  await expect(other.getByRole('radio')).toHaveCount(1);
+  await expect(other.locator('.stop').first()).toBeVisible();
+  await expect(button(other, 'Review and reserve')).toBeEnabled();
+  await other.close();
+
+  await reserve(page);
+  await button(page, 'Join the waiting list').click();
+  await button(page, 'Pause for 1 hour').click();
+  await expect(page.getByText('Paused until')).toBeVisible();
+  await button(page, 'Resume').click();
+  await glance(page, 'a trip on the waiting list');
+
+  const explorer = await first.context().newPage();
+  await explorer.goto(`${company.address}/#/waiting`);
+  await expect(explorer.getByRole('main').getByRole('listitem').filter({ hasText: company.name }))
+    .toHaveCount(1);
+
+  await button(first, 'Cancel trip').click();
+  await button(first, /^Cancel reservation/).click();
+  await expect(next(page)).toBeVisible();
+  await expect(code(page)).toBeAttached();
+  await first.context().close();
+});
+
+/** Gives the two chargers at Praia do Forte a tariff of their own, with every kind of fee. */
+async function publishFees(owner: Company, energyMicros: number): Promise<void> {
+  const id = 'br-aaa/with-fees';
+  const price = (type: string, priceMicros: number) => ({ type, priceMicros, stepSize: 1 });
+  const elements = [
+    { components: [price('FLAT', 30_000_000)], restrictions: { reservation: 'RESERVATION_EXPIRES' } },
+    { components: [price('ENERGY', energyMicros), price('PARKING_TIME', 6_000_000)] },
+  ];
+  await ask(owner, '/transactions', {
+    kind: 'PutOcpiTariff',
+    body: { id, tariff: { currency: 'BRL', taxIncluded: 'YES', elements, timeZones: 'TZ' } },
+  });
+  const published = await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
+  for (const { kind, body } of published) {
+    if (kind === 'PutEvse' && body.location === 'br-aaa/praia-do-forte') {
+      await ask(owner, '/transactions', { kind, body: { ...body, tariff: id } });
     }
   }
 }
 
-const reserve = (page: Page) => page.getByRole('button', { name: /^Reserve all stops/ }).click();
-const code = (page: Page) => page.locator('.next .code .mono');
+test('a driver sees every fee, reserves, starts and stops', async ({
+  page, companies: [owner, company],
+}) => {
+  // A large battery on AC power charges for hours, which are many seconds in this network.
+  await page.addInitScript(() => location.protocol === 'about:' || localStorage.setItem(
+    'tomada.drive.vehicle',
+    JSON.stringify({
+      id: 'van', name: 'Van', batteryWh: 200_000, acPowerMaxW: 11_000, connectors: ['IEC_62196_T2'],
+      consumption: { rollingWhPerKm: 46, airWhPerKmAt100: 96, auxiliaryW: 1000 }, dcCurve: [],
+    }),
+  ));
+  await publishFees(owner, 1_990_000);
+  await signIn(page, company, 'trip-6');
+  await choose(page, 'From', 'Praia do Forte');
+  await choose(page, 'To', 'Catu');
+  await page.getByLabel('Battery at departure').fill('10');
+  await page.getByLabel('Battery on arrival').fill('75');
+  await page.getByRole('combobox', { name: 'Route' }).selectOption('FEWEST_STOPS');
+  await page.getByRole('combobox', { name: 'Departure' }).selectOption('24');
+  await button(page, 'Find routes').click();
 
-async function another(browser: Browser): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
-  return context.newPage();
-}
+  await review(page);
+  await expect(fact(dialog(page), 'No-show fee')).toHaveText('R$30.00');
+  await expect(fact(dialog(page), 'Cancellation')).toHaveText(/^No fee until .+, then up to R\$30\.00$/);
+  await expect(dialog(page)).toContainText(/Parking fee.*R\$6\.00\/h/);
+  await glance(page, 'the review of a reservation');
+  await publishFees(owner, 2_090_000);
+  await button(page, 'Reserve 1 stop').click();
+  await expect(page.getByRole('alert')).toContainText('The operator has changed the price.');
+  await button(page, 'Dismiss').click();
 
-/** Compressed, with what a driver who has signed in needs beside the page itself. */
-const scriptBytesMax = 200_000;
-
-const tab = (page: Page, name: string) =>
-  page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
-
-// One after the other: both want the same stops at the same hour.
-test.describe('tomorrow', () => {
-  test.describe.configure({ mode: 'default' });
-
-  test('a whole trip: planned, reserved, kept without a connection, and given back', async ({
-    page, context, request, complaints, companies: [company],
-  }) => {
-    await page.goto(`${company.address}/drive`);
-    await expect(page.getByRole('heading', { name: 'Sign in' })).toBeVisible();
-    await firstContent(page, '/drive');
-    await glance(page, 'who is not signed in');
-    const manifest = await request.get(
-      company.address + (await page.locator('link[rel=manifest]').getAttribute('href') ?? ''));
-    expect(manifest.headers()['content-type']).toContain('application/manifest+json');
-    expect(await manifest.json()).toMatchObject({ start_url: '/drive', display: 'standalone' });
-
-    await signIn(page, company, 'phone-7');
-    const bytes = await scriptBytes(page, "the driver's page");
-    expect(bytes).toBeGreaterThan(0);
-    expect(bytes).toBeLessThanOrEqual(scriptBytesMax);
-    await glance(page, 'where to');
-
-    await plan(page, '24');
-    const planned = page.getByRole('region', { name: 'Trips' });
-    const stops = await planned.locator('li.stop').count();
-    expect(stops).toBeGreaterThan(1);
-    // At each stop, and at the end.
-    await expect(planned.locator('.battery')).toHaveText(Array<RegExp>(stops + 1).fill(/^\d+ %$/));
-    await expect(page.getByRole('complementary').getByRole('group').first()).toBeVisible();
-    await expect(page.getByRole('button', { name: /^Reserve all stops · R\$/ })).toBeVisible();
-    await glance(page, 'trips to choose from');
-    await reserve(page);
-    const typed = await code(page).innerText();
-    const states = page.locator('main ol > li .spread > span');
-    await expect(states).toHaveText(Array<string>(stops).fill('reserved'));
-
-    await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
-    await context.setOffline(true);
+  // An hour of this network is six seconds. A slow machine needs a later departure.
+  let shown: string[] = [];
+  const terms = (within: Locator) =>
+    Promise.all(['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
+  for (const hours of ['1', '4', '12']) {
     await page.reload();
-    await expect(page.getByText('No connection to your company.')).toBeVisible();
-    await expect(code(page)).toHaveText(typed);
-    await context.setOffline(false);
-    await expect(page.getByText(/^(No connection to your company|Connecting…)/)).toHaveCount(0);
-    // The browser itself says that it has no network.
-    expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
+    await page.getByRole('combobox', { name: 'Departure' }).selectOption(hours);
+    await button(page, 'Find routes').click();
+    const isLate = button(page, 'Update routes').or(page.getByRole('alert'));
+    await expect(button(page, 'Review and reserve').or(isLate)).toBeVisible();
+    if (await button(page, 'Review and reserve').click({ timeout: 6000 }).then(() => true, () => false)) {
+      shown = await terms(dialog(page));
+      await button(page, 'Reserve 1 stop').click();
+      await expect(next(page).or(page.getByRole('alert'))).toBeVisible();
+    }
+    if (await next(page).isVisible()) {
+      break;
+    }
+  }
+  expect(await terms(next(page))).toEqual(shown);
 
-    await page.getByText('Change or cancel').click();
-    const last = page.locator('main details details').last();
-    await last.locator('summary').click();
-    await last.getByRole('button', { name: /^Give back this stop free/ }).click();
-    await last.getByRole('button', { name: 'Yes, give it back' }).click();
-    await expect(states.last()).toHaveText('given back');
-    await expect(code(page)).toHaveText(typed);
-    await page.getByRole('button', { name: /^Cancel the whole trip (free|costs up to)/ }).click();
-    await page.getByRole('button', { name: 'Yes, cancel' }).click();
-    await expect(page.getByRole('heading', { name: 'This trip is over.' })).toBeVisible();
-    await expect(states).toHaveText(Array<string>(stops).fill('given back'));
-
-    await tab(page, 'Trips');
-    await expect(page.getByRole('main').getByRole('listitem')).toContainText('given back');
-    await glance(page, 'your trips');
-    await tab(page, 'Car');
-    await expect(page.getByText(/^Signed in as .*phone-7/)).toBeVisible();
-    await glance(page, 'your car');
-  });
-
-  test('who comes second can wait, for all to see, and leave the list', async ({
-    page, browser, companies: [company],
-  }) => {
-    const first = await another(browser);
-    await Promise.all([signIn(first, company, 'phone-3'), signIn(page, company, 'phone-4')]);
-    await Promise.all([plan(first, '24'), plan(page, '24')]);
-    await reserve(first);
-    await expect(code(first)).toBeVisible();
-    await reserve(page);
-    await page.getByRole('button', { name: 'Wait for these stops' }).click();
-    await expect(page.getByRole('button', { name: 'Leave the list' })).toBeVisible();
-    await looksWellNow(page, 'a trip that waits');
-
-    await first.goto(`${company.address}/#/waiting`);
-    const list = first.getByRole('region', { name: 'Who waits now' });
-    await expect(list.getByText('Your browser checked these trips and their order')).toBeVisible();
-    const own = list.getByRole('listitem').filter({ hasText: company.name });
-    await expect(own).toHaveCount(1);
-    await expect(first.getByRole('row').filter({ hasText: company.name })).toBeVisible();
-    await glance(first, 'the waiting list');
-
-    await page.getByRole('button', { name: 'Leave the list' }).click();
-    await expect(page.getByRole('heading', { name: 'On the waiting list' })).toHaveCount(0);
-    await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
-    await expect(own).toHaveCount(0);
-    await first.context().close();
-  });
-});
-
-/** A trip of some stops, with what can be changed about the first one open. */
-async function changes(page: Page, company: Company, car: string, inHours: string) {
-  await signIn(page, company, car);
-  await plan(page, inHours);
-  await reserve(page);
-  await expect(code(page)).toBeVisible();
-  await page.getByText('Change or cancel').click();
-  const stop = page.locator('main details details').first();
-  await stop.locator('summary').click();
-  return stop;
-}
-
-test('a driver stays longer at a stop, and misses it', async ({ page, companies: [company] }) => {
-  const stop = await changes(page, company, 'phone-5', '8');
-  const longer = stop.getByRole('button', { name: /^Stay until/ }).first();
-  const until = /until ([\d:]+)/.exec(await longer.innerText())?.[1] ?? '';
-  await longer.click();
-  await looksWellNow(page, 'a stop that is about to be longer');
-  await stop.getByRole('button', { name: 'Yes, stay longer' }).click();
-  await expect(page.getByText(`It is yours until ${until}.`)).toBeVisible();
-  // A stop that ends after midnight names that day.
-  await expect(page.locator('.next')).toContainText(new RegExp(`–[^·]*${until}`));
-  // The next change is where the driver was.
-  await expect(stop.getByRole('button', { name: /^Stay until/ }).first()).toBeVisible();
-
-  // Each look is six seconds later for the page: an hour of this network's clock.
-  const typed = await code(page).innerText();
-  const first = page.locator('main ol > li .spread > span').first();
-  let wallMs = Date.now();
-  await expect.poll(async () => {
-    await page.clock.setFixedTime((wallMs += 6_000));
-    return first.innerText();
-  }, { intervals: [500] }).toBe('time is over');
-  await expect(code(page).filter({ hasText: typed })).toHaveCount(0);
-});
-
-test('a driver charges elsewhere instead', async ({ page, companies: [company] }) => {
-  const stop = await changes(page, company, 'phone-6', '4');
-  const before = await page.locator('.next .mono').first().innerText();
-  const typed = await code(page).innerText();
-  await stop.getByRole('button', { name: /^Instead/ }).first().click();
-  await looksWellNow(page, 'a stop that is about to be replaced');
-  await stop.getByRole('button', { name: 'Yes, charge there' }).click();
-  await expect(page.getByText(/^You charge at .+ now\.$/)).toBeVisible();
-  await expect(page.locator('.next .mono').first()).not.toHaveText(before);
-  await expect(code(page)).not.toHaveText(typed);
-  // All stops are still there, and what the new one costs to give back is known.
-  await expect(page.locator('main ol > li')).toHaveCount(await page.locator('main details details').count());
-  await expect(page.getByText('what it costs is not known now')).toHaveCount(0);
-});
-
-test('a car charges now, and its driver checks the bill', async ({ page, companies }) => {
-  const [company] = companies;
-  await signIn(page, company, 'phone-2');
-  await page.getByRole('link', { name: 'Charge now' }).click();
-  await page.getByRole('searchbox').fill('messias');
-  await expect(page.locator('main li')).toHaveCount(1);
-  await looksWellNow(page, 'sites');
-  await page.locator('main li a').click();
-  // Slow, so that its time is long; the network's own cars want the fast ones.
-  await page.getByRole('radio', { name: /22 kW/ }).check();
-  await page.getByLabel('How much').fill('60');
-  await looksWellNow(page, 'a site');
-  await page.getByRole('button', { name: 'Start here' }).click();
-  const typed = (await code(page).innerText()).replaceAll(' ', '');
-  const evse = await page.locator('.next > p .mono').innerText();
-  const charged = plugIn(company, evse, typed);
-  await expect(page.getByText('kWh so far')).toBeVisible();
-  expect(await charged).toContain('and unplugged');
-  await expect(page.getByRole('heading', { name: 'This trip is over.' })).toBeVisible();
-  await expect(page.getByText(/^15\.\d kWh, R\$/)).toBeVisible();
-  await page.getByRole('link', { name: 'Check it yourself' }).first().click();
-  await expect(page.getByText('This browser recomputed it')).toBeVisible();
-  await glance(page, 'a bill');
+  const [{ evse } = { evse: '' }] = await legsOf(page, company);
+  await expect(async () => {
+    await button(page, 'Start charging').click();
+    await expect(heading(page, 'Plug in your car')).toBeVisible({ timeout: 5000 });
+  }).toPass();
+  const cables = company.data.replace(/[^/]+\/node$/, 'cables');
+  const plugged = tomada('car', 'plug', evse, '--kwh', '150', '--data', company.data, '--cables', cables);
+  await expect(heading(page, 'Charging')).toBeVisible();
+  await expect(fact(page.getByRole('main'), 'Power')).toHaveText(/^\d+ kW$/);
+  await button(page, 'Stop charging').click();
+  await button(page, 'Stop now').click();
+  await plugged;
+  await expect(states(page)).toHaveText(['Completed']);
+  const billed = await page.getByText(/kWh · billed R\$/).innerText();
+  expect(parseFloat(billed)).toBeLessThan(150);
+  await page.getByRole('link', { name: 'Receipt', exact: true }).click();
+  await expect(page.getByRole('main')).toContainText(/R\$[\d.]+/.exec(billed)?.[0] ?? 'no price');
 });

@@ -52,6 +52,8 @@ export interface PlanRequest {
   departure?: string;
   objective?: Objective;
   arrivalSocPermille?: number;
+  reserveSocPermille?: number;
+  waitMaxMs?: number;
   via?: { place: string; stayMs: number }[];
 }
 

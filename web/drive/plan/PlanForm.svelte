@@ -9,7 +9,8 @@
   import { Limits } from '../limits';
   import VehicleField from '../parts/VehicleField.svelte';
   import { rejectionText } from '../rejections';
-  import { duration, percent } from '../trips/format';
+  import { duration } from '../trips/format';
+  import BatterySlider from './BatterySlider.svelte';
   import { t } from './plan.texts';
   import { planner } from './planner.svelte';
 
@@ -72,26 +73,12 @@
 
   <div class="card group">
     <VehicleField />
-    <label class="field">
-      <span class="row spread">{$t('battery.start')} <b>{percent(driver.socPermille)}</b></span>
-      <input
-        type="range"
-        min="1"
-        max="100"
-        bind:value={() => driver.socPermille / 10, (value) => driver.setBattery(value * 10)}
-      />
-    </label>
-    <label class="field">
-      <span class="row spread">{$t('battery.end')} <b>{percent(draft.arrivalSocPermille)}</b></span>
-      <input
-        type="range"
-        min="10"
-        max="90"
-        step="5"
-        bind:value={() => draft.arrivalSocPermille / 10,
-          (value) => (draft.arrivalSocPermille = value * 10)}
-      />
-    </label>
+    <BatterySlider
+      label={$t('battery.start')}
+      max={100}
+      bind:permille={() => driver.socPermille, (value) => driver.setBattery(value)}
+    />
+    <BatterySlider label={$t('battery.end')} max={90} bind:permille={planner.draft.arrivalSocPermille} />
     <div class="pair">
       <label class="field">
         <span>{$t('objective')}</span>
@@ -117,6 +104,24 @@
         <input type="datetime-local" required bind:value={planner.draft.date} />
       </label>
     {/if}
+    <details open={planner.failure !== null}>
+      <summary>{$t('more')}</summary>
+      <div class="group">
+        <BatterySlider
+          label={$t('battery.reserve')}
+          max={40}
+          bind:permille={planner.draft.reserveSocPermille}
+        />
+        <label class="field">
+          <span>{$t('waitMax')}</span>
+          <select bind:value={planner.draft.waitMinutes}>
+            {#each [15, 30, 60, 120, 240, 480, 1440] as minutes (minutes)}
+              <option value={minutes}>{duration(minutes * 60_000)}</option>
+            {/each}
+          </select>
+        </label>
+      </div>
+    </details>
   </div>
 
   {#if planner.failure}
@@ -151,9 +156,10 @@
     font-weight: 550;
   }
 
-  input[type='range'] {
-    width: 100%;
-    height: 28px;
-    margin: 0;
+  summary {
+    padding: 0.3rem 0;
+    color: var(--accent);
+    font-weight: 550;
+    cursor: pointer;
   }
 </style>

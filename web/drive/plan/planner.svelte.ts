@@ -12,6 +12,8 @@ export interface Draft {
   to: Place | null;
   vias: { place: Place | null; stayMinutes: number }[];
   arrivalSocPermille: number;
+  reserveSocPermille: number;
+  waitMinutes: number;
   objective: Objective;
   /** Hours from now, or `date` for the local time in `date`. */
   leave: number | 'date';
@@ -32,7 +34,8 @@ export interface Results {
 
 const minuteMs = 60_000;
 const emptyDraft = (): Draft => ({
-  from: null, to: null, vias: [], arrivalSocPermille: 100, objective: 'FASTEST', leave: 0, date: '',
+  from: null, to: null, vias: [], arrivalSocPermille: 100, reserveSocPermille: 100,
+  waitMinutes: 120, objective: 'FASTEST', leave: 0, date: '',
 });
 
 class Planner {
@@ -70,6 +73,8 @@ class Planner {
       via: vias.map((each) => ({ place: each.place.id, stayMs: each.stayMinutes * minuteMs })),
       startSocPermille: driver.socPermille,
       arrivalSocPermille: draft.arrivalSocPermille,
+      reserveSocPermille: draft.reserveSocPermille,
+      waitMaxMs: draft.waitMinutes * minuteMs,
       vehicle: driver.vehicle,
       objective: draft.objective,
       ...(leave !== 0 && !Number.isNaN(leaveMs) && { departure: new Date(leaveMs).toISOString() }),
