@@ -22,7 +22,7 @@ async function opens(page: Page, read: () => Promise<string>): Promise<void> {
   await page.goto(addresses.get('explorer') ?? '');
   await expect(page.getByRole('link', { name: 'Ledger', exact: true })).toBeVisible();
   await page.goto(addresses.get('driver') ?? '');
-  await expect(page.getByRole('heading', { name: 'Where to?' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Plan', exact: true })).toBeVisible();
   await page.goto(addresses.get('staff') ?? '');
   await expect(page.getByRole('heading', { name: 'What needs you now' })).toBeVisible();
 }

@@ -252,6 +252,7 @@ test('the second driver sees the other route first, or waits', async ({
 /** Gives the two chargers at Praia do Forte a tariff of their own, with every kind of fee. */
 async function publishFees(owner: Company, energyMicros: number): Promise<void> {
   const id = 'br-aaa/with-fees';
+  const { timeZones } = await ask(owner, '/tariffs') as { timeZones: string };
   const price = (type: string, priceMicros: number) => ({ type, priceMicros, stepSize: 1 });
   const elements = [
     { components: [price('FLAT', 30_000_000)], restrictions: { reservation: 'RESERVATION_EXPIRES' } },
@@ -259,7 +260,7 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
   ];
   await ask(owner, '/transactions', {
     kind: 'PutOcpiTariff',
-    body: { id, tariff: { currency: 'BRL', taxIncluded: 'YES', elements, timeZones: 'TZ' } },
+    body: { id, tariff: { currency: 'BRL', taxIncluded: 'YES', elements, timeZones } },
   });
   const published = await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
   for (const { kind, body } of published) {
