@@ -7,6 +7,7 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import Shell from '../../shared/ui/Shell.svelte';
   import { t } from './frame.texts';
+  import { mattersOf } from './matters';
   import { renamed, sections } from './sections';
   import { invitation, open } from './signIn';
   import SignIn from './views/SignIn.svelte';
@@ -18,8 +19,12 @@
   const company = $derived(
     $facts === null ? 'Tomada' : $facts.network.names[$facts.signIn.company] ?? $facts.signIn.company,
   );
+  const matters = $derived($facts === null
+    ? []
+    : mattersOf($facts, Date.parse($facts.status.ledgerNow)).filter(({ tone }) => tone !== 'calm'));
   const nav = $derived($facts === null || needsSignIn ? [] : sections.map((each) => ({
     href: `#/${each.paths[0]}`, label: $t(each.name), icon: each.icon, isCurrent: each === section,
+    count: matters.filter(({ at }) => at.split('/')[1] === each.paths[0]).length,
   })));
   const title = $derived(needsSignIn ? $t('signIn') : section ? $t(section.name) : '');
 

@@ -7,7 +7,6 @@ type Schemas = components['schemas'];
 export type Money = Schemas['Money'];
 export type SignIn = Omit<Schemas['SignIn'], 'roles'> & { roles: Role[] };
 export type Status = Schemas['Status'];
-export type Station = Schemas['Station'];
 export type PutLocation = Schemas['LedgerPutLocation'];
 export type PutEvse = Schemas['LedgerPutEvse'];
 export type Payment = Schemas['LedgerPayment'];
@@ -51,17 +50,14 @@ export interface Access {
   audit: AuditPage;
 }
 
-/** Everything that the page shows, as it was at one moment. Null: there is no network yet. */
+/** The records that every page needs. A field is null until the network exists. */
 export interface Facts {
   signIn: SignIn;
   status: Status;
-  stations: Station[];
-  published: Published[] | null;
   accounts: Accounts | null;
   network: Network;
   rules: RulesAnswer | null;
   running: Running[] | null;
-  devices: Device[] | null;
-  /** Wall time of the answers. */
+  /** The wall time at which they were read. */
   atMs: number;
 }

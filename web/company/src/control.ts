@@ -1,8 +1,8 @@
 // The client of the control API.
 import { HttpError, request, textOf, type Fetch } from '../../shared/http';
 import type {
-  Accounts, CdrPage, Device, Facts, Network, Published, RulesAnswer, Running, SignIn,
-  Statement, Station, Status,
+  Accounts, CdrPage, Facts, Network, RulesAnswer, Running, SignIn,
+  Statement, Status,
 } from './answers';
 import type { Access, AuditPage, PasskeyChallenge, SignInMethods } from './answers';
 
@@ -83,25 +83,19 @@ export class Control {
     return this.send('POST', '/tokens/revoked', { name });
   }
 
-  /** Everything at once, so that the views agree with each other. */
+  /** Reads the small records that every page needs. Long lists are loaded by their pages. */
   async facts(): Promise<Facts> {
-    // Who is not signed in is asked once, not nine times.
+    // Without a sign-in, only this request fails.
     const signIn = await this.get<SignIn>('/sign-in');
-    const [status, stations, published, accounts, network, rules, running, devices] =
+    const [status, accounts, network, rules, running] =
       await Promise.all([
         this.get<Status>('/status'),
-        this.get<Station[]>('/stations'),
-        this.formed<Published[]>('/published'),
         this.formed<Accounts>('/money'),
         this.get<Network>('/network'),
         this.formed<RulesAnswer>('/rules'),
         this.formed<Running[]>('/sessions'),
-        this.formed<Device[]>('/devices'),
       ]);
-    return {
-      signIn, status, stations, published, accounts, network, rules, running, devices,
-      atMs: Date.now(),
-    };
+    return { signIn, status, accounts, network, rules, running, atMs: Date.now() };
   }
 
   /** A page of charges, the newest first. */

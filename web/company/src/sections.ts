@@ -24,7 +24,7 @@ export interface Section {
 export const sections: Section[] = [
   {
     name: 'dashboard', icon: LayoutDashboard, paths: [''],
-    script: () => import('./views/Now.svelte'),
+    script: () => import('./dashboard/Dashboard.svelte'),
   },
   {
     name: 'locations', icon: MapPin, paths: ['locations', 'chargers', 'import', 'reports'],

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Accounts, Dispute, OpenPayment } from '../src/answers';
 import { mattersOf } from '../src/matters';
-import { sitesOf } from '../src/sites';
-import { calm, evse, nowMs } from './facts';
+import { calm, nowMs } from './facts';
 
 const texts = (facts: typeof calm) => mattersOf(facts, nowMs).map((each) => each.text);
 const withMoney = (accounts: Partial<Accounts>) => (
@@ -43,43 +42,23 @@ describe('what needs somebody', () => {
       .toEqual([['bad', 'no-quorum'], ['wait', 'disk-slow']]);
   });
 
-  test('is each plug that cannot be used, with why', () => {
-    const shown = (status: string, online = true) => texts({
-      ...calm,
-      stations: [{
-        id: 'feira', online, evses: [{ uid: 'feira-1', status, reservation: null, acknowledged: [] }],
-      }],
-    });
-    expect(shown('OUTOFORDER')).toEqual(['now.broken']);
-    expect(shown('UNKNOWN', false)).toEqual(['now.offline']);
-    expect(shown('INOPERATIVE')).toEqual(['now.off']);
-    expect(shown('UNKNOWN')).toEqual(['now.silent']);
-    expect(texts({ ...calm, stations: [] })).toEqual(['now.missing']);
-    const published = calm.published!.filter((each) => each.kind !== 'SetEvseAvailability');
-    expect(texts({ ...calm, published })).toEqual(['now.unoffered']);
-    const [site] = sitesOf({ ...calm, published: [...calm.published!, ...evse('feira-2')] }, nowMs);
-    expect(site?.plugs.map((plug) => plug.fault)).toEqual([null, 'missing']);
-    const week = 7 * 86_400_000;
-    expect(mattersOf(calm, nowMs + 2 * week + 1).map((each) => each.text)).toEqual(['now.ending']);
-  });
-
   test('is a dispute whose turn it is, and not one that waits for others', () => {
     const about = (...of: [string, string, string]) =>
       texts(withMoney({ disputes: [listed(soon, dispute(...of))] }));
-    expect(about('AWAITS_OWNER', 'br-bbb', 'br-aaa')).toEqual(['now.dispute']);
+    expect(about('AWAITS_OWNER', 'br-bbb', 'br-aaa')).toEqual(['dispute']);
     expect(about('AWAITS_OWNER', 'br-aaa', 'br-bbb')).toEqual([]);
-    expect(about('AWAITS_VOTES', 'br-bbb', 'br-ccc')).toEqual(['now.judge']);
+    expect(about('AWAITS_VOTES', 'br-bbb', 'br-ccc')).toEqual(['judge']);
     expect(about('AWAITS_VOTES', 'br-bbb', 'br-aaa')).toEqual([]);
   });
 
   test('is a payment that is due, late, or said to have come', () => {
     const of = (...one: Parameters<typeof payment>) => texts(withMoney({ open: [payment(...one)] }));
-    expect(of('br-aaa', 'br-bbb', soon)).toEqual(['now.pay']);
-    expect(of('br-aaa', 'br-bbb', past)).toEqual(['now.payLate']);
+    expect(of('br-aaa', 'br-bbb', soon)).toEqual(['pay']);
+    expect(of('br-aaa', 'br-bbb', past)).toEqual(['payLate']);
     expect(of('br-aaa', 'br-bbb', soon, 'h')).toEqual([]);
     expect(of('br-bbb', 'br-aaa', soon)).toEqual([]);
-    expect(of('br-bbb', 'br-aaa', past)).toEqual(['now.unpaid']);
-    expect(of('br-bbb', 'br-aaa', soon, 'h')).toEqual(['now.confirm']);
+    expect(of('br-bbb', 'br-aaa', past)).toEqual(['unpaid']);
+    expect(of('br-bbb', 'br-aaa', soon, 'h')).toEqual(['confirm']);
     expect(of('br-bbb', 'br-ccc', past)).toEqual([]);
   });
 
@@ -88,7 +67,7 @@ describe('what needs somebody', () => {
     const of = (state: string, votes: { company: string; isPaid: boolean }[]) => texts(withMoney({
       open: [{ ...denied, payment: { ...denied.payment, state }, contest: { denial: 'd', votes } }],
     }));
-    expect(of('CONTESTED', [])).toEqual(['now.judgePayment']);
+    expect(of('CONTESTED', [])).toEqual(['judgePayment']);
     expect(of('CONTESTED', [{ company: 'br-aaa', isPaid: true }])).toEqual([]);
     expect(of('OVERDUE', [])).toEqual([]);
   });
@@ -98,7 +77,7 @@ describe('what needs somebody', () => {
     const asked = (votes: string[]) => texts({
       ...calm, rules: { ...calm.rules!, asked: [{ rules, votes }] },
     });
-    expect(asked(['br-bbb'])).toEqual(['now.rules']);
+    expect(asked(['br-bbb'])).toEqual(['rules']);
     expect(asked(['br-aaa'])).toEqual([]);
   });
 
@@ -109,8 +88,7 @@ describe('what needs somebody', () => {
         disputes: [listed('2026-12-24T13:00:00Z', dispute('AWAITS_VOTES', 'br-bbb', 'br-ccc'))],
       }),
       status: { ...calm.status, reachable: ['br-bbb'] },
-      devices: [{ kind: 'car', id: 'one', credential: 'TOKEN', until: soon }],
     }, nowMs).map((each) => each.text)).toEqual(
-      ['now.payLate', 'now.unreachable', 'now.judge', 'now.pay', 'now.token']);
+      ['payLate', 'unreachable', 'judge', 'pay']);
   });
 });

@@ -48,7 +48,7 @@
 
 <section class="stack" aria-label={$t('title')}>
   <div class="actions spread">
-    <svelte:element this={evse === '' ? 'h1' : 'h2'} tabindex="-1">{$t('title')}</svelte:element>
+    <h2>{$t('title')}</h2>
     <label>
       <input type="checkbox" bind:checked={showsResolved} onchange={() => (before = null)} />
       {$t('show')}

@@ -1,0 +1,116 @@
+<script lang="ts">
+  // The open problems, most urgent first.
+  import CircleAlert from '@lucide/svelte/icons/circle-alert';
+  import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import Info from '@lucide/svelte/icons/info';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import type { Facts } from '../answers';
+  import type { Overview } from '../locations/api';
+  import { evseLink, nameOf, problems, toneOf } from '../locations/status';
+  import { statusText } from '../locations/status.texts';
+  import { mattersOf, tones, type Matter, type Tone } from '../matters';
+  import { t as matterText } from '../matters.texts';
+  import { cash, control, ledgerMs, named, when } from '../world';
+  import { t } from './texts';
+
+  const { facts, overview }: { facts: Facts; overview: Overview | undefined } = $props();
+
+  interface Item { tone: Tone; text: string; href: string; detail?: string }
+  const icons = { bad: CircleAlert, wait: TriangleAlert, calm: Info };
+
+  const reports = resource(
+    (signal) => control.get<{ openCount: number }>('/fault-reports?open=true', signal), 15_000);
+
+  function ofMatter({ tone, text, values, money, until, at }: Matter): Item {
+    const shown = Object.entries(values).map(([name, value]) => [
+      name,
+      typeof value === 'number' ? value : name.startsWith('company') ? $named(value) : visible(value),
+    ] as const);
+    return {
+      tone,
+      text: $matterText(text, { ...Object.fromEntries(shown), amount: money ? $cash(money) : '' }),
+      href: at,
+      detail: until === undefined ? '' : $t('due', { time: $when(until, 'minute') }),
+    };
+  }
+
+  const ofProblem = ({ evse, locationName }: Overview['problems'][number]): Item => ({
+    tone: toneOf(evse.status) === 'bad' || evse.reservations > 0 ? 'bad' : 'wait',
+    text: `${$statusText(evse.status)}: ${nameOf(evse)}, ${visible(locationName)}`,
+    href: evseLink(evse.id),
+    detail: [
+      ...(evse.since ? [$t('since', { time: $when(evse.since, 'minute') })] : []),
+      ...(evse.reservations > 0 ? [$t('atRisk', { n: evse.reservations })] : []),
+    ].join(' · '),
+  });
+
+  const counted = (text: 'more' | 'expiring' | 'expired' | 'reports', n: number, href: string): Item[] =>
+    (n > 0 ? [{ tone: 'wait', text: $t(text, { n }), href }] : []);
+
+  const unusable = $derived((overview?.statuses ?? [])
+    .reduce((sum, { status, count }) => sum + (problems.includes(status) ? count : 0), 0));
+  const items = $derived([
+    ...mattersOf(facts, $ledgerMs).map(ofMatter),
+    ...(overview?.problems ?? []).map(ofProblem),
+    ...counted('more', unusable - (overview?.problems.length ?? 0), '#/chargers?status=PROBLEM'),
+    ...counted('reports', reports.data?.openCount ?? 0, '#/reports'),
+    ...counted('expired', overview?.offersExpired ?? 0, '#/chargers?status=EXPIRED'),
+    ...counted('expiring', overview?.offersExpiring ?? 0, '#/chargers'),
+  ].sort((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone)));
+</script>
+
+<section class="card" aria-label={$t('attention')}>
+  <h2>{$t('attention')}</h2>
+  {#if items.length > 0}
+    <ul class="rows">
+      {#each items as { tone, text, href, detail }, i (i)}
+        {@const Glyph = icons[tone]}
+        <li>
+          <span class={tone}><Glyph aria-hidden="true" /></span>
+          <div>
+            <a class="quiet" {href}>{text}</a>
+            {#if detail}<div class="soft small">{detail}</div>{/if}
+          </div>
+        </li>
+      {/each}
+    </ul>
+  {:else if overview !== undefined}
+    <p class="calm"><CircleCheck aria-hidden="true" />{$t('calm')}</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
+  }
+
+  li {
+    display: flex;
+    gap: 0.6rem;
+  }
+
+  a {
+    font-weight: 550;
+  }
+
+  .wait {
+    color: var(--wait);
+  }
+
+  p.calm {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    gap: 0.4rem;
+    padding: 1rem;
+    color: var(--soft);
+  }
+
+  p.calm :global(svg) {
+    color: var(--accent);
+    font-size: 1.8rem;
+  }
+</style>

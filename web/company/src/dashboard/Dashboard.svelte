@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { resource } from '../../../shared/resource.svelte';
+  import { address, setQuery } from '../../../shared/router';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import { refreshMs, type Overview } from '../locations/api';
+  import Checklist from '../setup/Checklist.svelte';
+  import { control } from '../world';
+  import Attention from './Attention.svelte';
+  import Charts from './Charts.svelte';
+  import Figures from './Figures.svelte';
+  import Live from './Live.svelte';
+  import { t } from './texts';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const ranges = [7, 30, 90];
+  const days = $derived(ranges.find((n) => String(n) === $address.query.get('days')) ?? 30);
+  const isRunning = $derived(facts.status.phase === 'RUNNING');
+  const overview = resource(
+    async (signal) => (isRunning ? control.get<Overview>(`/overview?days=${days}`, signal) : null),
+    refreshMs,
+  );
+</script>
+
+<PageHeader title={$t('title')}>
+  <div class="actions" role="group" aria-label={$t('range')}>
+    {#each ranges as n (n)}
+      <button
+        type="button"
+        class="button"
+        aria-pressed={days === n}
+        onclick={() => setQuery({ days: String(n) })}>{$t('days', { n })}</button
+      >
+    {/each}
+  </div>
+</PageHeader>
+<Checklist {facts} />
+<Loaded from={overview}>
+  {#snippet children(data)}{#if data}<Figures overview={data} />{/if}{/snippet}
+</Loaded>
+<div class="grid" style:--column="24rem">
+  <Attention {facts} overview={overview.data ?? undefined} />
+  {#if overview.data}<Live {facts} overview={overview.data} />{/if}
+</div>
+{#if overview.data}<Charts overview={overview.data} />{/if}

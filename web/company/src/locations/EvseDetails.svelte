@@ -1,0 +1,87 @@
+<script lang="ts">
+  import KeyRound from '@lucide/svelte/icons/key-round';
+  import Pencil from '@lucide/svelte/icons/pencil';
+  import QrCode from '@lucide/svelte/icons/qr-code';
+  import { visible } from '../../../shared/format';
+  import { link } from '../../../shared/router';
+  import Copy from '../../../shared/ui/Copy.svelte';
+  import EditChargePoint from '../setup/EditChargePoint.svelte';
+  import NewPassword from '../setup/NewPassword.svelte';
+  import { may, when } from '../world';
+  import type { EvseDetail } from './api';
+  import { t } from './charger.texts';
+  import { shortId } from './status';
+  import { t as common } from './texts';
+
+  const { detail, changed }: { detail: EvseDetail; changed: () => void } = $props();
+
+  const { evse, charger, station, published } = $derived(detail);
+  const body = $derived(published.kind === 'PutEvse' ? published.body : null);
+  const errors = $derived((charger?.connectors ?? [])
+    .flatMap((each) => (each.error && (each.evse === evse.id || each.connector === 0) ? [each.error] : [])));
+
+  let dialog = $state<'edit' | 'password' | null>(null);
+
+  function close() {
+    dialog = null;
+    changed();
+  }
+</script>
+
+<section class="card stack" aria-label={$t('details')}>
+  <h2>{$t('details')}</h2>
+  <dl class="facts">
+    <dt>{$t('id')}</dt>
+    <dd>{visible(evse.id)} <Copy value={evse.id} what={$t('id')} /></dd>
+    {#if body}
+      <dt>{$t('tariff')}</dt>
+      <dd><a href={link(['tariffs', body.tariff])}>{shortId(body.tariff)}</a></dd>
+    {/if}
+    <dt>{$t('station')}</dt>
+    <dd>{visible(charger?.charger ?? station ?? $t('station.none'))}</dd>
+    {#if charger}
+      {#if charger.heardAt}
+        <dt>{$t('model')}</dt>
+        <dd>{visible(charger.model) || '—'}</dd>
+        <dt>{$t('firmware')}</dt>
+        <dd>{visible(charger.firmware) || '—'}</dd>
+        <dt>{$t('protocol')}</dt>
+        <dd>OCPP {visible(charger.version.replace(/^ocpp ?/i, ''))}</dd>
+      {/if}
+      <dt>{$t('lastMessage')}</dt>
+      <dd>{charger.heardAt ? $when(charger.heardAt, 'minute') : $t('never')}</dd>
+      {#if errors.length > 0}
+        <dt>{$t('error')}</dt>
+        <dd class="bad">{visible(errors.join('; '))}</dd>
+      {/if}
+      {#if charger.firmwareUpdate}
+        {@const { status, at } = charger.firmwareUpdate}
+        <dt>{$t('update.status')}</dt>
+        <dd>{visible(status)}, {$when(at, 'minute')}</dd>
+      {/if}
+    {:else if station}
+      <dt>{$t('protocol')}</dt>
+      <dd>MQTT</dd>
+    {/if}
+  </dl>
+  {#each charger?.notes ?? [] as note (note)}
+    <p class="soft small" lang="en">{visible(note)}</p>
+  {/each}
+  <div class="actions">
+    {#if $may('operate')}
+      <button type="button" class="button" onclick={() => (dialog = 'edit')}>
+        <Pencil aria-hidden="true" />{$common('edit')}
+      </button>
+      {#if charger}
+        <button type="button" class="button" onclick={() => (dialog = 'password')}>
+          <KeyRound aria-hidden="true" />{$t('newPassword')}
+        </button>
+      {/if}
+    {/if}
+    <a class="button" href={link(['locations', evse.location, 'labels'], { evse: evse.id })}>
+      <QrCode aria-hidden="true" />{$common('label')}
+    </a>
+  </div>
+</section>
+{#if dialog === 'edit' && body}<EditChargePoint evse={body} {close} />{/if}
+{#if dialog === 'password' && charger}<NewPassword {charger} {close} />{/if}

@@ -1,0 +1,130 @@
+<script lang="ts">
+  // The page of one charge point.
+  import Activity from '@lucide/svelte/icons/activity';
+  import CalendarClock from '@lucide/svelte/icons/calendar-clock';
+  import Gauge from '@lucide/svelte/icons/gauge';
+  import PlugZap from '@lucide/svelte/icons/plug-zap';
+  import { power, visible } from '../../../shared/format';
+  import { HttpError } from '../../../shared/http';
+  import { resource } from '../../../shared/resource.svelte';
+  import { plugName } from '../../../shared/station';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import Navigation from '../../../shared/ui/Navigation.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import Stat from '../../../shared/ui/Stat.svelte';
+  import FaultReports from '../reports/FaultReports.svelte';
+  import { language, may, when } from '../world';
+  import { readEvse, refreshMs } from './api';
+  import { t } from './charger.texts';
+  import EvseDetails from './EvseDetails.svelte';
+  import History from './History.svelte';
+  import Log from './Log.svelte';
+  import NotFound from './NotFound.svelte';
+  import OcppSettings from './OcppSettings.svelte';
+  import RemoteActions from './RemoteActions.svelte';
+  import Reservations from './Reservations.svelte';
+  import ServiceActions from './ServiceActions.svelte';
+  import { addressOf, evseLink, locationLink, nameOf, percent, toneOf } from './status';
+  import { statusText } from './status.texts';
+  import { t as common } from './texts';
+
+  const { id, view }: { id: string; view: string } = $props();
+
+  const page = resource((signal) => readEvse(id, signal), refreshMs);
+  const views = $derived([
+    'overview', 'reports',
+    ...($may('operate') ? ['log'] as const : []),
+    ...($may('operate') && page.data?.charger ? ['settings'] as const : []),
+  ] as const);
+  const current = $derived(views.find((each) => each === view) ?? 'overview');
+  const tabs = $derived(views.map((each) => ({
+    href: each === 'overview' ? evseLink(id) : evseLink(id, each),
+    label: $t(each),
+    isCurrent: each === current,
+  })));
+</script>
+
+{#if page.error instanceof HttpError && page.error.status === 404}
+  <NotFound {id} />
+{:else}
+  <Loaded from={page}>
+    {#snippet children(detail)}
+      {@const { evse, location, charger, history } = detail}
+      {@const advice = `advice.${evse.status}`}
+      <PageHeader
+        title={nameOf(evse)}
+        subtitle={addressOf(location)}
+        back={{ href: locationLink(location.id), label: visible(location.name) }}
+      >
+        <ServiceActions evses={[evse]} scope={{ evse: id }} changed={page.refresh} />
+      </PageHeader>
+      {#if t.has(advice)}
+        <p class="note" class:bad={toneOf(evse.status) === 'bad'}>
+          {$t(advice)}
+          {#if evse.reservations > 0}<strong>{$t('atRisk', { n: evse.reservations })}</strong>{/if}
+        </p>
+      {/if}
+      <Navigation label={$t('views')} items={tabs} />
+      {#if current === 'reports'}<FaultReports evse={id} />
+      {:else if current === 'log'}<Log {id} />
+      {:else if current === 'settings' && charger}<OcppSettings charger={charger.charger} />
+      {:else}
+        <div class="grid figures" style:--column="9.5rem">
+          <Stat
+            label={$common('status')}
+            icon={Activity}
+            value={$statusText(evse.status)}
+            detail={evse.since ? $t('since', { time: $when(evse.since, 'minute') }) : undefined}
+          />
+          <Stat
+            label={$common('reservations')}
+            icon={CalendarClock}
+            value={$statusText(evse.offer)}
+            detail={evse.offer === 'OPEN' || evse.offer === 'PAUSED'
+              ? $t('offerUntil', { time: $when(evse.offerUntil, 'date') })
+              : undefined}
+          />
+          <Stat
+            label={$common('uptime')}
+            icon={Gauge}
+            value={percent(evse.uptimePermille, $language)}
+          />
+          <Stat
+            label={$common('connectors')}
+            icon={PlugZap}
+            value={visible(evse.connectors.map(plugName).join(', '))}
+            detail={$t('upTo', { power: power(evse.maxPowerW, $language) })}
+          />
+        </div>
+        <div class="grid columns" style:--column="24rem">
+          <div class="stack">
+            <History changes={history} />
+            <Reservations {id} />
+          </div>
+          <div class="stack">
+            {#if $may('operate')}
+              <section class="card" aria-label={$t('remote')}>
+                <h2>{$t('remote')}</h2>
+                {#if charger}<RemoteActions {charger} {evse} changed={page.refresh} />
+                {:else}<p class="soft">{$t('remote.none')}</p>{/if}
+              </section>
+            {/if}
+            <EvseDetails {detail} changed={page.refresh} />
+          </div>
+        </div>
+      {/if}
+    {/snippet}
+  </Loaded>
+{/if}
+
+<style>
+  .columns {
+    align-items: start;
+  }
+
+  /* These values are words, which need less room than a headline figure. */
+  .figures :global(.stat strong) {
+    font-size: 1.15rem;
+    white-space: normal;
+  }
+</style>

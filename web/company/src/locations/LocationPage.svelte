@@ -1,0 +1,65 @@
+<script lang="ts">
+  import Pencil from '@lucide/svelte/icons/pencil';
+  import PlugZap from '@lucide/svelte/icons/plug-zap';
+  import Plus from '@lucide/svelte/icons/plus';
+  import QrCode from '@lucide/svelte/icons/qr-code';
+  import { visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import { link } from '../../../shared/router';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { may } from '../world';
+  import { readList, refreshMs } from './api';
+  import EvseTable from './EvseTable.svelte';
+  import LocationMap from './LocationMap.svelte';
+  import NotFound from './NotFound.svelte';
+  import Reservations from './Reservations.svelte';
+  import ServiceActions from './ServiceActions.svelte';
+  import { addressOf, locationLink, locationRows } from './status';
+  import { t } from './texts';
+
+  const { id }: { id: string } = $props();
+
+  const list = resource((signal) => readList(signal, id), refreshMs);
+</script>
+
+<Loaded from={list}>
+  {#snippet children(data)}
+    {@const [location] = locationRows(data)}
+    {#if location === undefined}
+      <NotFound {id} />
+    {:else}
+      <PageHeader
+        title={visible(location.name)}
+        subtitle={addressOf(location)}
+        back={{ href: '#/locations', label: $t('locations') }}
+      >
+        {#if $may('operate')}
+          <a class="button" href={locationLink(id, 'edit')}>
+            <Pencil aria-hidden="true" />{$t('edit')}
+          </a>
+          <a class="button primary" href={link(['chargers', 'new'], { location: id })}>
+            <Plus aria-hidden="true" />{$t('addCharger')}
+          </a>
+        {/if}
+      </PageHeader>
+      {#if data.evses.length === 0}
+        <Empty title={$t('noEvses')} text={$t('noEvses.text')} icon={PlugZap} />
+        <LocationMap rows={[location]} />
+      {:else}
+        <EvseTable list={data} />
+        <div class="actions">
+          <a class="button" href={locationLink(id, 'labels')}>
+            <QrCode aria-hidden="true" />{$t('labels')}
+          </a>
+          <ServiceActions evses={data.evses} scope={{ location: id }} changed={list.refresh} />
+        </div>
+        <div class="grid">
+          <Reservations {id} evses={data.evses} />
+          <LocationMap rows={[location]} />
+        </div>
+      {/if}
+    {/if}
+  {/snippet}
+</Loaded>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { visible } from '../../../shared/format';
+  import { address } from '../../../shared/router';
+  import type { Column } from '../../../shared/table';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Table from '../../../shared/ui/Table.svelte';
+  import { language } from '../world';
+  import type { EvseList } from './api';
+  import LocationMap from './LocationMap.svelte';
+  import {
+    locationLink, locationRows, passes, percent, rankOf, toneOf, type LocationRow,
+  } from './status';
+  import { statusText } from './status.texts';
+  import StatusFilter from './StatusFilter.svelte';
+  import { t } from './texts';
+
+  const { list }: { list: EvseList } = $props();
+
+  const all = $derived(locationRows(list));
+  const filter = $derived($address.query.get('status') ?? '');
+  const rows = $derived(
+    filter === '' ? all : all.filter((row) => row.evses.some((evse) => passes(evse, filter))),
+  );
+  const columns: Column<LocationRow>[] = $derived([
+    { key: 'name', label: $t('location'), sortBy: (row) => row.name },
+    { key: 'city', label: $t('city'), sortBy: (row) => row.city },
+    { key: 'status', label: $t('status'), sortBy: (row) => rankOf(row.problem?.status ?? 'BLOCKED') },
+    { key: 'available', label: $t('available'), isNumber: true, sortBy: (row) => row.available },
+    { key: 'uptime', label: $t('uptime'), isNumber: true, sortBy: (row) => row.uptimePermille ?? -1 },
+  ]);
+  const searchText = ({ name, address: street, city, id, evses }: LocationRow) =>
+    [name, street, city, id, ...evses.map((evse) => evse.label ?? '')].join(' ');
+</script>
+
+<LocationMap {rows} />
+<Table label={$t('locations')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name">
+  {#snippet filters()}<StatusFilter />{/snippet}
+  {#snippet cell(row, key)}
+    {#if key === 'name'}<a href={locationLink(row.id)}>{visible(row.name)}</a>
+    {:else if key === 'city'}{visible(row.city)}
+    {:else if key === 'available'}{$t('ofAll', { n: row.available, all: row.evses.length })}
+    {:else if key === 'uptime'}{percent(row.uptimePermille, $language)}
+    {:else if row.problem}
+      {@const { status, count } = row.problem}
+      {@const part = $t('ofAll', { n: count, all: row.evses.length })}
+      <Badge
+        text={$statusText(status) + (count < row.evses.length ? `: ${part}` : '')}
+        tone={toneOf(status)}
+      />
+    {:else if row.evses.length === 0}<Badge text={$t('noEvses')} />
+    {:else}<Badge text={$t('working')} tone="good" />{/if}
+  {/snippet}
+</Table>

@@ -1,0 +1,45 @@
+<script lang="ts">
+  // The buttons that pause reservations, and that take charge points out of service and back.
+  import CalendarCheck from '@lucide/svelte/icons/calendar-check';
+  import CalendarOff from '@lucide/svelte/icons/calendar-off';
+  import Power from '@lucide/svelte/icons/power';
+  import PowerOff from '@lucide/svelte/icons/power-off';
+  import { may } from '../world';
+  import type { Evse, Scope } from './api';
+  import { t } from './service.texts';
+  import ServiceDialog from './ServiceDialog.svelte';
+
+  const { evses, scope, changed }: { evses: Evse[]; scope: Scope; changed: () => void } = $props();
+
+  const changes = [
+    { change: 'on', icon: Power, offers: ['CLOSED'] },
+    { change: 'resume', icon: CalendarCheck, offers: ['PAUSED', 'EXPIRED'] },
+    { change: 'pause', icon: CalendarOff, offers: ['OPEN'] },
+    { change: 'off', icon: PowerOff, offers: ['OPEN', 'PAUSED', 'EXPIRED'] },
+  ] as const;
+
+  let open = $state.raw<{ change: (typeof changes)[number]['change']; evses: Evse[] } | null>(null);
+
+  function close() {
+    open = null;
+    changed();
+  }
+</script>
+
+{#if $may('operate')}
+  {#each changes as { change, icon: Glyph, offers } (change)}
+    {@const affected = evses.filter((evse) => offers.some((offer) => offer === evse.offer))}
+    {#if affected.length > 0}
+      <button
+        type="button"
+        class="button"
+        class:primary={change === 'on' || change === 'resume'}
+        class:danger={change === 'off'}
+        onclick={() => (open = { change, evses: affected })}
+      >
+        <Glyph aria-hidden="true" />{$t(change)}
+      </button>
+    {/if}
+  {/each}
+{/if}
+{#if open}<ServiceDialog change={open.change} evses={open.evses} {scope} {close} />{/if}

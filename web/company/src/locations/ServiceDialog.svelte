@@ -1,0 +1,68 @@
+<script lang="ts">
+  // Confirms a change of service, after showing what it does to existing reservations.
+  import { resource } from '../../../shared/resource.svelte';
+  import Dialog from '../../../shared/ui/Dialog.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import { facts } from '../world';
+  import { readReservations, setMode, type Evse, type Mode, type Scope } from './api';
+  import Impact from './Impact.svelte';
+  import { t } from './service.texts';
+
+  interface Props {
+    change: 'pause' | 'resume' | 'off' | 'on';
+    evses: Evse[];
+    scope: Scope;
+    close: () => void;
+  }
+  const { change, evses, scope, close }: Props = $props();
+
+  let isReservable = $state(true);
+
+  // The list changes only after a rejection, so that a click confirms exactly what was read.
+  const query = $derived(JSON.stringify(scope));
+  const reservations = resource(async (signal) => {
+    const all = await readReservations(JSON.parse(query) as Scope, signal);
+    return all.filter((each) => evses.some((evse) => evse.id === each.evse));
+  });
+  const mode: Mode = $derived(change === 'off'
+    ? 'OUT_OF_SERVICE'
+    : change === 'pause' || !isReservable ? 'NO_RESERVATIONS' : 'RESERVABLE');
+  const hasPause = $derived(($facts?.rules?.rules.edition ?? 1) >= 3);
+
+  async function act() {
+    const seen = reservations.data?.map(({ leg }) => leg);
+    try {
+      await Promise.all(evses.map(({ id }) => setMode(id, mode, seen)));
+    } catch (cause) {
+      reservations.refresh();
+      throw cause;
+    }
+  }
+</script>
+
+<Dialog
+  title={$t(change)}
+  confirm={$t(change)}
+  danger={change === 'off'}
+  ready={change !== 'off' || reservations.data !== undefined}
+  {act}
+  {close}
+>
+  <p>{$t(`${change}.meaning`, { n: evses.length })}</p>
+  {#if change === 'on'}
+    <label><input type="checkbox" bind:checked={isReservable} /> {$t('on.reservable')}</label>
+  {:else if change !== 'resume'}
+    <Loaded from={reservations}>
+      {#snippet children(data)}
+        {#if change === 'off'}
+          <Impact reservations={data} {evses} />
+        {:else}
+          <p class="note good">
+            {data.length === 0 ? $t('unaffected') : $t('pause.stand', { n: data.length })}
+          </p>
+        {/if}
+      {/snippet}
+    </Loaded>
+  {/if}
+  {#if mode === 'NO_RESERVATIONS' && !hasPause}<p class="soft small">{$t('pause.early')}</p>{/if}
+</Dialog>

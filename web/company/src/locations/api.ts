@@ -1,0 +1,51 @@
+// The control API's routes for locations and charge points (EVSEs).
+import type { components } from '../api-types';
+import { control } from '../world';
+
+type Schemas = components['schemas'];
+
+export type EvseList = Schemas['EvseList'];
+export type Evse = Schemas['EvseSummary'];
+export type Location = Schemas['LocationSummary'];
+export type EvseDetail = Schemas['EvseDetail'];
+export type StatusChange = Schemas['EvseStatusChange'];
+export type LogEntry = Schemas['EvseLogEntry'];
+export type Reservation = Schemas['EvseReservation'];
+export type Overview = Schemas['Overview'];
+export type Charger = Schemas['Charger'];
+export type ChargerSetting = Schemas['ChargerSetting'];
+export type Mode = 'RESERVABLE' | 'NO_RESERVATIONS' | 'OUT_OF_SERVICE';
+
+/** Selects one location or one charge point. */
+export type Scope = { location: string } | { evse: string };
+
+/** How often a page with live status is refreshed. */
+export const refreshMs = 5_000;
+
+const pathOf = (evse: string) => `/evses/${encodeURIComponent(evse.slice(evse.indexOf('/') + 1))}`;
+const queryOf = (values: Record<string, string>) => new URLSearchParams(values).toString();
+
+export const readList = (signal: AbortSignal, location?: string): Promise<EvseList> =>
+  control.get(location === undefined ? '/evses' : `/evses?${queryOf({ location })}`, signal);
+
+export const readEvse = (evse: string, signal: AbortSignal): Promise<EvseDetail> =>
+  control.get(pathOf(evse), signal);
+
+export const readLog = (evse: string, signal: AbortSignal): Promise<LogEntry[]> =>
+  control.get(`${pathOf(evse)}/log`, signal);
+
+export const readReservations = (scope: Scope, signal: AbortSignal): Promise<Reservation[]> =>
+  control.get(`/reservations?${queryOf(scope)}`, signal);
+
+/** @param reservations Those that the user has seen and accepts to lose. */
+export const setMode = (evse: string, mode: Mode, reservations: string[] = []): Promise<unknown> =>
+  control.post(`${pathOf(evse)}/mode`, { mode, reservations });
+
+/** Renews the offers in batches, and reports how many remain after each. */
+export async function renewOffers(expired: boolean, progress: (n: number) => void): Promise<void> {
+  let remaining: number;
+  do {
+    ({ remaining } = await control.post<Schemas['RenewOffers']>('/offer-renewals', { expired }));
+    progress(remaining);
+  } while (remaining > 0);
+}

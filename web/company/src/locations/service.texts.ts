@@ -1,0 +1,67 @@
+import { texts } from '../../../shared/texts';
+
+export const t = texts({
+  pause: ['Stop taking reservations', 'Pausar novas reservas'],
+  resume: ['Take reservations', 'Aceitar reservas'],
+  off: ['Take out of service', 'Tirar de serviço'],
+  on: ['Put into service', 'Colocar em serviço'],
+  'pause.meaning': [
+    'Drivers can no longer reserve {n|this charge point|these # charge points}. Charging without a '
+      + 'reservation still works, on stations that support it.',
+    'Os motoristas não poderão mais reservar {n|este ponto|estes # pontos} de recarga. A recarga '
+      + 'sem reserva continua funcionando nas estações compatíveis.',
+  ],
+  'pause.stand': [
+    '{n|# existing reservation stands|# existing reservations stand}. You owe no penalty.',
+    '{n|# reserva existente continua válida|# reservas existentes continuam válidas}. Não há multa.',
+  ],
+  'pause.early': [
+    'Your network’s rules are older than edition 3. The pause begins within 15 seconds, and then '
+      + 'shows as an expired offer. Drivers see the status as unknown.',
+    'As regras da sua rede são anteriores à edição 3. A pausa começa em até 15 segundos e aparece '
+      + 'como oferta vencida. Os motoristas veem o status como desconhecido.',
+  ],
+  'resume.meaning': [
+    'Drivers of all companies can reserve {n|this charge point|these # charge points} for the next '
+      + '29 days. You owe a penalty for each reservation that you cannot honor.',
+    'Motoristas de todas as empresas poderão reservar {n|este ponto|estes # pontos} de recarga '
+      + 'nos próximos 29 dias. Você paga multa por reserva que não cumprir.',
+  ],
+  'on.meaning': [
+    'This switches on {n|the charge point|# charge points}.',
+    'Esta ação liga {n|o ponto|# pontos} de recarga.',
+  ],
+  'on.reservable': [
+    'Take reservations for the next 29 days', 'Aceitar reservas nos próximos 29 dias',
+  ],
+  'off.meaning': [
+    'This switches off {n|the charge point|# charge points}. Nobody can reserve or start a session '
+      + 'until you put {n|it|them} back into service.',
+    'Esta ação desliga {n|o ponto|# pontos} de recarga. Ninguém poderá reservar nem iniciar uma '
+      + 'sessão até que você {n|o|os} coloque em serviço novamente.',
+  ],
+  'off.risk': [
+    '{n|# reservation is|# reservations are} at risk. Penalties: up to {amount}.',
+    '{n|# reserva está|# reservas estão} em risco. Multas: até {amount}.',
+  ],
+  'off.explained': [
+    'The drivers are notified now. A reservation is canceled if the charge point is still off at '
+      + 'the time shown, and you then owe its penalty to the driver’s company.',
+    'Os motoristas são avisados agora. A reserva é cancelada se o ponto de recarga ainda estiver '
+      + 'desligado no horário indicado, e você paga a multa à empresa do motorista.',
+  ],
+  'off.alternative': [
+    'To honor these reservations, choose “Stop taking reservations” instead.',
+    'Para cumprir essas reservas, escolha “Pausar novas reservas”.',
+  ],
+  'off.charging': [
+    '{n|# session is|# sessions are} in progress.', '{n|# sessão está|# sessões estão} em andamento.',
+  ],
+  unaffected: [
+    'No reservation is affected. You owe no penalty.', 'Nenhuma reserva é afetada. Não há multa.',
+  ],
+  affected: ['Affected reservations', 'Reservas afetadas'],
+  canceledAt: ['Canceled from {time}', 'Cancelada a partir de {time}'],
+  canceledNow: ['Canceled within seconds', 'Cancelada em segundos'],
+  ownDriver: ['Your driver, no penalty', 'Seu motorista, sem multa'],
+});
