@@ -24,7 +24,7 @@ async function opens(page: Page, read: () => Promise<string>): Promise<void> {
   await page.goto(addresses.get('driver') ?? '');
   await expect(page.getByRole('link', { name: 'Plan', exact: true })).toBeVisible();
   await page.goto(addresses.get('staff') ?? '');
-  await expect(page.getByRole('heading', { name: 'What needs you now' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Dashboard' })).toBeVisible();
 }
 
 test('the demo begins with its three pages, and each opens', async ({ page, complaints }) => {

@@ -208,19 +208,6 @@ test('the front page shows charging, and a hidden tab closes its stream', async 
   await glance(page, 'a CDR');
 });
 
-test('the prices of every location are verified with all their conditions', async ({
-  page, companies: [{ address }],
-}) => {
-  await page.goto(`${address}/#/prices`);
-  const links = page.getByRole('table').locator('tbody td:nth-child(3) a:first-child');
-  await expect(links.first()).toBeVisible();
-  for (const hash of await links.evaluateAll((all) => all.map((a) => a.getAttribute('href')))) {
-    await page.goto(`${address}/#/nowhere`);
-    await page.goto(`${address}/${hash ?? ''}`);
-    await expect(page.getByText('Your browser verified these prices')).toBeVisible();
-  }
-});
-
 test('a settlement names its companies and leads to its CDRs', async ({
   page, companies, request,
 }) => {

@@ -126,7 +126,7 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   await expect(elsewhere).toBeVisible();
   await page.locator('main').getByRole('link', { name: '1', exact: true }).last().click();
   await expect(page.getByText('Verified in your browser').first()).toBeVisible();
-  const away = staff.getByRole('heading', { name: 'Your company’s node does not answer' });
+  const away = staff.getByRole('heading', { name: 'The node is not responding' });
   await expect(away).toBeVisible();
   await hasNoViolation(staff, 'a company without its node');
 
@@ -137,17 +137,30 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
 });
 
-test('a charge point whose station never connects is down', async ({ page, request }) => {
+test('a charge point whose station never connects is down, and shows its prices', async ({ page, request }) => {
   const { company } = trio.nodes[2];
   const [location, evse, tariff] = ['br-ccc/posto-1', 'br-ccc/posto-1-1', 'br-ccc/ac'];
   const components = [{ type: 'ENERGY', priceMicros: 150_000, stepSize: 1 }];
   const connectors = [
     { number: 1, standard: 'IEC_62196_T2', powerType: 'AC_3_PHASE', maxPowerW: 22_000 },
+    { number: 2, standard: 'CHADEMO', powerType: 'DC', maxPowerW: 50_000, tariff: 'br-ccc/dc' },
   ];
   const stationKey = 'e91011f31e4660980ddbc5dc8b7fddaac824b7bb48b18d072b124b427f3c794b';
+  const vat = { vatMicros: 170_000, stepSize: 1 };
+  const conditional = {
+    currency: 'BRL', taxIncluded: 'NO', timeZones: '2026d', minPrice: { beforeTaxesMicros: 1e6 },
+    elements: [
+      {
+        components: [{ type: 'ENERGY', priceMicros: 1e6, ...vat }],
+        restrictions: { startTime: '22:00', endTime: '06:30', maxWh: 40_000, days: ['SUNDAY'] },
+      },
+      { components: [{ type: 'ENERGY', priceMicros: 2e6, ...vat }] },
+    ],
+  };
   const validUntil = new Date(Date.now() + 86_400_000).toISOString();
   for (const [kind, body] of Object.entries({
     PutTariff: { id: tariff, tariff: { currency: 'BRL', elements: [{ components }] } },
+    PutOcpiTariff: { id: 'br-ccc/dc', tariff: conditional },
     PutEvse: { evse, location, stationKey, connectors, tariff },
     SetEvseAvailability: { evse, availability: 'AVAILABLE', validUntil },
   })) {
@@ -165,4 +178,6 @@ test('a charge point whose station never connects is down', async ({ page, reque
     .toContainText(/—\s*of 1 charge point, 1 with unknown status/);
   await page.goto(`${company.address}/#/sites/${encodeURIComponent(location)}`);
   await expect(page.getByText('30.0 kWh in 82 min')).toBeVisible();
+  await expect(page.getByText('R$2.34/kWh')).toBeVisible();
+  await expect(page.getByText('Your browser verified these prices')).toBeVisible();
 });

@@ -59,7 +59,7 @@
       legend: { show: false },
       axes: [
         {
-          ...axis, size: 30, space: 60, grid: { show: false }, values: (_, all) => all.map(dayAt),
+          ...axis, size: 30, gap: 10, space: 60, grid: { show: false }, values: (_, all) => all.map(dayAt),
           incrs: [1, 2, 5, 7, 14, 30, 60, 90],
         },
         { ...axis, size: (_, all) => widthOf(all), values: (_, all) => all.map(show), incrs: steps },

@@ -66,6 +66,28 @@
     font-weight: 650;
   }
 
+  /* With the icons above their labels, six sections fit on a phone. */
+  @media (max-width: 719px) {
+    .top {
+      gap: 0;
+      padding: 0 0.3rem;
+    }
+
+    .top a {
+      flex: auto;
+      flex-direction: column;
+      justify-content: center;
+      gap: 1px;
+      min-height: 52px;
+      font-size: 11.5px;
+    }
+
+    .top a :global(svg) {
+      width: 20px;
+      height: 20px;
+    }
+  }
+
   @media (max-width: 899px) {
     .bottom {
       position: fixed;

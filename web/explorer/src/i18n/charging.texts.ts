@@ -7,10 +7,10 @@ export const t = texts({
     'Uma rede de recarga, várias empresas',
   ],
   'overview.lead': [
-    '{network} lets electric car drivers reserve and use the chargers of {n|# company|# '
+    'This network lets electric car drivers reserve and use the chargers of {n|# company|# '
       + 'independent companies} with a single account. Prices, reservations and payments between '
       + 'the companies are recorded in a public ledger that anyone can verify.',
-    '{network} permite que motoristas de carros elétricos reservem e usem os carregadores de '
+    'Esta rede permite que motoristas de carros elétricos reservem e usem os carregadores de '
       + '{n|# empresa|# empresas independentes} com uma única conta. Preços, reservas e '
       + 'pagamentos entre as empresas ficam em um registro público que qualquer pessoa pode '
       + 'verificar.',
@@ -97,8 +97,8 @@ export const t = texts({
 
   'price.title': ['Prices', 'Preços'],
   'price.lead': [
-    'The current tariffs of all companies. Open a location to see its exact prices.',
-    'As tarifas atuais de todas as empresas. Abra um local para ver os preços exatos.',
+    'The current tariffs of all companies. Select a price to see every fee.',
+    'As tarifas atuais de todas as empresas. Selecione um preço para ver todas as taxas.',
   ],
   'price.perKwh': ['Price per kWh', 'Preço por kWh'],
   'price.tariff': ['Tariff', 'Tarifa'],

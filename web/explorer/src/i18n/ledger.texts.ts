@@ -4,8 +4,8 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   'ledger.title': ['Public ledger', 'Registro público'],
   'ledger.lead': [
-    'Every company keeps a full copy of the ledger. New entries are added in blocks, by vote.',
-    'Cada empresa mantém uma cópia completa do registro. Novas entradas são adicionadas em '
+    'Every company keeps its own copy of the ledger. New entries are added in blocks, by vote.',
+    'Cada empresa mantém sua própria cópia do registro. Novas entradas são adicionadas em '
       + 'blocos, por votação.',
   ],
   'ledger.height': ['Latest block', 'Último bloco'],

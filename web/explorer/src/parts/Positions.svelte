@@ -49,7 +49,7 @@
     color: inherit;
     font-size: inherit;
     border-bottom: 1px solid var(--faint);
-    width: 30%;
+    width: 45%;
     white-space: normal;
   }
 
@@ -67,6 +67,6 @@
   }
 
   .bar {
-    width: 50%;
+    width: 40%;
   }
 </style>

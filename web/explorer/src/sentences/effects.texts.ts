@@ -25,10 +25,7 @@ export const t = texts({
     'O horário já está reservado, e a viagem fica na lista de espera até {time}',
   ],
   tripServed: ['The stops for {trip} became available', 'As paradas da {trip} ficaram disponíveis'],
-  tripHeld: [
-    'The operators have until {time} to confirm',
-    'As operadoras têm até {time} para confirmar',
-  ],
+  tripHeld: ['Confirmation deadline: {time}', 'Prazo de confirmação: {time}'],
   tripConfirmed: ['The trip is confirmed', 'A viagem está confirmada'],
   manyConfirmed: [
     '{n|# trip is|# trips are} confirmed',

@@ -63,7 +63,7 @@
         />
         <Stat
           label={$t('numbers.use')}
-          value={sum.utilisation === null ? '—' : share(sum.utilisation, 1, $language)}
+          value={sum.utilisation === null ? '—' : percent(sum.utilisation, $language)}
           detail={$t('numbers.useNote')}
         />
         <Stat

@@ -5,7 +5,7 @@
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import Tag from '@lucide/svelte/icons/tag';
   import Zap from '@lucide/svelte/icons/zap';
-  import { energy, integer, visible } from '../../../shared/format';
+  import { energy, integer } from '../../../shared/format';
   import DayChart from '../../../shared/ui/DayChart.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import { Limits } from '../limits';
@@ -46,7 +46,7 @@
 <section class="hero">
   <h1 tabindex="-1">{$t('overview.title')}</h1>
   <p class="soft">
-    {network ? $t('overview.lead', { network: visible(network.name), n: network.n }) : $t('loading')}
+    {network ? $t('overview.lead', { n: network.n }) : $t('loading')}
   </p>
   <div class="actions">
     <a class="button primary" href="#/stations"><MapPin aria-hidden="true" />{$t('overview.find')}</a>

@@ -29,7 +29,12 @@
     { key: 'company', label: $t('filter.company'), sortBy: (row) => $nameOf(row.company) },
     { key: 'tariff', label: $t('price.tariff'), sortBy: (row) => localName(row.id) },
     { key: 'sites', label: $t('company.locations'), sortBy: (row) => row.sites.length },
-    { key: 'price', label: $t('price.perKwh'), sortBy: (row) => row.price.low },
+    {
+      key: 'price',
+      label: $t('price.perKwh'),
+      // A tariff that bills only time is not the cheapest per kWh.
+      sortBy: ({ price }) => (price.high === 0 && price.hasFees ? Number.MAX_VALUE : price.low),
+    },
   ]);
   const searchText = $derived(({ company, id, sites }: Row) =>
     [$nameOf(company), id, ...sites.flatMap(({ name, city }) => [name, city])].join(' '));
@@ -75,7 +80,7 @@
   }
 
   @media (max-width: 860px) {
-    :global(td):has(> details) {
+    :global(td):has(> details, > a) {
       grid-column: 1 / -1;
     }
   }

@@ -80,7 +80,6 @@
           <p class="soft">{$t('list.empty.positions')}</p>
         {/if}
       </section>
-      {#if settlement.positions.length > 0}<Netting {settlement} {finding} />{/if}
       <section class="card" aria-labelledby="payments">
         <h2 id="payments">{$t('settlement.payments')}</h2>
         {#if settlement.payments.length > 0}
@@ -123,6 +122,7 @@
           <CdrList filter={{ period }} label={$t('cdrs.inPeriod')} empty={$t('cdrs.noneInPeriod')} />
         </section>
       {/if}
+      {#if settlement.positions.length > 0}<Netting {settlement} {finding} />{/if}
     {/snippet}
   </Result>
 </div>

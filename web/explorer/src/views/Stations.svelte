@@ -7,7 +7,6 @@
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import Company from '../parts/Company.svelte';
   import Result from '../parts/Result.svelte';
   import SiteFilter from '../parts/SiteFilter.svelte';
   import SiteMap from '../parts/SiteMap.svelte';
@@ -15,7 +14,7 @@
   import {
     byName, endsOf, lastEnd, signs, sitesNow, siteStates, type SiteNow, type Wish,
   } from '../sites';
-  import { api, language, ledgerMs, t } from '../world';
+  import { api, language, ledgerMs, nameOf, t } from '../world';
 
   interface Props {
     wish: Wish;
@@ -87,7 +86,7 @@
                   <span class={signs[site.state].tone}>{say(site)}</span>
                 </div>
                 <div class="row spread soft small">
-                  <Company id={site.company} />
+                  <span>{$nameOf(site.company)}</span>
                   <span>
                     {site.plugs.map((plug) => visible(plugName(plug))).join(', ')}
                     {site.powerW > 0 ? `· ${power(site.powerW, $language)}` : ''}

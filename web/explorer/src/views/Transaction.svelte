@@ -83,10 +83,6 @@
             <dd><a href={link(['bills', bill])}>{$t('transaction.bill')}</a></dd>{/if}
         </dl>
       </section>
-      <!-- Without its script the page is whole all the same. -->
-      {#await terms then Terms}
-        {#if Terms}<Terms {transaction} />{/if}
-      {/await}
       <ReceiptCard id={transaction.id} />
       <section class="card" aria-labelledby="written">
         <h2 id="written">{$t('transaction.written')}</h2>
@@ -123,6 +119,10 @@
           <p class="soft">{$t('transaction.noEffects')}</p>
         {/each}
       </section>
+      <!-- The glossary is optional, so a failed script is ignored. -->
+      {#await terms then Terms}
+        {#if Terms}<Terms {transaction} />{/if}
+      {/await}
     {/snippet}
   </Result>
 </div>
