@@ -39,7 +39,7 @@ async function publish(cpo: Company): Promise<void> {
   });
   await submit(cpo, 'PutEvse', {
     evse, location, tariff, label: '7190*1', stationKey: key.trim(),
-    connectors: [{ number: 1, standard: 'IEC62196_T2_COMBO', powerType: 'DC', maxPowerW: 150_000 }],
+    connectors: [{ number: 1, standard: 'IEC_62196_T2_COMBO', powerType: 'DC', maxPowerW: 150_000 }],
   });
   await expect(() => ask(cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse], noPassword: true }))
     .toPass();

@@ -13,7 +13,8 @@
   import SignIn from './views/SignIn.svelte';
   import { facts, link, refresh, signOut, when } from './world';
 
-  const path = $derived($address.parts[0] ?? '');
+  // A sign-in link opens the dashboard. Its code leaves the address without an event.
+  const path = $derived($address.parts[0]?.replace(/^(code|invitation)=.*/, '') ?? '');
   const section = $derived(sections.find(({ paths }) => paths.includes(path)));
   const needsSignIn = $derived($link === 'signed-out' || ($invitation !== null && $link === 'live'));
   const company = $derived(
@@ -44,13 +45,9 @@
   }
 
   /** Handles a sign-in link that is pasted into an open page. */
-  async function openLink() {
+  function openLink() {
     if (/^#(code|invitation)=/.test(location.hash) || $invitation !== null) {
-      await open();
-      // Signing in removes the code from the address without an event.
-      if (location.hash === '') {
-        go('#/', { replace: true });
-      }
+      void open();
     }
   }
 </script>

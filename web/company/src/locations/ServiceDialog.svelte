@@ -48,7 +48,7 @@
   {act}
   {close}
 >
-  <p>{$t(`${change}.meaning`, { n: evses.length })}</p>
+  <p>{$t(`meaning.${change}`, { n: evses.length })}</p>
   {#if change === 'on'}
     <label><input type="checkbox" bind:checked={isReservable} /> {$t('on.reservable')}</label>
   {:else if change !== 'resume'}

@@ -5,7 +5,7 @@ export const t = texts({
   resume: ['Take reservations', 'Aceitar reservas'],
   off: ['Take out of service', 'Tirar de serviço'],
   on: ['Put into service', 'Colocar em serviço'],
-  'pause.meaning': [
+  'meaning.pause': [
     'Drivers can no longer reserve {n|this charge point|these # charge points}. Charging without a '
       + 'reservation still works, on stations that support it.',
     'Os motoristas não poderão mais reservar {n|este ponto|estes # pontos} de recarga. A recarga '
@@ -21,20 +21,20 @@ export const t = texts({
     'As regras da sua rede são anteriores à edição 3. A pausa começa em até 15 segundos e aparece '
       + 'como oferta vencida. Os motoristas veem o status como desconhecido.',
   ],
-  'resume.meaning': [
+  'meaning.resume': [
     'Drivers of all companies can reserve {n|this charge point|these # charge points} for the next '
       + '29 days. You owe a penalty for each reservation that you cannot honor.',
     'Motoristas de todas as empresas poderão reservar {n|este ponto|estes # pontos} de recarga '
       + 'nos próximos 29 dias. Você paga multa por reserva que não cumprir.',
   ],
-  'on.meaning': [
+  'meaning.on': [
     'This switches on {n|the charge point|# charge points}.',
     'Esta ação liga {n|o ponto|# pontos} de recarga.',
   ],
   'on.reservable': [
     'Take reservations for the next 29 days', 'Aceitar reservas nos próximos 29 dias',
   ],
-  'off.meaning': [
+  'meaning.off': [
     'This switches off {n|the charge point|# charge points}. Nobody can reserve or start a session '
       + 'until you put {n|it|them} back into service.',
     'Esta ação desliga {n|o ponto|# pontos} de recarga. Ninguém poderá reservar nem iniciar uma '
