@@ -13,7 +13,8 @@ const policy = (page: string) => [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self'",
-  "img-src 'self'",
+  // The node's header narrows this to its own origin and the map's tile server.
+  "img-src 'self' http: https:",
   "font-src 'self'",
   `connect-src 'self'${page.endsWith('index.html') ? ' http: https:' : ''}`,
   "manifest-src 'self'",

@@ -18,6 +18,15 @@ public static class RoutingLimits
     /// <summary>Maximum number of edges in a graph file, counting each direction.</summary>
     public const int GraphEdgesMax = 5_000_000;
 
+    /// <summary>Maximum number of towns in a graph file. An import keeps the largest.</summary>
+    public const int TownsMax = 100_000;
+
+    /// <summary>Maximum length of a town's name in UTF-8. An import skips a longer one.</summary>
+    public const int TownNameBytesMax = 80;
+
+    /// <summary>Points after which a road continues as a new line on the map.</summary>
+    public const int LinePointsMax = 1_000;
+
     /// <summary>Maximum length of a road's number or name in UTF-8.</summary>
     public const int HighwayBytesMax = 40;
 

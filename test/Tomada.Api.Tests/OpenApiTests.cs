@@ -47,6 +47,8 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/locations")]
     [InlineData("/v1/statuses")]
     [InlineData("/v1/tariffs")]
+    [InlineData("/v1/map")]
+    [InlineData("/v1/map/search?text=salvador")]
     [InlineData("/v1/blocks")]
     [InlineData("/v1/blocks/1")]
     [InlineData("/v1/blocks/1/certificate")]

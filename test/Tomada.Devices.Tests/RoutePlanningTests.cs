@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -231,8 +232,54 @@ public sealed class RoutePlanningTests : IDisposable
         Assert.Equal(winding.LengthM, reply.Plans[0].Drives.Sum(drive => drive.LengthM));
         Assert.Equal(4_999, reply.Plans[0].Drives[0].Edges.Sum(edge => edge.RiseM));
         Assert.Equal(5_000, reply.Plans[0].Drives[0].Edges.Sum(edge => edge.FallM));
-        Assert.True(System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(reply, PlanReply.Json)
+        Assert.True(JsonSerializer.SerializeToUtf8Bytes(reply, PlanReply.Json)
             .Length < DeviceLimits.PayloadBytesMax);
+    }
+
+    [Fact]
+    public void Coordinates_are_planned_from_the_nearest_place_and_drives_have_paths()
+    {
+        Reply reply = Ask("-12.98,-38.5", "there", 300);
+        Assert.True(reply.TryRead(out PlanReply? found, out _), reply.Why);
+        Assert.Equal([new SnappedBody("from", "here", "Here", 1_112)], found.Snapped!.Value);
+        Assert.Equal(
+            Polyline.Encode(ShortJourney.Roads().Places.Select(place => place.At)),
+            found.Plans[0].Drives[^1].Path);
+    }
+
+    [Theory]
+    [InlineData("-23.55,-46.63", "there", NoPlanReason.OffMap, "from")]
+    [InlineData("here", "-23.55, -46.63", NoPlanReason.OffMap, "to")]
+    [InlineData("-12.98,-38.5", "-12.96,-38.5", NoPlanReason.SamePlace, "to")]
+    public void An_unusable_position_is_rejected_with_its_field(
+        string from, string to, NoPlanReason reason, string field) =>
+        Assert.Equal(new NoPlanBody(reason, field), Ask(from, to, 300).NoPlan);
+
+    [Theory]
+    [InlineData("91,0")]
+    [InlineData("NaN,NaN")]
+    [InlineData("1,2,3")]
+    public void Invalid_coordinates_are_rejected(string from) =>
+        Assert.Equal(ReplyCode.Invalid, Ask(from, "there", 300).Code);
+
+    [Fact]
+    public void A_rejection_states_the_lowest_battery_level_that_is_enough()
+    {
+        Offer(Availability.Inoperative);
+        NoPlanBody why = Ask("here", "there", 300).NoPlan!;
+        Assert.Equal((NoPlanReason.OutOfRange, "Here", "There"), (why.Reason, why.From, why.To));
+        Assert.True(Ask("here", "there", why.StartSocPermille!.Value).Ok);
+        Assert.False(Ask("here", "there", why.StartSocPermille.Value - 1).Ok);
+    }
+
+    private Reply Ask(string from, string to, int socPermille)
+    {
+        using JsonDocument car =
+            JsonDocument.Parse(VehicleModel.Codec.EncodeJson(ShortJourney.Vehicle));
+        return _planning.Plan(
+            new MessageId(Guid.CreateVersion7()),
+            new PlanRequest(from, to, socPermille, car.RootElement),
+            World());
     }
 
     private TripPlan? Plan(TripQuery query) =>

@@ -25,11 +25,17 @@ internal static class RoadTargets
                 return true;
             })
         {
-            Seeds = [Seed()],
+            Seeds =
+            [
+                Seed(RoadDrawing.Empty),
+                Seed(new RoadDrawing(
+                    [new RoadShape(300, RoadKind.Street, [new(1, 2), new(3, 9), new(5, 6)])],
+                    [new Town("Vila", new GeoPoint(1, 2), 900)])),
+            ],
         },
     ];
 
-    private static byte[] Seed()
+    private static byte[] Seed(RoadDrawing drawing)
     {
         GeoPoint at = new(-20_460_000, -54_620_000);
         RoadGraphParts parts = new(
@@ -43,7 +49,8 @@ internal static class RoadTargets
                 new(1, 0, 300, 40, 0, RoadTraits.None),
             ],
             [1]);
-        return RoadGraph.TryBuild(parts, out RoadGraph? graph, out string? why)
+        return RoadGraph.TryBuild(
+            parts with { Drawing = drawing }, out RoadGraph? graph, out string? why)
             ? RoadGraphFile.Write(graph)[..^Digest.Size].ToArray()
             : throw new InvalidOperationException(why);
     }

@@ -20,8 +20,9 @@ public enum PlanObjective
 }
 
 /// <summary>Asks for plans of a journey.</summary>
-/// <param name="From">A place of the company's road graph.</param>
-/// <param name="To">Another.</param>
+/// <param name="From">The start: a place id of the node's road map, or "latitude,longitude" in
+/// degrees, which selects the nearest place.</param>
+/// <param name="To">The destination, in the same form.</param>
 /// <param name="StartSocPermille">State of charge at departure, 0 to 1000.</param>
 /// <param name="Vehicle">The car model: id, name, batteryWh, consumption, dcCurve, acPowerMaxW,
 /// connectors.</param>
@@ -86,7 +87,7 @@ public sealed record PlanRequest(
 }
 
 /// <summary>A place to pass.</summary>
-/// <param name="Place">A place of the company's road graph.</param>
+/// <param name="Place">A place id, or "latitude,longitude" in degrees.</param>
 /// <param name="StayMs">How long the car stays there; up to 48 h, default 0.</param>
 public sealed record ViaBody(string Place, long? StayMs = null)
 {
@@ -99,13 +100,27 @@ public sealed record ViaBody(string Place, long? StayMs = null)
 /// One to five plans, the best first. Alternatives that would not fit into the message are left
 /// out, and stretches of one highway at one speed may be joined.
 /// </summary>
-public sealed record PlanReply(ImmutableArray<PlanBody> Plans) : IDeviceBody<PlanReply>
+/// <param name="Plans">The plans.</param>
+/// <param name="Snapped">The places that were used for the request's coordinates.</param>
+public sealed record PlanReply(
+    ImmutableArray<PlanBody> Plans,
+    ImmutableArray<SnappedBody>? Snapped = null) : IDeviceBody<PlanReply>
 {
     public static JsonTypeInfo<PlanReply> Json => DeviceJson.Default.PlanReply;
 
     public static BodyRules<PlanReply> Rules { get; } = new BodyRules<PlanReply>()
         .Count("plans", x => x.Plans.IsDefault ? 0 : x.Plans.Length, 1, DeviceLimits.PlansMax);
 }
+
+/// <summary>The place of the road map that is nearest to a position in the request.</summary>
+/// <param name="Field">from, to or via.</param>
+/// <param name="Place">The place's id.</param>
+/// <param name="Name">The name of the place, or of its road.</param>
+/// <param name="DistanceM">The straight-line distance to it, which the plans do not include.
+/// </param>
+/// <param name="Index">For via: the position in the list, from 0.</param>
+public sealed record SnappedBody(
+    string Field, string Place, string Name, int DistanceM, int? Index = null);
 
 /// <summary>A journey: drives and stops in turn; one more drive than stops.</summary>
 /// <param name="Departure">When the car leaves.</param>
@@ -138,7 +153,12 @@ public sealed record PassedBody(
     string Place, Timestamp Arrival, Timestamp Departure, int SocPermille);
 
 /// <summary>A drive, edge by edge.</summary>
-public sealed record DriveBody(string From, string To, ImmutableArray<EdgeBody> Edges)
+/// <param name="From">The place where it starts.</param>
+/// <param name="To">The place where it ends.</param>
+/// <param name="Edges">The road sections.</param>
+/// <param name="Path">Its course for a map, as an encoded polyline with five decimals.</param>
+public sealed record DriveBody(
+    string From, string To, ImmutableArray<EdgeBody> Edges, string? Path = null)
 {
     [JsonIgnore]
     public long LengthM => Edges.Sum(edge => (long)edge.LengthM);

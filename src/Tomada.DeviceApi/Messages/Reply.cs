@@ -47,6 +47,7 @@ public enum ReplyCode
 /// <param name="Body">What was asked for.</param>
 /// <param name="Reason">For programs: the cause of a rejection, where it is more specific than the
 /// code. Examples are PRICE_CHANGED and WINDOW_TAKEN.</param>
+/// <param name="NoPlan">For a rejected plan request: the reason, and what would help.</param>
 public sealed record Reply(
     MessageId Re,
     bool Ok,
@@ -54,7 +55,8 @@ public sealed record Reply(
     long? RetryAfterMs = null,
     string? Why = null,
     JsonElement? Body = null,
-    string? Reason = null) : IDeviceBody<Reply>
+    string? Reason = null,
+    NoPlanBody? NoPlan = null) : IDeviceBody<Reply>
 {
     public static JsonTypeInfo<Reply> Json => DeviceJson.Default.Reply;
 

@@ -10,6 +10,7 @@ namespace Tomada.Import.Osm;
 /// <param name="FerryTime">How long a ferry takes, where stated; its speed follows.</param>
 /// <param name="Incline">Metres up for each metre in the order of its nodes, where stated.</param>
 /// <param name="IsOffGround">Whether it is a bridge or a tunnel.</param>
+/// <param name="Kind">How a map draws it, unless it is a ferry.</param>
 public sealed record WayUse(
     int ForwardKmh,
     int BackwardKmh,
@@ -17,7 +18,8 @@ public sealed record WayUse(
     RoadTraits Traits,
     TimeSpan? FerryTime = null,
     double? Incline = null,
-    bool IsOffGround = false);
+    bool IsOffGround = false,
+    RoadKind Kind = RoadKind.Street);
 
 /// <summary>A way that cars use.</summary>
 public sealed record OsmRoad(long Id, long[] Nodes, WayUse Use);
@@ -39,6 +41,8 @@ public sealed class OsmData
     public List<OsmRoad> Roads { get; } = [];
 
     public List<TurnRestriction> Restrictions { get; } = [];
+
+    public List<Town> Towns { get; } = [];
 
     /// <summary>Nodes that no car passes: bollards, gates that are shut.</summary>
     public HashSet<long> Closed { get; } = [];

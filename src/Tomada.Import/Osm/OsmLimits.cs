@@ -24,4 +24,7 @@ internal static class OsmLimits
     /// locations along it can be attached.
     /// </summary>
     public const double NodeSpacingMaxM = 2_000;
+
+    /// <summary>Largest distance between a road and its simplified shape on the map.</summary>
+    public const double ShapeToleranceM = 2;
 }

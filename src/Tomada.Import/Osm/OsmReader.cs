@@ -126,13 +126,17 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
                 $"more than {OsmLimits.NodesMax:N0} nodes. Extract a smaller region first.");
         }
 
-        _data.AddNode(
-            id,
-            new GeoPoint(
-                (int)Math.Round(latitude * 1_000_000), (int)Math.Round(longitude * 1_000_000)));
+        GeoPoint at = new(
+            (int)Math.Round(latitude * 1_000_000), (int)Math.Round(longitude * 1_000_000));
+        _data.AddNode(id, at);
         if (tags is not { Count: > 0 })
         {
             return;
+        }
+
+        if (OsmDrawing.TownOf(at, tags) is { } town)
+        {
+            _data.Towns.Add(town);
         }
 
         if (WayAccess.IsClosedNode(tags))

@@ -100,6 +100,7 @@ internal sealed class RoadContraction
 
         int far = all[other].To;
         all[one].To = far;
+        all[one].Bends = [.. all[one].Bends, node, .. all[other].Bends];
         all[one].LengthM += all[other].LengthM;
         all[one].RiseM += all[other].RiseM;
         all[one].FallM += all[other].FallM;

@@ -33,6 +33,11 @@ internal sealed class RoadNetwork
             new(data, segments, RoadContraction.Run(segments, data.NodeCount, turns));
         RoadGraphParts all = network.Parts(turns);
         RoadGraphParts joined = all.Joined();
+        joined = joined with
+        {
+            Drawing = OsmDrawing.Of(
+                data, segments.Where((_, i) => network._contraction.Kept[i] == i), joined.Places),
+        };
         report.Result("nodes", joined.Places.Length);
         report.Result("edges, one for each direction", joined.Rows.Count);
         report.Result(
@@ -85,7 +90,7 @@ internal sealed class RoadNetwork
             return new RoadRow(
                 order[arc.From],
                 order[arc.To],
-                (int)Math.Clamp(Math.Round(of.LengthM), 1, RoutingLimits.RoadLengthMaxM),
+                of.WholeLengthM,
                 arc.Kmh,
                 highwayNumbers[of.Highway],
                 of.Traits,

@@ -15,6 +15,13 @@ internal struct RoadSegment
     public double RiseM;
     public double FallM;
     public long Way;
+    public RoadKind Kind;
+
+    /// <summary>The nodes between its ends, in order. Copies share the array.</summary>
+    public int[] Bends;
+
+    public readonly int WholeLengthM =>
+        (int)Math.Clamp(Math.Round(LengthM), 1, RoutingLimits.RoadLengthMaxM);
 
     /// <summary>What it gains and loses from its first node to its other one.</summary>
     public readonly Slope Slope => new(
@@ -27,6 +34,7 @@ internal struct RoadSegment
         (From, To) = (To, From);
         (ForwardKmh, BackwardKmh) = (BackwardKmh, ForwardKmh);
         (RiseM, FallM) = (FallM, RiseM);
+        Bends = Bends.Length > 1 ? [.. Enumerable.Reverse(Bends)] : Bends;
     }
 
     public readonly bool IsLike(in RoadSegment other) =>
@@ -35,8 +43,8 @@ internal struct RoadSegment
 }
 
 /// <summary>
-/// Cuts ways into stretches between junctions; nodes that only bend a road are gone, their metres
-/// stay. Nodes keep the numbers that they have in the data.
+/// Cuts ways into stretches between junctions. Nodes that only bend a road are kept for its shape.
+/// Nodes keep the numbers that they have in the data.
 /// </summary>
 internal sealed class RoadSegments
 {
@@ -200,6 +208,8 @@ internal sealed class RoadSegments
             Highway = road.Use.Highway,
             Traits = road.Use.Traits | (isToll ? RoadTraits.Toll : RoadTraits.None),
             Way = road.Id,
+            Kind = road.Use.Traits.HasFlag(RoadTraits.Ferry) ? RoadKind.Ferry : road.Use.Kind,
+            Bends = nodes[(start + 1)..end],
         };
         _slopes.Set(ref stretch, road.Use.Incline, nodes.AsSpan(start..(end + 1)));
         All.Add(stretch);

@@ -84,7 +84,8 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             Value(tags, "toll") == "yes" ? RoadTraits.Toll : RoadTraits.None,
             Incline: Value(tags, "incline") is { } text ? Inclines.Read(id, text, report) : null,
             IsOffGround: Value(tags, "bridge") is not (null or "no")
-                || Value(tags, "tunnel") is not (null or "no"));
+                || Value(tags, "tunnel") is not (null or "no"),
+            Kind: OsmDrawing.KindOf(highway));
     }
 
     private WayUse? Ferry(long id, TagsCollectionBase tags)

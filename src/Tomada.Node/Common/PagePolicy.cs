@@ -2,13 +2,12 @@ using Tomada.Ledger;
 
 namespace Tomada.Node.Common;
 
-/// <summary>What a browser may do with a page of this node, on every listener.</summary>
+/// <summary>The security headers of the web apps, on every listener.</summary>
 internal static class PagePolicy
 {
     private static readonly string s_own = Reading([]);
 
-    /// <summary>Runs, styles and reads what comes from the same address, and nothing else.
-    /// </summary>
+    /// <summary>Allows scripts, styles and requests only from the page's own origin.</summary>
     public static void Write(IHeaderDictionary headers)
     {
         headers.ContentSecurityPolicy = s_own;
@@ -17,9 +16,28 @@ internal static class PagePolicy
         headers["Cross-Origin-Opener-Policy"] = "same-origin";
     }
 
-    /// <summary>The same, for a page that reads there too.</summary>
-    public static string Reading(IEnumerable<PageOrigin> others) =>
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
+    /// <summary>Also allows images from the map's tile server, if there is one.</summary>
+    public static void UseTileServer(this WebApplication application, PageOrigin? tiles)
+    {
+        if (tiles is null)
+        {
+            return;
+        }
+
+        string policy = Reading([], tiles);
+        application.Use((context, next) =>
+        {
+            context.Response.Headers.ContentSecurityPolicy = policy;
+            return next(context);
+        });
+    }
+
+    /// <summary>Returns the policy of a page that also reads from other origins.</summary>
+    /// <param name="others">The nodes to which it may send requests.</param>
+    /// <param name="tiles">The server from which it may load images.</param>
+    public static string Reading(IEnumerable<PageOrigin> others, PageOrigin? tiles = null) =>
+        "default-src 'none'; script-src 'self'; style-src 'self'; "
+        + $"img-src 'self'{(tiles is null ? "" : $" {tiles}")}; "
         + $"connect-src {string.Join(' ', others.Select(each => $"{each}").Prepend("'self'"))}; "
         + "font-src 'self'; manifest-src 'self'; worker-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

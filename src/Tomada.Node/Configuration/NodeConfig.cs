@@ -46,6 +46,8 @@ namespace Tomada.Node.Configuration;
 /// <param name="TrustedProxies">The addresses of your reverse proxies. For requests from them, the
 /// node takes the visitor's address and scheme from X-Forwarded-For and X-Forwarded-Proto. Default:
 /// none, so these headers are ignored.</param>
+/// <param name="Map">A PMTiles file or tile server for the map of the web apps. Default: the map
+/// shows the node's own roads and towns.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -65,7 +67,8 @@ public sealed record NodeConfig(
     LogConfig? Log = null,
     ImmutableArray<IPNetwork>? TrustedProxies = null,
     StaffConfig? Staff = null,
-    BackupConfig? Backup = null)
+    BackupConfig? Backup = null,
+    MapConfig? Map = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -98,7 +101,8 @@ public sealed record NodeConfig(
             x => x.TrustedProxies,
             Codecs.List(AddressCodec.Range, 1, NodeLimits.TrustedProxiesMax))
         .Optional(18, "staff", x => x.Staff, StaffConfig.Codec)
-        .Optional(19, "backup", x => x.Backup, BackupConfig.Codec);
+        .Optional(19, "backup", x => x.Backup, BackupConfig.Codec)
+        .Optional(20, "map", x => x.Map, MapConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

@@ -52,6 +52,12 @@ internal static class ControlServer
         app.UseHealthProbes(status);
         app.Use(next => context => guard.PassAsync(context, next));
         app.Use(StaffSite.RedirectRootAsync);
+        app.UseTileServer(config?.Map?.TileOrigin());
+        // The staff app shows the public map, and may read only from its own origin.
+        app.Use((context, next) =>
+            context.Request.Path.StartsWithSegments("/v1/map") && status.Map is { } map
+                ? map(context)
+                : next(context));
         app.UsePages(StaffSite.Page);
         ControlRoutes routes = new(app, status);
         routes.MapStatus(status);

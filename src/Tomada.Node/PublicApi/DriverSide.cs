@@ -1,3 +1,4 @@
+using Tomada.Node.Configuration;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi;
@@ -6,4 +7,6 @@ namespace Tomada.Node.PublicApi;
 /// <param name="Roads">Between whose places journeys are planned.</param>
 /// <param name="MapBroker">Adds the company's MQTT broker to the listener, over WebSockets, so that
 /// one address is enough for a driver.</param>
-public sealed record DriverSide(RoadGraph Roads, Action<IEndpointRouteBuilder> MapBroker);
+/// <param name="Map">The background of the map, with an absolute path. Default: none.</param>
+public sealed record DriverSide(
+    RoadGraph Roads, Action<IEndpointRouteBuilder> MapBroker, MapConfig? Map = null);

@@ -9,6 +9,7 @@ using Tomada.Node.Peers;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Export;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Network;
 using Tomada.Node.PublicApi.Proofs;
 using Tomada.Node.PublicApi.Stations;
@@ -36,6 +37,9 @@ public sealed class PublicApiHost : IAsyncDisposable
 
     /// <summary>Where it really listens.</summary>
     public IPEndPoint Endpoint { get; }
+
+    /// <summary>Serves the map's routes for another listener.</summary>
+    internal RequestDelegate? Map { get; private init; }
 
     internal IEnumerable<Endpoint> Routes => ((IEndpointRouteBuilder)_application).DataSources
         .SelectMany(each => each.Endpoints);
@@ -82,16 +86,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         application.Use(ReaderPlace.TakeForVisitorAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
-        application.Use((context, next) =>
-        {
-            if (context.Request.Path.Value is "/" or "/index.html")
-            {
-                context.Response.Headers.ContentSecurityPolicy =
-                    PagePolicy.Reading(MemberOrigins.Of(desk.State.Of(Tables.Pages), desk.Self));
-            }
-
-            return next(context);
-        });
+        UsePagePolicy(application, desk, drivers?.Map?.TileOrigin());
         application.UsePages("/", "/drive");
         application.UseWhen(IsLongList, lists => lists.UseResponseCompression());
         PublicHistory chronicle = new(desk, store, wall);
@@ -112,10 +107,12 @@ public sealed class PublicApiHost : IAsyncDisposable
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),
             live).Map(application);
+        RequestDelegate map =
+            new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application);
         await application.ListenAsync("http.listen", stop);
-        return new PublicApiHost(application, HttpServer.EndPointOf(application, listen));
+        return new(application, HttpServer.EndPointOf(application, listen)) { Map = map };
     }
 
     /// <summary>Stops listening and ends every stream.</summary>
@@ -127,6 +124,22 @@ public sealed class PublicApiHost : IAsyncDisposable
 
     private static bool IsLongList(HttpContext context) =>
         context.Request.Path.Value is "/v1/locations" or "/v1/statuses" or "/v1/tariffs";
+
+    private static void UsePagePolicy(
+        WebApplication application, LedgerClient ledger, PageOrigin? tiles)
+    {
+        application.UseTileServer(tiles);
+        application.Use((context, next) =>
+        {
+            if (context.Request.Path.Value is "/" or "/index.html")
+            {
+                context.Response.Headers.ContentSecurityPolicy = PagePolicy.Reading(
+                    MemberOrigins.Of(ledger.State.Of(Tables.Pages), ledger.Self), tiles);
+            }
+
+            return next(context);
+        });
+    }
 
     private static Task GiveBackPlaceOfCar(HttpContext context, RequestDelegate next)
     {

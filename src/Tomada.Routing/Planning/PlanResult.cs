@@ -21,7 +21,9 @@ public abstract record PlanResult
     /// <summary>The query itself cannot be answered.</summary>
     /// <param name="Field">The field of the query.</param>
     /// <param name="Why">What is allowed there.</param>
-    public sealed record InvalidQuery(string Field, string Why) : PlanResult;
+    /// <param name="IsSamePlace">Whether the field repeats the place before or after it.</param>
+    public sealed record InvalidQuery(
+        string Field, string Why, bool IsSamePlace = false) : PlanResult;
 
     /// <summary>The roads do not join the two places.</summary>
     public sealed record NoRoad(PlaceId From, PlaceId To) : PlanResult;

@@ -23,7 +23,7 @@ internal static class QueryCheck
 
         if (query.To == query.From && query.Vias.IsEmpty)
         {
-            return new("to", $"'{query.To}' is also the start; choose another place or add a via");
+            return Same("to", $"'{query.To}' is also the start; choose another place or add a via");
         }
 
         if (RefuseVias(query, roads) is { } via)
@@ -49,6 +49,9 @@ internal static class QueryCheck
             ?? RefusePrice("priceMax", query.PriceMax, query)
             ?? RefusePrice("pricePerKwhMax", query.PricePerKwhMax, query);
     }
+
+    private static PlanResult.InvalidQuery Same(string field, string why) =>
+        new(field, why, IsSamePlace: true);
 
     private static PlanResult.InvalidQuery? OutOfRange(string field, int value, int min, int max) =>
         value >= min && value <= max ? null : new(field, $"{value} is not between {min} and {max}");
@@ -81,7 +84,7 @@ internal static class QueryCheck
 
             if (via.Place == before)
             {
-                return new("via", $"'{via.Place}' is the same as the place before it");
+                return Same("via", $"'{via.Place}' is the same as the place before it");
             }
 
             if (via.Stay < TimeSpan.Zero || via.Stay > RoutingLimits.StayMax)
@@ -94,6 +97,6 @@ internal static class QueryCheck
 
         return query.Vias.IsEmpty || query.Vias[^1].Place != query.To
             ? null
-            : new("via", $"'{query.To}' is already the destination");
+            : Same("via", $"'{query.To}' is already the destination");
     }
 }

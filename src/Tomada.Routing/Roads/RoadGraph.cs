@@ -39,6 +39,9 @@ public sealed class RoadGraph
     /// <summary>How many edges there are: one for each direction of a road.</summary>
     public int EdgeCount => _rows.EdgeCount;
 
+    /// <summary>Road shapes and towns for the map.</summary>
+    public RoadDrawing Drawing { get; private init; } = RoadDrawing.Empty;
+
     internal int NodeCount => _places.Length;
 
     internal ImmutableArray<string> Highways => _highways;
@@ -75,6 +78,9 @@ public sealed class RoadGraph
         why = WhyNot(parts);
         graph = why is null
             ? new RoadGraph(parts.Places, parts.Highways, [.. parts.Rows], [.. parts.PassedOnly])
+            {
+                Drawing = parts.Drawing,
+            }
             : null;
         return graph is not null;
     }

@@ -14,10 +14,13 @@ namespace Tomada.Routing;
 public static class RoadGraphFile
 {
     /// <summary>
-    /// The only version that is read and written. The first one knew no slopes: it is refused,
-    /// because whoever has an old file would never notice that plans take mountains for level.
+    /// The version of a graph without road shapes and towns. Version 1 has no slopes and is
+    /// rejected, because its plans would treat mountains as level without anyone noticing.
     /// </summary>
     public const int Version = 2;
+
+    /// <summary>The version of a graph with road shapes or towns.</summary>
+    public const int DrawingVersion = 3;
 
     /// <summary>What such a file is called in a folder of road data.</summary>
     public const string Name = "roads.graph";
@@ -46,7 +49,7 @@ public static class RoadGraphFile
 
         RoadFileWriter writer = new();
         writer.Bytes(Magic);
-        writer.Int(Version);
+        writer.Int(graph.Drawing.IsEmpty ? Version : DrawingVersion);
         writer.Int(strings.Length);
         writer.Int(places.Length);
         writer.Int(graph.PassedOnly.Count);
@@ -59,8 +62,7 @@ public static class RoadGraphFile
         foreach (Place place in places)
         {
             writer.Text(place.Id.Value);
-            writer.Int(place.At.LatitudeMicrodegrees);
-            writer.Int(place.At.LongitudeMicrodegrees);
+            writer.Point(place.At);
             writer.Int(numbers[place.Name]);
             writer.Bytes(Encoding.UTF8.GetBytes(place.State));
         }
@@ -71,6 +73,11 @@ public static class RoadGraphFile
         }
 
         WriteRows(writer, graph, numbers);
+        if (!graph.Drawing.IsEmpty)
+        {
+            RoadDrawingFile.Write(writer, graph.Drawing);
+        }
+
         return writer.Seal();
     }
 
@@ -129,9 +136,9 @@ public static class RoadGraphFile
     {
         int version = reader.Int("version", 1, int.MaxValue);
         reader.Require(
-            version == Version,
-            $"it has version {version}, but this release reads {Version}; import the map "
-                + "again with 'tomada import osm'");
+            version is Version or DrawingVersion,
+            $"it has version {version}, but this release reads {Version} and {DrawingVersion}; "
+                + "import the map again with 'tomada import osm'");
         int stringCount = reader.Count("strings", RoutingLimits.GraphEdgesMax, StringBytesMin);
         int nodeCount = reader.Count("nodes", RoutingLimits.GraphNodesMax, NodeBytesMin);
         int passedCount = reader.Count("passed nodes", nodeCount, sizeof(int));
@@ -166,10 +173,12 @@ public static class RoadGraphFile
         }
 
         RoadRow[] rows = ReadRows(ref reader, nodeCount, edgeCount, isUsed);
+        RoadDrawing drawing =
+            version == DrawingVersion ? RoadDrawingFile.Read(ref reader) : RoadDrawing.Empty;
         reader.Require(reader.IsAtEnd, "bytes follow the last edge");
         reader.Require(Array.TrueForAll(isUsed, used => used), "a string is not used");
         return reader.Why is null
-            ? new RoadGraphParts([.. places], [.. strings], rows, passedOnly)
+            ? new RoadGraphParts([.. places], [.. strings], rows, passedOnly) { Drawing = drawing }
             : null;
     }
 
@@ -177,9 +186,7 @@ public static class RoadGraphFile
         ref RoadFileReader reader, string[] strings, bool[] isUsed)
     {
         string id = reader.Text("place");
-        GeoPoint at = new(
-            reader.Int("latitude", -90_000_000, 90_000_000),
-            reader.Int("longitude", -180_000_000, 180_000_000));
+        GeoPoint at = reader.Point();
         int name = reader.Int("name", 0, strings.Length - 1);
         string state = reader.Fixed("state", 2);
         reader.Require(IdRules.IsName(id), "a place's id is not a name");
@@ -247,6 +254,12 @@ internal sealed class RoadFileWriter
         _bytes.Advance(sizeof(int));
     }
 
+    public void Point(GeoPoint point)
+    {
+        Int(point.LatitudeMicrodegrees);
+        Int(point.LongitudeMicrodegrees);
+    }
+
     /// <summary>A text of 1 to 255 bytes after its length.</summary>
     public void Text(string text)
     {
@@ -286,6 +299,9 @@ internal ref struct RoadFileReader(ReadOnlySpan<byte> rest)
 
         return Why is null ? value : 0;
     }
+
+    public GeoPoint Point() => new(
+        Int("latitude", -90_000_000, 90_000_000), Int("longitude", -180_000_000, 180_000_000));
 
     /// <summary>A count of items that take so many bytes at least.</summary>
     public int Count(string what, int max, int bytesMin)

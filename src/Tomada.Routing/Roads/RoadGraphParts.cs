@@ -17,6 +17,9 @@ public sealed record RoadGraphParts(
     IReadOnlyCollection<RoadRow> Rows,
     IReadOnlyCollection<int> PassedOnly)
 {
+    /// <summary>Road shapes and towns for the map. Default: none.</summary>
+    public RoadDrawing Drawing { get; init; } = RoadDrawing.Empty;
+
     /// <summary>
     /// The largest part in which every node leads to every other, by the number of its nodes: what
     /// can be reached and not left, or left and not reached, is no use to a journey.

@@ -33,6 +33,13 @@ public class MapFileTests
         byte[] file = RoadGraphFile.Write(graph).ToArray();
         Assert.True(RoadGraphFile.TryRead(file, out RoadGraph? read, out string? why), why);
         Assert.Equal(graph.Places, read.Places);
+        Assert.Equal(file, RoadGraphFile.Write(read).ToArray());
+
+        // A route's line is as long as its roads, so it has every bend.
+        RoutePath route = read.FastestPath(read.StopPlaces.First().Id, read.StopPlaces.Last().Id)!;
+        List<GeoPoint> line = RoadLines.Along(read, route);
+        double lineM = line.Zip(line.Skip(1), (from, to) => from.DistanceM(to)).Sum();
+        Assert.InRange(lineM / route.LengthM, 0.985, 1.005);
     }
 
     /// <summary>Every bend of every way as a node, and Dijkstra without any bound.</summary>

@@ -80,7 +80,7 @@ public class RoadGraphFileTests
     {
         byte[] file = RoadGraphFile.Write(DemoRegion.Graph).ToArray();
         Assert.Contains(
-            "it has version 1, but this release reads 2; import the map again",
+            "it has version 1, but this release reads 2 and 3; import the map again",
             Why(8, [1]),
             StringComparison.Ordinal);
         Assert.Contains("the count of nodes is", Why(16, [0, 0, 0, 127]), StringComparison.Ordinal);

@@ -36,6 +36,7 @@ public partial class LimitReferenceTests
         ("Car and station clients", "Devices", "ClientLimits"),
         ("Trip planner", "Routing", "RoutingLimits"),
         ("Trip planning in a node", "Node", "TripPlanLimits"),
+        ("Map", "Node", "MapLimits"),
         ("Road import", "Import", "OsmLimits"),
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node", "NodeLimits"),

@@ -19,10 +19,13 @@ public static class PlanBodies
     /// <param name="plans">The best first.</param>
     /// <param name="plugOf">The number of a stop's plug, where that must be named; default: none
     /// must.</param>
+    /// <param name="roads">The graph for the drives' paths. Default: the drives have none.</param>
     public static PlanReply Fit(
-        ImmutableArray<TripPlan> plans, Func<PlanStop, int?>? plugOf = null)
+        ImmutableArray<TripPlan> plans, Func<PlanStop, int?>? plugOf = null,
+        RoadGraph? roads = null)
     {
-        ImmutableArray<PlanBody> bodies = [.. plans.Select(plan => Of(plan, plugOf))];
+        ImmutableArray<PlanBody> bodies =
+            [.. plans.Select(plan => WithPaths(Of(plan, plugOf), plan, roads))];
         if (!Fits(bodies))
         {
             bodies = [.. bodies.Select(Joined)];
@@ -33,7 +36,8 @@ public static class PlanBodies
             bodies = bodies[..^1];
         }
 
-        return new PlanReply(bodies);
+        // The plan matters more than its picture.
+        return new PlanReply(Fits(bodies) ? bodies : [Joined(Of(plans[0], plugOf))]);
     }
 
     /// <summary>One plan with every edge of its roads.</summary>
@@ -53,6 +57,28 @@ public static class PlanBodies
             ? null
             : [.. plan.Vias.Select(via => new PassedBody(
                 via.Place.Value, via.Arrival, via.Departure, via.SocPermille))]);
+
+    private static PlanBody WithPaths(PlanBody body, TripPlan plan, RoadGraph? roads)
+    {
+        if (roads is null)
+        {
+            return body;
+        }
+
+        List<GeoPoint>[] paths = [.. plan.Legs.Select(leg => RoadLines.Along(roads, leg))];
+        for (double toleranceM = 2;
+            paths.Sum(path => path.Count) > TripPlanLimits.PathPointsMax;
+            toleranceM *= 1.5)
+        {
+            paths = [.. paths.Select(path => Polyline.Simplify(path, toleranceM))];
+        }
+
+        return body with
+        {
+            Drives = [.. body.Drives.Zip(
+                paths, (drive, path) => drive with { Path = Polyline.Encode(path) })],
+        };
+    }
 
     private static EdgeBody Of(RouteEdge edge) => new(
         edge.To.Value,

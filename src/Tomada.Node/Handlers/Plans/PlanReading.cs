@@ -103,7 +103,8 @@ public static class PlanReading
 
     private static PlaceId Place(string field, string text) => IdRules.IsName(text)
         ? PlaceId.Parse(text)
-        : throw new FormatException($"{field}: '{text}'; expected {IdRules.NameAllowed}");
+        : throw new FormatException(
+            $"{field}: '{text}'; expected {IdRules.NameAllowed}, or latitude,longitude");
 
     private static ImmutableSortedSet<CompanyId> Companies(
         string field, ImmutableArray<string>? names) => [.. (names ?? []).Select(each =>

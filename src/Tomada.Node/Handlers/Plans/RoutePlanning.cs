@@ -1,5 +1,4 @@
 using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
@@ -9,12 +8,20 @@ namespace Tomada.Node.Handlers.Plans;
 /// between sites are kept for as long as sites, roads and the car's class stay, and answers while
 /// nothing changed. Several may ask at once; they are served one after the other.
 /// </summary>
-/// <param name="roads">The company's road graph.</param>
-public sealed class RoutePlanning(RoadGraph roads)
+public sealed class RoutePlanning
 {
     private readonly Lock _planning = new();
-    private readonly SiteCatalog _sites = new(roads);
     private readonly AnswerCache _answers = new();
+    private readonly RoadGraph _roads;
+    private readonly RoadSnap _snap;
+    private readonly SiteCatalog _sites;
+
+    public RoutePlanning(RoadGraph roads)
+    {
+        _roads = roads;
+        _snap = new RoadSnap(roads);
+        _sites = new SiteCatalog(roads, _snap);
+    }
 
     /// <summary>How many answers were given without planning.</summary>
     public int AnswersAgain => _answers.Hits;
@@ -25,11 +32,38 @@ public sealed class RoutePlanning(RoadGraph roads)
     /// <summary>
     /// Answers a plan request; a refusal names the field or says what would help.
     /// </summary>
-    public Reply Plan(MessageId re, PlanRequest request, PlanWorld world) =>
-        PlanReading.TryRead(
-            request, world.Now, world.Currencies(), out TripQuery? query, out string? why)
-            ? Answer(re, Plan(query, world), world.State)
-            : Reply.Refused(re, ReplyCode.Invalid, why);
+    public Reply Plan(MessageId re, PlanRequest request, PlanWorld world)
+    {
+        PlanPositions positions = new(_snap);
+        request = positions.Resolve(request);
+        if (positions.OffMap is var (field, text))
+        {
+            string far = $"body.{field}: {text} is more than "
+                + $"{TripPlanLimits.SiteDistanceMaxM / 1000} km from this node's road map; "
+                + "choose a position that the map covers";
+            return Reply.Refused(re, ReplyCode.NotFound, far) with
+            {
+                NoPlan = new NoPlanBody(NoPlanReason.OffMap, field),
+            };
+        }
+
+        if (!PlanReading.TryRead(
+            request, world.Now, world.Currencies(), out TripQuery? query, out string? why))
+        {
+            return Reply.Refused(re, ReplyCode.Invalid, why);
+        }
+
+        PlanResult result = Plan(query, world);
+        if (result is not PlanResult.Found found)
+        {
+            return Reject(re, result) with { NoPlan = NoPlanBodies.Of(result, _roads) };
+        }
+
+        PlanReply plans =
+            PlanBodies.Fit(found.Plans, stop => PlannedPlug.NumberOf(world.State, stop), _roads);
+        return Reply.Done(
+            re, positions.Snapped.IsEmpty ? plans : plans with { Snapped = positions.Snapped });
+    }
 
     /// <summary>Plans a query; the answer is one of now, kept or not.</summary>
     public PlanResult Plan(TripQuery query, PlanWorld world)
@@ -53,10 +87,8 @@ public sealed class RoutePlanning(RoadGraph roads)
         }
     }
 
-    private static Reply Answer(MessageId re, PlanResult result, LedgerState state) => result switch
+    private static Reply Reject(MessageId re, PlanResult result) => result switch
     {
-        PlanResult.Found found => Reply.Done(
-            re, PlanBodies.Fit(found.Plans, stop => PlannedPlug.NumberOf(state, stop))),
         PlanResult.InvalidQuery { Field: "sites" } invalid =>
             Reply.Refused(re, ReplyCode.Unavailable, invalid.Why),
         PlanResult.InvalidQuery invalid =>

@@ -10,9 +10,9 @@ namespace Tomada.Node.Handlers.Plans;
 /// EVSE is in it, offered or not, so that an offer that ends changes no drive between sites.
 /// </summary>
 /// <param name="roads">The company's road graph.</param>
-internal sealed class SiteCatalog(RoadGraph roads)
+/// <param name="snap">Finds the graph's nearest place.</param>
+internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap)
 {
-    private readonly RoadSnap _snap = new(roads);
     // The planner is pure and knows no threads; its table of drives is the one long work.
     private readonly LegCache _legs = new(
         roads, (parts, run) => Parallel.For(0, parts, run));
@@ -50,7 +50,7 @@ internal sealed class SiteCatalog(RoadGraph roads)
         foreach (PutLocation location in state.Locations.Values.Take(RoutingLimits.SitesMax))
         {
             GeoPoint at = new(location.LatitudeE6, location.LongitudeE6);
-            if (_snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is { } place)
+            if (snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is { } place)
             {
                 sites.Add(new ChargingSite(
                     location.Location,

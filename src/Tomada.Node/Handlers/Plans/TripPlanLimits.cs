@@ -4,10 +4,13 @@ namespace Tomada.Node.Handlers.Plans;
 public static class TripPlanLimits
 {
     /// <summary>
-    /// Maximum distance from a location to the nearest place in the road graph. The planner ignores
-    /// a location that is farther away.
+    /// Maximum distance from a position to the nearest place in the road graph. The planner ignores
+    /// a location that is farther away, and rejects such a start, via point or destination.
     /// </summary>
     public const double SiteDistanceMaxM = 60_000;
+
+    /// <summary>Points in the paths of one plan. With more, the paths are simplified.</summary>
+    public const int PathPointsMax = 1_500;
 
     /// <summary>Planning results in the cache. The least recently used is dropped.</summary>
     public const int AnswersKept = 256;

@@ -5,6 +5,7 @@ using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 
@@ -36,7 +37,7 @@ internal sealed partial class PublicApiFeature(
             {
                 Uptime = status.Uptime,
             },
-            drivers: new DriverSide(devices.Roads, MapBroker),
+            drivers: new DriverSide(devices.Roads, MapBroker, ResolveMap()),
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
@@ -49,6 +50,7 @@ internal sealed partial class PublicApiFeature(
             Http = api.Endpoint.ToString(),
             Mqtt = handlers.Broker.Address,
         });
+        status.Map = api.Map;
         status.Explorer = PageAddress.Of(api.Endpoint);
         ILogger logger = logs.CreateLogger<PublicApiHost>();
         LogExplorer(logger, status.Explorer);
@@ -60,6 +62,24 @@ internal sealed partial class PublicApiFeature(
             logs.CreateLogger<PagePublisher>()).RunAsync);
     }
 
+    /// <summary>An unusable map file does not stop the node, which has its own map.</summary>
+    private MapConfig? ResolveMap()
+    {
+        if (config.Map?.File is not { } file)
+        {
+            return config.Map;
+        }
+
+        string path = Path.Combine(Path.GetFullPath(settings.DataDirectory), file);
+        if (MapArchive.Read(path, out string? why) is null)
+        {
+            ILogger logger = logs.CreateLogger<PublicApiHost>();
+            LogMapUnusable(logger, path, why);
+        }
+
+        return config.Map with { File = path };
+    }
+
     private void MapBroker(IEndpointRouteBuilder routes)
     {
         driverApp.Service.Map(routes);
@@ -69,6 +89,11 @@ internal sealed partial class PublicApiFeature(
             routes.MapRelay(external, clock);
         }
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The map file {Path} is not used, because {Why}. Replace it or correct map.file")]
+    private static partial void LogMapUnusable(ILogger logger, string path, string? why);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The explorer is at {Address}")]
     private static partial void LogExplorer(ILogger logger, Uri address);

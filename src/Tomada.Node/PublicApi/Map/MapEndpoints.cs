@@ -1,0 +1,170 @@
+using Microsoft.Net.Http.Headers;
+using Tomada.Api.Public;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Routing;
+
+namespace Tomada.Node.PublicApi.Map;
+
+/// <summary>Serves the map of the web apps: its sources, tiles, search and PMTiles file.</summary>
+internal sealed class MapEndpoints
+{
+    private const string ArchiveType = "application/vnd.pmtiles";
+
+    private static readonly string s_tileCaching = $"public, max-age={MapLimits.TileAgeSeconds}";
+
+    private readonly LedgerClient _ledger;
+    private readonly MapConfig _config;
+    private readonly bool _hasOsmRoads;
+    private readonly Lazy<RoadTiles> _tiles;
+    private readonly Lazy<MapPlaces> _places;
+
+    // One request runs at a time, so the map cannot take more than one core from consensus.
+    private readonly TaskScheduler _queue =
+        new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
+
+    private int _queued;
+
+    /// <summary>The indexes are built at the first request.</summary>
+    public MapEndpoints(LedgerClient ledger, RoadGraph? roads, MapConfig? config)
+    {
+        _ledger = ledger;
+        _config = config ?? new MapConfig();
+        _hasOsmRoads = MapPlaces.IsImported(roads);
+        Lazy<RoadLine[]> lines = new(() => roads is null ? [] : [.. RoadLines.Of(roads)]);
+        _tiles = new(() => new RoadTiles(lines.Value));
+        _places = new(() => new MapPlaces(roads, lines.Value));
+    }
+
+    /// <summary>Adds the routes to a listener, and returns them for the control listener.</summary>
+    public RequestDelegate ServeOn(WebApplication application, NodeMetrics metrics)
+    {
+        ResponseCache cache = new(() => _ledger.State.Height);
+        CompressTiles(application);
+        Map(new ApiRoutes(application, metrics, cache));
+        ApplicationBuilder other = new(application.Services);
+        CompressTiles(other);
+        other.UseRouting().UseEndpoints(routes => Map(new ApiRoutes(routes, metrics, cache)));
+        return other.Build();
+    }
+
+    private static void CompressTiles(IApplicationBuilder application) => application.UseWhen(
+        context => context.Request.Path.StartsWithSegments("/v1/map/tiles"),
+        tiles => tiles.UseResponseCompression());
+
+    private void Map(ApiRoutes routes)
+    {
+        routes.Json(new("/v1/map", "getMap", "Get the sources of this node's map."), Sources);
+        routes.Json(
+            new("/v1/map/tiles/{z}/{x}/{y}", "getMapTile",
+                "Get the roads and towns of a Web Mercator tile.",
+                TileNumber("z", "The zoom level.") with { Max = MapLimits.ZoomMax },
+                TileNumber("x", "The column, counted from the west."),
+                TileNumber("y", "The row, counted from the north.")),
+            TileAsync);
+        routes.Json(
+            new("/v1/map/search", "searchMap",
+                "Find towns, charging locations and streets, with the best match first.",
+                new ApiParameter("text", typeof(string),
+                    "The starts of words in the name or address. Accents are ignored.")
+                {
+                    IsRequired = true,
+                }),
+            SearchAsync);
+        routes.Text(
+            new("/v1/map/basemap.pmtiles", "getMapArchive",
+                "Get the configured PMTiles file, or the part that the Range header selects."),
+            ArchiveType,
+            ArchiveAsync);
+    }
+
+    private static ApiParameter TileNumber(string name, string description) =>
+        ApiParameter.InPath(name, typeof(long), description) with { Min = 0 };
+
+    /// <summary>The header is read each time, so the file can be replaced at any time.</summary>
+    private MapArchiveAnswer? ReadArchive() =>
+        _config.File is { } file ? MapArchive.Read(file, out _) : null;
+
+    private Answer<MapAnswer> Sources(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        return new MapAnswer(_hasOsmRoads, ReadArchive(), _config.TileUrl, _config.Attribution);
+    }
+
+    private Task<Answer<MapTileAnswer>> TileAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        int zoom = (int)ApiQuery.PathNumber(context, "z", MapLimits.ZoomMax, min: 0);
+        Tile tile = new(
+            zoom,
+            (int)ApiQuery.PathNumber(context, "x", (1 << zoom) - 1, min: 0),
+            (int)ApiQuery.PathNumber(context, "y", (1 << zoom) - 1, min: 0));
+        return QueueAsync(context, places => new Answer<MapTileAnswer>(
+            new MapTileAnswer(
+                _tiles.Value.Of(tile),
+                [.. places.TownsIn(tile.Area()).Select(
+                    town => new MapTownAnswer(town.Name, town.Population, town.Coordinates))]),
+            s_tileCaching));
+    }
+
+    private Task<Answer<PageAnswer<MapPlaceAnswer>>> SearchAsync(HttpContext context)
+    {
+        string text = new ApiQuery(context).Text("text", PublicApiLimits.PlaceNameMax)
+            ?? throw ApiQuery.Refuse("text", "a name or an address", null);
+        return QueueAsync<Answer<PageAnswer<MapPlaceAnswer>>>(
+            context,
+            places => new PageAnswer<MapPlaceAnswer>(
+                [.. places.Find(text).Select(place => place.ToAnswer())],
+                null,
+                _ledger.State.Size));
+    }
+
+    private Task ArchiveAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        // The check also ensures that a wrong path in the setting cannot publish another file.
+        if (ReadArchive() is null)
+        {
+            throw new ApiProblemException(ApiProblem.NotFound(
+                "A PMTiles file", "Its operator can add one with the setting map.file."));
+        }
+
+        FileInfo file = new(_config.File!);
+        file = file.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? file;
+        context.Response.Headers.CacheControl = ApiJson.NoCache;
+        return TypedResults.PhysicalFile(
+            file.FullName,
+            ArchiveType,
+            entityTag: new EntityTagHeaderValue(
+                $"\"{file.LastWriteTimeUtc.Ticks:x}-{file.Length:x}\""),
+            enableRangeProcessing: true).ExecuteAsync(context);
+    }
+
+    private async Task<T> QueueAsync<T>(HttpContext context, Func<MapPlaces, T> work)
+    {
+        try
+        {
+            if (Interlocked.Increment(ref _queued) > MapLimits.RequestsMax)
+            {
+                throw new ApiProblemException(
+                    ApiProblem.Busy("Too many map requests are waiting. Retry in a moment."));
+            }
+
+            return await Task.Factory.StartNew(
+                () =>
+                {
+                    _places.Value.Follow(_ledger.State);
+                    return work(_places.Value);
+                },
+                context.RequestAborted,
+                TaskCreationOptions.RunContinuationsAsynchronously,
+                _queue);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _queued);
+        }
+    }
+}
