@@ -1,387 +1,257 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { visible } from '../format';
-  import type { Bounds, Position } from './geo';
-  import { listen } from './gestures';
-  import { drawLand, readLand, type Land, type LandColours } from './land';
-  import Sign from './Sign.svelte';
+  import Maximize from '@lucide/svelte/icons/maximize';
+  import Minus from '@lucide/svelte/icons/minus';
+  import Plus from '@lucide/svelte/icons/plus';
+  import L from 'leaflet';
+  import 'leaflet/dist/leaflet.css';
+  import { onMount, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { language } from '../reader';
+  import { backgroundOf, readSources, type Sources } from './background';
+  import { BaseMap } from './baseMap';
+  import { zoomMax } from './clusters';
+  import Credits from './Credits.svelte';
+  import { contains, type Bounds, type Position } from './geo';
+  import './map.css';
+  import { t } from './map.texts';
+  import Markers from './Markers.svelte';
+  import { latitudeMax } from './mercator';
+  import { dark, light } from './paint';
+  import Pin from './Pin.svelte';
+  import PointList from './PointList.svelte';
   import type { MapGroup, MapLine, MapPoint } from './things';
-  import {
-    gathered,
-    moved,
-    spotOf,
-    toPixel,
-    viewOf,
-    zoomed,
-    type Spot,
-    type View,
-  } from './view';
-  import { t } from './words';
 
   interface Props {
-    /** Without `choose` they only show: say beside the map what they say. */
     points?: readonly MapPoint[];
     lines?: readonly MapLine[];
-    choose?: (id: string) => void;
-    /** What the map shows, for who cannot see it. */
-    label?: string;
-    /** Shows points that would cover each other as one. */
+    /** Makes the points buttons. */
+    choose?: ((id: string) => void) | undefined;
+    /** The map's name for screen readers. */
+    label?: string | undefined;
+    /** Clusters points that would cover each other. */
     gather?: boolean;
-    /** How such a group looks and is called; else it says how many it has. */
-    groupOf?: (ids: string[]) => MapGroup;
+    /** Returns a cluster's name and color. */
+    groupOf?: ((ids: string[]) => MapGroup) | undefined;
+    /** The id of the highlighted point. */
     selected?: string | undefined;
+    /** The map moves here whenever the position or the zoom level changes. */
     focus?: { center: Position; zoom?: number } | undefined;
+    /** The device's position. */
     me?: Position | undefined;
+    /** Called for a click on the map, or for Enter with the map's center. */
     pick?: ((at: Position) => void) | undefined;
     moved?: ((view: { center: Position; bounds: Bounds }) => void) | undefined;
   }
   const {
-    points = [],
-    lines = [],
-    choose,
-    label,
-    gather = false,
-    groupOf,
+    points = [], lines = [], choose, label, gather = false, groupOf, selected, focus, me, pick,
+    moved,
   }: Props = $props();
 
-  /** Free at each edge when all is shown. */
-  const margin = 58;
-  /** Points closer than that are one. */
-  const tooClose = 30;
+  /** The zoom level for a single place: its town and the surroundings. */
+  const placeZoom = 11;
+  const brazil: L.LatLngTuple[] = [[-33, -72], [4, -35]];
 
-  let width = $state(0);
-  let height = $state(0);
-  let land = $state.raw<Land>();
+  const uid = $props.id();
+  const isDark = new MediaQuery('prefers-color-scheme: dark');
   let frame: HTMLElement;
-  let canvas: HTMLCanvasElement;
-  let colours = $state.raw<LandColours>();
-  /** Where the reader went; undefined while the map follows what it is given. */
-  let gone = $state.raw<View>();
+  let map = $state.raw<L.Map>();
+  let base = $state.raw<BaseMap>();
+  let sources = $state.raw<Sources>();
+  let view = $state.raw<{ bounds: Bounds; zoom: number }>();
+  let listed = $state.raw<MapPoint[]>();
+  /** Whether the map keeps everything in view. It stops when the user or `focus` moves it. */
+  let isFitted = true;
+  let isFitting = false;
 
-  const size = $derived({ width, height });
-  const placed = $derived(points.map((point) => ({ ...point, spot: spotOf(point.at) })));
-  const traced = $derived(
-    lines.map((line) => ({ ...line, spots: line.points.map((each) => spotOf(each)) })),
-  );
-  const all = $derived([
-    ...placed.map((each) => each.spot),
-    ...traced.flatMap((each) => each.spots),
-  ]);
-  const whole = $derived(
-    all.length > 0 ? viewOf(all, size, margin) : { centre: { x: 0.5, y: 0.45 }, scale: width },
-  );
-  const view = $derived(gone ?? whole);
-  const scale = $derived(view.scale);
-  const groups = $derived(
-    gather
-      ? gathered(placed, scale, tooClose)
-      : placed.map((point) => ({ spot: point.spot, points: [point] })),
-  );
-  const marks = $derived(
-    groups
-      .map((group) => ({ ...group, at: toPixel(group.spot, view, size) }))
-      .filter(({ at }) => at.x > -20 && at.x < width + 20 && at.y > -20 && at.y < height + 20),
-  );
-
-  // Other things to show: the map follows them again.
-  const given = $derived(JSON.stringify(all.map(({ x, y }) => [x, y])));
-  let followed = '';
-  $effect(() => {
-    if (given !== followed) {
-      followed = given;
-      gone = undefined;
-    }
+  const latLngOf = ({ latitude, longitude }: Position): L.LatLngTuple => [latitude, longitude];
+  const keyOf = (positions: readonly Position[]) => positions.map(latLngOf).join();
+  const positionAt = (at: L.LatLng): Position => ({ latitude: at.lat, longitude: at.wrap().lng });
+  const boundsOf = (area: L.LatLngBounds): Bounds => ({
+    west: area.getWest(), south: area.getSouth(), east: area.getEast(), north: area.getNorth(),
   });
 
-  $effect(() => {
-    const context = canvas.getContext('2d');
-    if (!context || !land || !colours || width === 0 || height === 0) {
+  const layout = $derived(keyOf(points.map(({ at }) => at)));
+  const routes = $derived(lines.map((line) => keyOf(line.points)).join(' '));
+  const focusKey = $derived(focus && `${keyOf([focus.center])} ${focus.zoom}`);
+
+  function fit(on: L.Map) {
+    const all = [...points.map(({ at }) => at), ...lines.flatMap((line) => line.points)];
+    const shown = all.length === 0 && me ? [me] : all;
+    const padding = Math.min(48, on.getSize().y / 5);
+    [isFitted, isFitting] = [true, true];
+    on.fitBounds(shown.length > 0 ? shown.map(latLngOf) : brazil, {
+      padding: [padding, padding],
+      maxZoom: shown.length > 1 || sources?.hasOsmRoads || hasBackground ? 15 : placeZoom,
+      animate: false,
+    });
+    isFitting = false;
+  }
+
+  function report(on: L.Map) {
+    view = { bounds: boundsOf(on.getBounds().pad(0.1)), zoom: on.getZoom() };
+    moved?.({ center: positionAt(on.getCenter()), bounds: boundsOf(on.getBounds()) });
+  }
+
+  function choosePosition(at: L.LatLng) {
+    listed = undefined;
+    if (pick) {
+      isFitted = false;
+      pick(positionAt(at));
+    }
+  }
+
+  function press(event: KeyboardEvent) {
+    if (!map || event.target !== frame || event.ctrlKey || event.metaKey) {
       return;
     }
-    const sharp = devicePixelRatio;
-    const pixels = { width: Math.round(width * sharp), height: Math.round(height * sharp) };
-    // To set a size gives the canvas new memory, also when it is the same.
-    if (canvas.width !== pixels.width || canvas.height !== pixels.height) {
-      Object.assign(canvas, pixels);
+    if (event.key === 'Enter') {
+      choosePosition(map.getCenter());
+    } else if (event.key === '0') {
+      fit(map);
     }
-    context.setTransform(sharp, 0, 0, sharp, 0, 0);
-    context.clearRect(0, 0, width, height);
-    drawLand(context, land, view, size, colours);
-  });
-
-  const zoom = (factor: number, at?: Spot) => (gone = zoomed(view, factor, size, at));
+  }
 
   onMount(() => {
-    const dark = matchMedia('(prefers-color-scheme: dark)');
-    // A canvas knows no variables: the style sheet leaves the colours in properties.
-    const look = () => {
-      const style = getComputedStyle(canvas);
-      colours = {
-        land: style.color,
-        countries: style.outlineColor,
-        states: style.columnRuleColor,
-      };
-    };
-    look();
-    dark.addEventListener('change', look);
-    // Without land the points and lines still show where they are.
-    readLand().then(
-      (found) => (land = found),
-      () => {},
-    );
-    const stop = listen(frame, {
-      move: (dx, dy) => (gone = moved(view, dx, dy)),
-      zoom,
-      whole: () => (gone = undefined),
+    const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const created = L.map(frame, {
+      attributionControl: false, zoomControl: false, trackResize: false,
+      minZoom: 2, maxZoom: zoomMax, zoomSnap: 0.25, wheelPxPerZoomLevel: 80,
+      maxBounds: [[-latitudeMax, -200], [latitudeMax, 200]],
+      zoomAnimation: !isCalm, fadeAnimation: !isCalm, inertia: !isCalm,
     });
+    fit(created);
+    L.control.scale({ imperial: false, maxWidth: 80 }).addTo(created);
+    created.on({
+      movestart: () => (isFitted &&= isFitting),
+      moveend: () => report(created),
+      click: ({ latlng, originalEvent: { target } }) => {
+        if (!(target instanceof Element && target.closest('button'))) {
+          choosePosition(latlng);
+        }
+      },
+    });
+    const resizes = new ResizeObserver(() => {
+      created.invalidateSize({ animate: false });
+      if (isFitted) {
+        fit(created);
+      }
+    });
+    resizes.observe(frame);
+    [map, base] = [created, new BaseMap(created)];
+    void readSources().then((found) => (sources = found));
     return () => {
-      stop();
-      dark.removeEventListener('change', look);
+      resizes.disconnect();
+      // Leaflet ends a zoom animation on a timer, which fails after the map is removed.
+      Object.assign(created, { _animatingZoom: false }).remove();
     };
   });
 
-  const path = (spots: Spot[]) =>
-    spots
-      .map((spot, i) => {
-        const { x, y } = toPixel(spot, view, size);
-        return `${i === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`;
-      })
-      .join('');
+  $effect(() => base?.setColors(isDark.current ? dark : light));
+
+  const hasBackground = $derived(Boolean(sources?.archive ?? sources?.tileUrl));
+  $effect(() => {
+    if (!map || !sources || !hasBackground) {
+      return;
+    }
+    const on = map;
+    let isCurrent = true;
+    // Without its code, for example offline, the default background remains.
+    const layer = backgroundOf(sources, isDark.current, $language)
+      .then((made) => (isCurrent ? made?.addTo(on) : undefined), () => undefined);
+    // Scaled tiles are blurred.
+    on.options.zoomSnap = 1;
+    base?.lowerNames();
+    return () => {
+      isCurrent = false;
+      void layer.then((added) => added?.remove());
+    };
+  });
+
+  let fittedRoutes = '';
+  $effect(() => {
+    void [layout, routes, sources, map];
+    untrack(() => {
+      const isNewRoute = routes !== '' && routes !== fittedRoutes;
+      const bounds = view?.bounds;
+      // A page that listens to moves chooses its points by the view.
+      const isLost = !moved && !focus && !pick && points.length > 0
+        && !points.some(({ at }) => bounds && contains(bounds, at));
+      if (map && (isFitted || isNewRoute || isLost)) {
+        fittedRoutes = routes;
+        fit(map);
+      }
+    });
+  });
+
+  $effect(() => {
+    void [focusKey, map];
+    untrack(() => {
+      if (map && focus) {
+        isFitted = false;
+        const zoom = focus.zoom ?? Math.max(map.getZoom(), placeZoom);
+        map.setView(latLngOf(focus.center), zoom, { animate: false });
+      }
+    });
+  });
+
+  $effect(() => {
+    const on = map;
+    const drawn = on ? lines.flatMap(({ points: path, tone = 'accent' }) =>
+      ['route-edge', `route ${tone}`].map((className) =>
+        L.polyline(path.map(latLngOf), { className, interactive: false }).addTo(on))) : [];
+    return () => drawn.forEach((line) => line.remove());
+  });
 </script>
 
-<div class="map">
-  <!-- Its keys move the map; each of them has a button as well, but for the arrows. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="tomada-map" class:picking={pick}>
+  <!-- Leaflet makes the element focusable and handles the arrow, plus and minus keys. -->
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <div
     class="frame"
     bind:this={frame}
-    bind:clientWidth={width}
-    bind:clientHeight={height}
-    tabindex="0"
     role="group"
-    aria-label={label ?? $t('label')}
-  >
-    <canvas bind:this={canvas} aria-hidden="true"></canvas>
-    <svg {width} {height} aria-hidden="true">
-      {#each traced as line (line.id)}
-        {@const way = path(line.spots)}
-        <path class="edge" d={way} />
-        <path class="line {line.tone ?? 'accent'}" d={way} />
-      {/each}
-    </svg>
-    {#each marks as { at, spot, points: [first, ...others] } (first?.id)}
-      {#if first && others.length > 0}
-        {@const group = groupOf?.([first.id, ...others.map((each) => each.id)])}
-        {@const name = group ? visible(group.name) : $t('more', { n: others.length + 1 })}
-        <button
-          type="button"
-          class="mark many {group?.tone ?? 'calm'}"
-          class:hollow={group?.hollow}
-          style:left="{at.x}px"
-          style:top="{at.y}px"
-          title={name}
-          aria-label={name}
-          onclick={() => (gone = { centre: spot, scale: zoomed(view, 3, size).scale })}
-          >{others.length + 1}</button
-        >
-      {:else if first && choose}
-        <button
-          type="button"
-          class="mark {first.tone ?? 'accent'}"
-          class:shaped={first.shape}
-          style:left="{at.x}px"
-          style:top="{at.y}px"
-          title={visible(first.name)}
-          aria-label={visible(first.name)}
-          onclick={() => choose(first.id)}
-          >{#if first.shape}<Sign shape={first.shape} tone={first.tone} />{:else}{first.mark}{/if}</button
-        >
-      {:else if first}
-        <span
-          class="mark {first.tone ?? 'accent'}"
-          style:left="{at.x}px"
-          style:top="{at.y}px"
-          title={visible(first.name)}
-          aria-hidden="true">{first.mark}</span
-        >
-      {/if}
-    {/each}
-  </div>
-  <div class="tools">
-    <button type="button" title={$t('closer')} aria-label={$t('closer')} onclick={() => zoom(1.6)}
-      >+</button
-    >
-    <button
-      type="button"
-      title={$t('further')}
-      aria-label={$t('further')}
-      onclick={() => zoom(1 / 1.6)}>−</button
-    >
-    {#if gone && all.length > 0}
-      <button
-        type="button"
-        title={$t('whole')}
-        aria-label={$t('whole')}
-        onclick={() => (gone = undefined)}>⤢</button
-      >
+    aria-label={label ?? $t('map')}
+    aria-describedby="{uid}-keys"
+    onkeydown={press}
+  ></div>
+  <p id="{uid}-keys" hidden>{$t('keys')} {pick ? $t('pickKey') : ''}</p>
+  {#if pick}<Plus class="crosshair" aria-hidden="true" />{/if}
+  {#if map && view}
+    {@const on = map}
+    <Markers
+      {map} {view} {points} {layout} {gather} {selected} {choose} {groupOf}
+      zoomTo={(at, zoom) => on.setView(latLngOf(at), zoom)}
+      list={(members) => (listed = members)}
+      shown={(positions) => base?.setMarkers(positions)}
+    />
+    {#if me}
+      <Pin {map} at={me} layer={-1}><span class="me" role="img" aria-label={$t('myLocation')}></span></Pin>
     {/if}
-  </div>
-  <p class="credit">{$t('credit')}</p>
+    <div class="tools">
+      <button type="button" title={$t('zoomIn')} aria-label={$t('zoomIn')} onclick={() => on.zoomIn()}>
+        <Plus aria-hidden="true" />
+      </button>
+      <button type="button" title={$t('zoomOut')} aria-label={$t('zoomOut')} onclick={() => on.zoomOut()}>
+        <Minus aria-hidden="true" />
+      </button>
+      {#if points.length + lines.length > 0}
+        <button type="button" title={$t('showAll')} aria-label={$t('showAll')} onclick={() => fit(on)}>
+          <Maximize aria-hidden="true" />
+        </button>
+      {/if}
+    </div>
+  {/if}
+  <Credits {sources} />
+  {#if listed}
+    <PointList
+      points={listed}
+      close={(id) => {
+        listed = undefined;
+        frame.focus();
+        if (id !== undefined) {
+          choose?.(id);
+        }
+      }}
+    />
+  {/if}
 </div>
-
-<style>
-  .map {
-    position: relative;
-    width: 100%;
-    height: 100%;
-    min-height: 180px;
-    overflow: hidden;
-    background: var(--calm-wash);
-  }
-
-  .frame {
-    position: absolute;
-    inset: 0;
-    overflow: hidden;
-    touch-action: none;
-    cursor: grab;
-    user-select: none;
-  }
-
-  .frame:active {
-    cursor: grabbing;
-  }
-
-  .frame:focus-visible {
-    outline-offset: -2px;
-  }
-
-  canvas {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-    color: var(--card);
-    outline-color: color-mix(in srgb, var(--soft) 55%, var(--card));
-    column-rule-color: var(--line);
-  }
-
-  svg {
-    position: absolute;
-    inset: 0;
-    pointer-events: none;
-  }
-
-  path {
-    fill: none;
-    stroke-linejoin: round;
-    stroke-linecap: round;
-  }
-
-  .edge {
-    stroke: var(--card);
-    stroke-width: 7;
-  }
-
-  .line {
-    stroke: var(--tone);
-    stroke-width: 3.5;
-  }
-
-  .accent {
-    --tone: var(--accent);
-  }
-
-  .calm {
-    --tone: var(--calm);
-  }
-
-  .wait {
-    --tone: var(--wait);
-  }
-
-  .bad {
-    --tone: var(--bad);
-  }
-
-  .faint {
-    --tone: var(--soft);
-  }
-
-  .mark {
-    position: absolute;
-    display: grid;
-    place-items: center;
-    width: 24px;
-    height: 24px;
-    margin: -12px 0 0 -12px;
-    padding: 0;
-    border: 2px solid var(--card);
-    border-radius: 50%;
-    background: var(--tone);
-    color: var(--on-accent);
-    font-size: 12px;
-    font-weight: 650;
-    line-height: 1;
-  }
-
-  button.mark {
-    cursor: pointer;
-  }
-
-  .shaped {
-    border: 0;
-    background: none;
-  }
-
-  .many {
-    width: 30px;
-    height: 30px;
-    margin: -15px 0 0 -15px;
-  }
-
-  .hollow {
-    border-color: var(--tone);
-    background: var(--card);
-    color: var(--tone);
-  }
-
-  .tools {
-    position: absolute;
-    top: 8px;
-    right: 8px;
-    display: grid;
-    border: 1px solid var(--line);
-    border-radius: 6px;
-    overflow: hidden;
-    background: var(--line);
-    gap: 1px;
-  }
-
-  .tools button {
-    width: 34px;
-    height: 34px;
-    padding: 0;
-    border: 0;
-    background: var(--card);
-    font-size: 18px;
-    line-height: 1;
-    cursor: pointer;
-  }
-
-  .tools button:hover {
-    color: var(--accent);
-  }
-
-  .tools button:focus-visible {
-    outline-offset: -3px;
-  }
-
-  .credit {
-    position: absolute;
-    right: 6px;
-    bottom: 3px;
-    font-size: 11px;
-    color: var(--soft);
-    pointer-events: none;
-  }
-</style>

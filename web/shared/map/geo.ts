@@ -15,6 +15,15 @@ export interface Bounds {
   north: number;
 }
 
+/** A position as the node's HTTP API writes it. */
+export interface Coordinates {
+  latitude: string;
+  longitude: string;
+}
+
+export const positionOf = ({ latitude, longitude }: Coordinates): Position =>
+  ({ latitude: Number(latitude), longitude: Number(longitude) });
+
 const earthRadiusM = 6_371_008.8;
 const locateTimeoutMs = 15_000;
 /** A position that the device found within the last minute is reused. */

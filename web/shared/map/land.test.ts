@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { landOf } from './land';
-import { spotOf } from './view';
+import { spotOf } from './mercator';
 
 const file = readFileSync(join(import.meta.dirname, 'land.json'), 'utf8');
 const land = landOf(JSON.parse(file) as Parameters<typeof landOf>[0]);

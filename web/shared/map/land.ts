@@ -1,6 +1,6 @@
-// Land, countries and states: Natural Earth's data, drawn without asking anybody for tiles.
+// Coasts and the borders of countries and states, from Natural Earth.
 import address from './land.json?url';
-import { spotOf, toPixel, type Size, type Spot, type View } from './view';
+import { spotOf, type Frame } from './mercator';
 
 /** What makeLand.mjs writes: TopoJSON with these three objects. */
 interface LandFile {
@@ -26,12 +26,6 @@ export interface Land {
   land: Line[];
   countries: Line[];
   states: Line[];
-}
-
-export interface LandColours {
-  land: string;
-  countries: string;
-  states: string;
 }
 
 function lineOf(points: Float64Array): Line {
@@ -86,7 +80,7 @@ export function landOf(file: LandFile): Land {
 
 let read: Promise<Land> | undefined;
 
-/** Read once a page; after a failure it is asked for again. */
+/** Loads the file once. After a failure, the next call retries. */
 export function readLand(): Promise<Land> {
   read ??= fetch(address)
     .then((answer) => answer.json() as Promise<LandFile>)
@@ -98,62 +92,20 @@ export function readLand(): Promise<Land> {
   return read;
 }
 
-function trace(context: CanvasRenderingContext2D, lines: Line[], view: View, size: Size): void {
-  context.beginPath();
-  // The world goes on to the left and right of itself.
-  for (const x of [-1, 0, 1]) {
-    const from = toPixel({ x, y: 0 }, view, size);
-    for (const line of lines) {
-      const isSeen =
-        line.east * view.scale + from.x > 0 &&
-        line.west * view.scale + from.x < size.width &&
-        line.south * view.scale + from.y > 0 &&
-        line.north * view.scale + from.y < size.height;
-      if (isSeen) {
-        traceLine(context, line.points, view.scale, from);
+/** Returns the lines that may be visible, as one path. */
+export function pathOf(lines: Line[], { scale, left, top, width, height }: Frame): Path2D {
+  const path = new Path2D();
+  // A line that crosses the date line continues on the other side of the world.
+  for (const start of [left - scale, left, left + scale]) {
+    const visible = lines.filter((line) =>
+      line.east * scale > start && line.west * scale < start + width
+      && line.south * scale > top && line.north * scale < top + height);
+    for (const { points } of visible) {
+      for (let i = 0; i < points.length; i += 2) {
+        path[i === 0 ? 'moveTo' : 'lineTo'](
+          (points[i] ?? 0) * scale - start, (points[i + 1] ?? 0) * scale - top);
       }
     }
   }
-}
-
-function traceLine(
-  context: CanvasRenderingContext2D,
-  points: Float64Array,
-  scale: number,
-  from: Spot,
-): void {
-  for (let i = 0; i < points.length; i += 2) {
-    const x = (points[i] ?? 0) * scale + from.x;
-    const y = (points[i + 1] ?? 0) * scale + from.y;
-    if (i === 0) {
-      context.moveTo(x, y);
-    } else {
-      context.lineTo(x, y);
-    }
-  }
-}
-
-export function drawLand(
-  context: CanvasRenderingContext2D,
-  land: Land,
-  view: View,
-  size: Size,
-  colours: LandColours,
-): void {
-  context.clearRect(0, 0, size.width, size.height);
-  context.lineJoin = 'round';
-  trace(context, land.land, view, size);
-  context.fillStyle = colours.land;
-  context.fill();
-  context.strokeStyle = colours.countries;
-  context.lineWidth = 0.75;
-  context.stroke();
-  trace(context, land.states, view, size);
-  context.strokeStyle = colours.states;
-  context.lineWidth = 0.75;
-  context.stroke();
-  trace(context, land.countries, view, size);
-  context.strokeStyle = colours.countries;
-  context.lineWidth = 1.25;
-  context.stroke();
+  return path;
 }

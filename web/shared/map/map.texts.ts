@@ -16,6 +16,7 @@ export const t = texts({
   showAll: ['Show all', 'Mostrar tudo'],
   cluster: ['{n|# location|# locations}: zoom in', '{n|# local|# locais}: aproximar'],
   samePlace: ['Locations at this spot', 'Locais neste ponto'],
+  osm: ['© OpenStreetMap contributors', '© colaboradores do OpenStreetMap'],
   close: ['Close', 'Fechar'],
   myLocation: ['My location', 'Minha localização'],
   locating: ['Finding your location…', 'Buscando sua localização…'],

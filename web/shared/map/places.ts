@@ -1,6 +1,7 @@
 // Finds towns, streets and charging locations in the node's own data.
 import { request } from '../http';
-import { formatCoordinates, parseCoordinates, type Position } from './geo';
+import { formatCoordinates, parseCoordinates, positionOf } from './geo';
+import type { Coordinates, Position } from './geo';
 
 export interface Place {
   /** The value for `from`, `to` or a via point of a plan request. */
@@ -18,7 +19,7 @@ export interface FoundPlace extends Place {
 }
 
 interface SearchAnswer {
-  items: (Omit<FoundPlace, 'at'> & { coordinates: { latitude: string; longitude: string } })[];
+  items: (Omit<FoundPlace, 'at'> & { coordinates: Coordinates })[];
 }
 
 /** The node rejects a longer search text. */
@@ -35,8 +36,5 @@ export async function findPlaces(text: string, signal?: AbortSignal): Promise<Fo
   }
   const query = new URLSearchParams({ text: text.slice(0, searchLengthMax) });
   const { items } = await request<SearchAnswer>(`/v1/map/search?${query}`, { signal });
-  return items.map(({ coordinates, ...place }) => ({
-    ...place,
-    at: { latitude: Number(coordinates.latitude), longitude: Number(coordinates.longitude) },
-  }));
+  return items.map(({ coordinates, ...place }) => ({ ...place, at: positionOf(coordinates) }));
 }

@@ -1,29 +1,29 @@
-// What a page puts on a map.
+// The objects that a page puts on a map.
 import type { Position } from './geo';
 
 export type Tone = 'accent' | 'calm' | 'wait' | 'bad' | 'faint';
 
-/** For who sees no colours. */
+/** Shows a status without relying on color. */
 export type Shape = 'disc' | 'square' | 'diamond' | 'cross' | 'ring';
 
 export interface MapPoint {
   id: string;
   at: Position;
-  /** For who cannot see the map, and shown when it is pointed at. */
+  /** The tooltip, and the name for screen readers. */
   name: string;
-  /** A letter or two inside it. */
+  /** One or two characters inside the marker. Default: a charging symbol. */
   mark?: string;
-  /** Instead of a mark. */
+  /** Replaces the marker with a shape that `Sign` can repeat in a legend. */
   shape?: Shape;
   /** Default: accent. */
   tone?: Tone;
 }
 
-/** What is shown in the place of points that would cover each other. */
+/** The appearance of a cluster of points. */
 export interface MapGroup {
   name: string;
   tone: Tone;
-  /** For who sees no colours, where the tone means something. */
+  /** Shows a status without relying on color. */
   hollow?: boolean;
 }
 
