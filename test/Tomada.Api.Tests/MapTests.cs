@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Tomada.Api.Public;
 using Tomada.Node.Configuration;
 using Tomada.Node.PublicApi;
@@ -13,6 +14,9 @@ namespace Tomada.Api.Tests;
 public sealed class MapTests(OneCompany company)
 {
     private const string Tiles = "https://tiles.example/{z}/{x}/{y}.png";
+
+    private static readonly JsonSerializerOptions s_withoutNulls =
+        new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -113,7 +117,8 @@ public sealed class MapTests(OneCompany company)
     public void An_invalid_setting_is_rejected(
         string? file, string tileUrl, string? attribution, string expected)
     {
-        JsonElement json = JsonSerializer.SerializeToElement(new { file, tileUrl, attribution });
+        JsonElement json = JsonSerializer.SerializeToElement(
+            new { file, tileUrl, attribution }, s_withoutNulls);
         Assert.False(MapConfig.Codec.TryReadJson(json, out _, out string? why));
         Assert.Contains(expected, why, StringComparison.Ordinal);
     }

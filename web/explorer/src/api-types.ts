@@ -803,6 +803,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/map": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the sources of this node's map. */
+        get: operations["getMap"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/map/tiles/{z}/{x}/{y}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the roads and towns of a Web Mercator tile. */
+        get: operations["getMapTile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/map/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Find towns, charging locations and streets, with the best match first. */
+        get: operations["searchMap"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/map/basemap.pmtiles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the configured PMTiles file, or the part that the Range header selects. */
+        get: operations["getMapArchive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2890,6 +2958,82 @@ export interface components {
              */
             treeSize: number;
         };
+        /** @description The sources of this node's map. */
+        Map: {
+            /** @description Whether the roads come from OpenStreetMap, which must be credited. */
+            hasOsmRoads: boolean;
+            /** @description The PMTiles file at /v1/map/basemap.pmtiles. Absent if there is none. */
+            archive?: components["schemas"]["MapArchive"];
+            /** @description The URL template of a raster tile server. Absent if there is none. */
+            tileUrl?: string;
+            /** @description The credit for the archive or tile server, as plain text. */
+            attribution?: string;
+        };
+        /** @description The extent of a PMTiles file. */
+        MapArchive: {
+            /**
+             * Format: int32
+             * @description The highest zoom level that it contains.
+             */
+            zoomMax: number;
+            /** @description One corner of its area. */
+            southWest: components["schemas"]["Coordinates"];
+            /** @description The opposite corner. */
+            northEast: components["schemas"]["Coordinates"];
+        };
+        /** @description A result of a search on the map. */
+        MapPlace: {
+            /** @description The value to use in plan requests: a place id or "latitude,longitude". */
+            id: string;
+            /** @description town, location or street. */
+            kind: string;
+            /** @description The display name. */
+            name: string;
+            /** @description A town's state or country code, a location's address, or a street's town. It may be empty. */
+            detail: string;
+            /** @description The position. */
+            coordinates: components["schemas"]["Coordinates"];
+        };
+        /** @description A page of a list. */
+        MapPlacePage: {
+            /** @description The items, newest first unless the route specifies another order. */
+            items: components["schemas"]["MapPlace"][];
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
+            next: null | string;
+            /**
+             * Format: int64
+             * @description The number of log entries that this node has applied.
+             */
+            treeSize: number;
+        };
+        /** @description A part of a road. */
+        MapRoad: {
+            /** @description highway, primary, secondary, street or ferry. */
+            kind: string;
+            /** @description Its number or name. Absent if it has neither. */
+            name?: string;
+            /** @description Its course, as an encoded polyline with five decimals. */
+            path: string;
+        };
+        /** @description The roads and towns of one Web Mercator tile, for display at 512 pixels. */
+        MapTile: {
+            /** @description The most important first. */
+            roads: components["schemas"]["MapRoad"][];
+            /** @description The largest first. */
+            towns: components["schemas"]["MapTown"][];
+        };
+        /** @description A town's label. */
+        MapTown: {
+            /** @description The town's name. */
+            name: string;
+            /**
+             * Format: int32
+             * @description An estimate that is only good for ranking labels.
+             */
+            population: number;
+            /** @description Its center. */
+            coordinates: components["schemas"]["Coordinates"];
+        };
         /** @description An amount in the minor units (centavos, cents) of one currency. Arithmetic fails on an overflow or on mixed currencies. In JSON: {"amount": 1234, "currency": "BRL"}. */
         Money: {
             /** @description An integer from -1000000000000000 to 1000000000000000. */
@@ -4795,6 +4939,104 @@ export interface operations {
                 };
                 content: {
                     "text/csv": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getMap: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Map"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getMapTile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The zoom level. */
+                z: number;
+                /** @description The column, counted from the west. */
+                x: number;
+                /** @description The row, counted from the north. */
+                y: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapTile"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    searchMap: {
+        parameters: {
+            query: {
+                /** @description The starts of words in the name or address. Accents are ignored. */
+                text: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapPlacePage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getMapArchive: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.pmtiles": string;
                 };
             };
             "4XX": components["responses"]["Problem"];
