@@ -7,7 +7,7 @@
   import { errorText } from '../../../shared/ui/errors';
   import type { PutEvse, PutLocation } from '../answers';
   import Action from '../parts/Action.svelte';
-  import { control, inDays } from '../world';
+  import { control } from '../world';
   import { deviceIdOf, nameOf, type Schemas } from './api';
   import { hasDuplicates, nextPoint, toEvses } from './chargePoints';
   import ChargerAccess from './ChargerAccess.svelte';
@@ -27,9 +27,6 @@
     back: string;
   }
   const { locations, evses, tariffs, chargers, gateway: loaded, hasLabels, back }: Props = $props();
-
-  /** An hour less than the ledger's limit, which allows for a clock that is ahead. */
-  const offerDays = 30 - 1 / 24;
 
   let gateway = $derived(loaded);
   const form = $state(untrack(() => ({
@@ -66,10 +63,9 @@
       charger: identity,
       evses: all.map(({ evse }, i) => `${evse}=${form.points[i]?.numbers.replaceAll(' ', '')}`),
     });
-    // The password is returned only once, so it is shown even if the offer fails.
-    const validUntil = inDays(offerDays);
+    // The password is returned only once, so it is shown even if this step fails.
     await Promise.all((form.opens ? all : []).map(({ evse }) =>
-      control.submit('SetEvseAvailability', { evse, availability: 'AVAILABLE', validUntil })))
+      control.post(`/evses/${nameOf(evse)}/mode`, { mode: 'RESERVABLE' })))
       .catch((cause: unknown) => (offerFailure = cause));
     added = { access, evse: all[0]?.evse ?? '' };
     scrollTo(0, 0);

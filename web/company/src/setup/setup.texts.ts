@@ -106,13 +106,13 @@ export const t = texts({
     'Outra estação já tem esta identificação ou uma muito parecida. Informe outra.',
   ],
   'charger.opens': [
-    'Open to drivers now. Renew this on the location’s page within 30 days.',
-    'Liberar para os motoristas agora. Renove a liberação na página do local em até 30 dias.',
+    'Put the charge points into service, so that drivers can use and reserve them',
+    'Colocar os pontos em serviço, para que os motoristas possam usá-los e reservá-los',
   ],
   'charger.added': ['{name} was added.', 'A estação {name} foi adicionada.'],
   'charger.notOpen': [
-    'The station is not open to drivers yet. Open it on the location’s page.',
-    'A estação ainda não está liberada para os motoristas. Libere-a na página do local.',
+    'The charge points are not in service yet. Put them into service on the station’s page.',
+    'Os pontos ainda não estão em serviço. Coloque-os em serviço na página da estação.',
   ],
   'charger.open': ['View station', 'Ver estação'],
   points: ['Charge points', 'Pontos de recarga'],
