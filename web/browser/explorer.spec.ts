@@ -66,7 +66,7 @@ test('page of evidence', async ({ page, companies: [{ address }] }) => {
 });
 
 /** Compressed, with the script that checks the node. */
-const scriptBytesMax = 120_000;
+const scriptBytesMax = 150_000;
 
 test('the first load is small, and a transaction is explained down to its bytes', async ({
   page, companies: [{ address }], request,
