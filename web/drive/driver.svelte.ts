@@ -77,8 +77,12 @@ class Driver {
   }
 
   /** Sends a request and waits for its final reply. A reload forgets it. */
-  async ask<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
-    return (await this.link?.ask(operation, body) ?? signedOut) as Reply<T>;
+  async ask<T = unknown>(operation: string, body: unknown, timeoutMs?: number): Promise<Reply<T>> {
+    const id = newId();
+    if (timeoutMs !== undefined) {
+      setTimeout(() => this.link?.abandon(id), timeoutMs);
+    }
+    return (await this.link?.ask(operation, body, id) ?? signedOut) as Reply<T>;
   }
 
   /** Like `ask`, but stores the request and sends it again after a reload. */

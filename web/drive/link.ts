@@ -96,6 +96,11 @@ export class DeviceLink {
     });
   }
 
+  /** Stops repeating a request. If it is still open, its reply is EXPIRED. */
+  abandon(id: string): void {
+    this.answer({ re: id, ok: false, code: 'EXPIRED' });
+  }
+
   private goOnFrom(heard: number): void {
     this.boot = heard + 1;
     this.sequence = 0;
@@ -226,7 +231,7 @@ export class DeviceLink {
       asked.retries < Limits.busyRetriesMax
     ) {
       asked.retries++;
-      setTimeout(() => this.send(asked), reply.retryAfterMs);
+      setTimeout(() => this.asked.has(reply.re) && this.send(asked), reply.retryAfterMs);
     } else {
       this.asked.delete(reply.re);
       asked.end(reply);

@@ -58,7 +58,7 @@ const list = async <T>(path: string, signal?: AbortSignal) =>
 const locationOf = ({ id, name, address, city, coordinates, evses }: LocationResponse): Location => ({
   id,
   name,
-  address: address.includes(city) ? address : `${address}, ${city}`,
+  address: address.toLowerCase().includes(city.toLowerCase()) ? address : `${address}, ${city}`,
   city,
   at: { latitude: Number(coordinates.latitude), longitude: Number(coordinates.longitude) },
   evses: evses.map((evse) => ({

@@ -14,8 +14,9 @@ internal static class OcpiShape
     /// <summary>OCPI 2.2.1, 8.3.2.</summary>
     public static readonly RecordShape Evse = new(
         "EVSE",
-        "uid evse_id status status_schedule connectors parking_restrictions last_updated",
-        "capabilities floor_level coordinates physical_reference directions images");
+        "uid evse_id status status_schedule connectors parking_restrictions last_updated "
+            + "physical_reference",
+        "capabilities floor_level coordinates directions images");
 
     /// <summary>OCPI 2.2.1, 8.3.3, and what OCPI 2.1.1 called it.</summary>
     public static readonly RecordShape Connector = new(

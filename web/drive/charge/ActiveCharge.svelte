@@ -1,5 +1,6 @@
 <script lang="ts">
   // The driver's current charges: waiting for the car, running, or just ended.
+  import ReportFault from '../account/ReportFault.svelte';
   import ChargeCard from './ChargeCard.svelte';
   import { idOf } from './contract';
   import { sessions } from './sessions.svelte';
@@ -13,4 +14,5 @@
 
 {#each shown as session, i (`${idOf(session)} ${String('at' in session)}`)}
   <ChargeCard {session} heading={leg === undefined && i === 0 ? 'h1' : 'h2'} />
+  {#if leg === undefined}<div><ReportFault evse={session.evse} /></div>{/if}
 {/each}

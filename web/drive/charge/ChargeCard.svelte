@@ -73,7 +73,7 @@
       <svelte:element this={heading} {id} tabindex="-1">{$t(phase)}</svelte:element>
     </div>
     <p class="soft">
-      {network.nameOf(session.evse)} · {$t('charger', { label: network.labelOf(session.evse) })}
+      {network.nameOf(session.evse)}<br />{$t('charger', { label: network.labelOf(session.evse) })}
     </p>
   </div>
 

@@ -4,6 +4,7 @@
   import { link } from '../../shared/router';
   import { evseLabel } from '../../shared/station';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import ReportFault from '../account/ReportFault.svelte';
   import { network } from '../network.svelte';
   import ActiveCharge from './ActiveCharge.svelte';
   import { watchStatuses } from './availability.svelte';
@@ -33,6 +34,7 @@
     <Status statuses={[statusOf(id)]} />
   </PageHeader>
   {#key id}<StartForm {evse} status={statusOf(id)} />{/key}
+  <div><ReportFault evse={id} /></div>
 {:else}
   {#key id}<Missing />{/key}
 {/if}

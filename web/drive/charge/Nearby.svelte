@@ -159,7 +159,7 @@
         autocomplete="off"
         maxlength={searchLengthMax}
         aria-label={$t('search')}
-        placeholder={$t('search')}
+        placeholder={$t('searchShort')}
         bind:value={text}
       />
       <button type="button" class="button" aria-label={$t('nearMe')} title={$t('nearMe')} onclick={nearMe}>

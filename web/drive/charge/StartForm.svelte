@@ -55,6 +55,7 @@
   /** Without a quote, the stored tariff is shown for information. */
   const tariff = $derived(offer ? tariffOf(offer) : network.tariffOf(evseId, connector));
   const usesCode = $derived(!offer?.leg && (prefersCode || offer?.canStart === false));
+  const isReserving = $derived(driver.orders.some((each) => each.operation === 'charge'));
   const isReady = $derived(offer !== undefined && isCurrent
     && (tariff !== undefined || offer.leg !== undefined));
 
@@ -64,7 +65,7 @@
 
   function replied({ ok, code }: Reply) {
     hasFailed = code === 'UNAVAILABLE';
-    if (ok && sessions.isShown) {
+    if (ok && sessions.isShown && location.hash.startsWith('#/charge/')) {
       go('#/');
     } else {
       loaded.refresh();
@@ -151,7 +152,7 @@
 
 {#if usesCode}
   <p class="note">{$t('codeHint')}</p>
-  <button type="button" class="button primary large" disabled={!isReady} onclick={() => offer && reserve(offer)}>
+  <button type="button" class="button primary large" disabled={!isReady || isReserving} onclick={() => offer && reserve(offer)}>
     {$t('reserveNow')}
   </button>
 {:else}

@@ -97,5 +97,4 @@ export const t = texts({
   ],
   receipt: ['View receipt', 'Ver recibo'],
   done: ['Done', 'Concluir'],
-  findCharger: ['Find a charger', 'Buscar carregador'],
 });

@@ -8,13 +8,13 @@ import type { Connector, Evse } from '../node';
 const connectorsOf = (evses: readonly Evse[]) => evses.flatMap((each) => each.connectors);
 
 export const describeConnector = ({ standard, maxPowerW }: Connector, language: Language): string =>
-  `${visible(plugName(standard))} ${power(maxPowerW, language)}`.replaceAll(' ', '\u00a0');
+  `${visible(plugName(standard))} · ${power(maxPowerW, language)}`.replaceAll(' ', '\u00a0');
 
 /** Lists each connector type with its highest power, the fastest first. */
 export function describeConnectors(evses: readonly Evse[], language: Language): string {
   return connectorsOf(evses).sort((a, b) => b.maxPowerW - a.maxPowerW)
     .filter((connector, i, all) => all.findIndex((each) => each.standard === connector.standard) === i)
-    .map((each) => describeConnector(each, language)).join(' · ');
+    .map((each) => describeConnector(each, language)).join(', ');
 }
 
 export const describePrices = (evses: readonly Evse[], language: Language): string => priceSummary(

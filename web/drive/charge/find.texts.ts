@@ -3,6 +3,7 @@ import { texts } from '../../shared/texts';
 export const t = texts({
   title: ['Chargers nearby', 'Carregadores por perto'],
   search: ['Place, address or charger number', 'Local, endereço ou nº do carregador'],
+  searchShort: ['Place or charger', 'Local ou carregador'],
   nearMe: ['Near me', 'Perto de mim'],
   scan: ['Scan to charge', 'Ler QR code'],
   filters: ['Filters', 'Filtros'],

@@ -34,7 +34,7 @@ class Sessions {
 
   /** Starts a charger. A reload does not repeat the request, because the driver may have left. */
   async begin(request: StartRequest): Promise<Reply> {
-    const reply = await driver.ask<SessionId>('start', request);
+    const reply = await driver.ask<SessionId>('start', request, ChargeLimits.startTimeoutMs);
     const id = idOf(reply.body ?? {});
     if (reply.ok && id !== '' && !this.running.some((each) => idOf(each) === id)) {
       const requestedAt = new Date(driver.now(Date.now())).toISOString();
@@ -44,6 +44,9 @@ class Sessions {
         charges: this.running,
         waiting: [{ ...reply.body, evse: request.evse, requestedAt }, ...others],
       });
+    } else if (!reply.ok) {
+      // A start that was not confirmed in time may still have reached the charger.
+      void this.read();
     }
     return reply;
   }

@@ -1,0 +1,194 @@
+// Finding a charger and charging by phone.
+import type { Page } from '@playwright/test';
+import { encode } from 'uqr';
+import { plugIn } from './cable';
+import { ask, tomada } from './control';
+import { annotate } from './measure';
+import type { Company } from './network';
+import { expect, glance, test } from './test';
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+async function signIn(page: Page, { address, data }: Company, car: string): Promise<void> {
+  const printed = await tomada('car', 'link', `car/${car}`, '--data', data, '--page', address);
+  await page.goto(/http\S+/.exec(printed)?.[0] ?? '');
+  await expect(page.getByRole('searchbox')).toBeVisible();
+}
+
+/** Replaces the camera with a picture of a QR code, and decodes it as Safari has to. */
+async function holdUpQrCode(page: Page, text: string): Promise<void> {
+  await page.addInitScript((rows) => {
+    Reflect.deleteProperty(window, 'BarcodeDetector');
+    navigator.mediaDevices.getUserMedia = () => {
+      const canvas = Object.assign(document.createElement('canvas'), { width: 600, height: 600 });
+      const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+      const [size, edge] = [6, 300 - 3 * rows.length];
+      setInterval(() => {
+        context.fillStyle = '#fff';
+        context.fillRect(0, 0, 600, 600);
+        context.fillStyle = '#000';
+        rows.forEach((row, y) => row.forEach((isDark, x) =>
+          isDark && context.fillRect(edge + x * size, edge + y * size, size, size)));
+      }, 100);
+      return Promise.resolve(canvas.captureStream());
+    };
+  }, encode(text).data);
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const figure = (page: Page, name: string) =>
+  page.locator('dl > div').filter({ has: page.getByText(name, { exact: true }) }).locator('dd').first();
+const rows = (page: Page) => page.getByRole('list', { name: 'Chargers nearby' }).getByRole('listitem');
+const isExpected = (complaint: string) =>
+  /net::ERR_|WebSocket|only accessible if the page is transferred via https/.test(complaint);
+
+test('a driver scans a code, starts, follows and stops a charge at another company', async ({
+  page, context, request, complaints, companies: [company],
+}) => {
+  // No simulated car of the network uses an AC charger.
+  const evse = 'br-ccc/maragogi-al-101-2';
+  await holdUpQrCode(page, `https://caju.example/drive#/charge/${encodeURIComponent(evse)}`);
+  await signIn(page, company, 'scanner');
+  await page.getByRole('link', { name: 'Scan to charge' }).click();
+  await expect(page.getByRole('heading', { name: 'Charger maragogi-al-101-2' })).toBeVisible();
+  await page.getByLabel('Charge up to').fill('30');
+  await expect(figure(page, 'Estimate')).toHaveText('R$44.70');
+  await expect(figure(page, 'Maximum')).toHaveText('R$45.80');
+  await button(page, 'Start charging').click();
+  await expect(page.getByRole('heading', { name: 'Plug in your car' })).toBeVisible();
+
+  const car = await plugIn(company, evse);
+  try {
+    car.draw(2000, 11_000);
+    await expect(figure(page, 'Cost so far')).toHaveText('R$2.98');
+    await expect(figure(page, 'Power')).toHaveText('11 kW');
+    await expect.poll(async () => {
+      const response = await request.get(`${company.address}/v1/statuses`);
+      const { items } = await response.json() as { items: { id: string; status: string }[] };
+      return items.find((each) => each.id === evse)?.status;
+    }, 'the status at the driver’s own node').toBe('CHARGING');
+
+    // The charge is not only in this browser.
+    await page.evaluate(() => localStorage.removeItem('tomada.charge.sessions'));
+    await page.reload();
+    await expect(page.getByText('2.0 kWh', { exact: true })).toBeVisible();
+    await expect(figure(page, 'Maximum')).toHaveText('R$45.80');
+    await glance(page, 'a running charge');
+
+    await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
+    await context.setOffline(true);
+    await page.reload();
+    await expect(page.getByText('Caju Mobilidade Maragogi')).toBeVisible();
+    await button(page, 'Stop charging').click();
+    await button(page, 'Stop now').click();
+    await expect(page.getByText('the charger has not stopped yet')).toBeVisible();
+    await page.reload();
+    await context.setOffline(false);
+    await expect(page.getByRole('heading', { name: 'Charging ended' })).toBeVisible();
+  } finally {
+    car.unplug();
+  }
+  await expect(figure(page, 'Cost')).toHaveText('R$2.98');
+  await button(page, 'Done').click();
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  expect(complaints.splice(0).filter((each) => !isExpected(each))).toEqual([]);
+});
+
+test('a charger is found by its number, with every fee, and a new price stops the start', async ({
+  page, context, complaints, companies: [company],
+}) => {
+  const [location, tariff] = ['br-aaa/penha', 'br-aaa/penha'];
+  const submit = (kind: string, body: object) => ask(company, '/transactions', { kind, body });
+  const publishPrice = (priceMicros: number) => submit('PutOcpiTariff', {
+    id: tariff,
+    tariff: {
+      currency: 'BRL', taxIncluded: 'YES', timeZones: '2026f',
+      elements: [{
+        components: [
+          { type: 'ENERGY', priceMicros, stepSize: 1 },
+          { type: 'PARKING_TIME', priceMicros: 60_000_000, stepSize: 1 },
+        ],
+      }],
+    },
+  });
+  await publishPrice(2_090_000);
+  await submit('PutLocation', {
+    location, name: 'Eletroposto Penha', address: 'R. Lourdes, 28', city: 'São Paulo',
+    timeZone: 'America/Sao_Paulo', latitudeE6: -23_520_000, longitudeE6: -46_540_000,
+  });
+  await submit('PutEvse', {
+    evse: 'br-aaa/01932bcb-453b-7000-93b7-e9664c9b5df5', location, tariff, label: '7190*1',
+    stationKey: 'd75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a',
+    connectors: [{ number: 1, standard: 'CHADEMO', powerType: 'DC', maxPowerW: 60_000 }],
+  });
+  await context.grantPermissions(['geolocation']);
+  await context.setGeolocation({ latitude: -23.53, longitude: -46.54 });
+  await signIn(page, company, 'finder');
+
+  // No station has ever reported this charger.
+  await expect(rows(page).first())
+    .toContainText(/Eletroposto Penha.*Status unknown\s*R\$2\.09\/kWh \+ fees\s*1\.1\skm/s);
+  await expect(rows(page).first().getByRole('link', { name: /^Navigate/ }))
+    .toHaveAttribute('href', /-23\.52000,-46\.54000/);
+  await glance(page, 'chargers nearby');
+  await button(page, 'Available').click();
+  await expect(rows(page).first()).toContainText(/available/i);
+  await page.getByLabel('Connector').selectOption('CHAdeMO');
+  await page.getByRole('searchbox').fill('7190');
+  await button(page, 'Clear filters').click();
+  await page.getByRole('link', { name: /^Eletroposto Penha/ }).click();
+  await page.getByRole('link', { name: /^7190\*1/ }).click();
+
+  await expect(figure(page, 'Estimate')).toHaveText('R$83.60');
+  await expect(page.getByText('R$60.00/h')).toBeVisible();
+  await glance(page, 'the price before the start');
+  await publishPrice(3_000_000);
+  await button(page, 'Start charging').click();
+  await expect(page.getByRole('alert')).toContainText('changed the price');
+  await expect(figure(page, 'Estimate')).toHaveText('R$120.00');
+  await expect(figure(page, 'Energy')).toHaveText('R$3.00/kWh');
+
+  // Offline, names and addresses stay, but no charger is called available or busy.
+  await page.goto(`${company.address}/drive#/map`);
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
+  await context.setOffline(true);
+  await page.reload();
+  await page.getByRole('searchbox').fill('maceio farol');
+  await expect(rows(page)).toHaveText([/Baobá Recarga Farol.*Status unknown/s]);
+  expect(complaints.splice(0).filter((each) => !isExpected(each))).toEqual([]);
+});
+
+test.describe('with 10,000 generated locations', () => {
+  // A service worker would hide the requests from `route`.
+  test.use({ serviceWorkers: 'block' });
+
+  test('the list stays short, and the search finds one', async ({
+    page, complaints, companies: [company],
+  }) => {
+    const items = Array.from({ length: 10_000 }, (_, i) => ({
+      id: `br-aaa/p${i}`, name: `Posto ${i}`, address: `Rua ${i % 97}`, city: `Cidade ${i % 500}`,
+      coordinates: { latitude: String(-5 - (i % 100) / 5), longitude: String(-39 - i / 700) },
+      evses: [1, 2].map((n) => ({
+        id: `br-aaa/p${i}-${n}`,
+        connectors: [{ id: '1', standard: 'IEC_62196_T2', maxPowerW: 22_000, tariff: 'br-aaa/ac' }],
+      })),
+    }));
+    const statuses = items.flatMap(({ evses }) => evses.map(({ id }) => ({ id, status: 'AVAILABLE' })));
+    await page.route('**/v1/locations', (route) => route.fulfill({ json: { items } }));
+    await page.route('**/v1/statuses*', (route) => route.fulfill({ json: { items: statuses } }));
+    await signIn(page, company, 'many');
+    await expect(page.getByRole('heading', { name: '10,000 locations' })).toBeVisible();
+    const now = () => page.evaluate(() => performance.now());
+    annotate('driver: list of 10,000 locations', await now(), 'ms');
+    await expect(page.getByRole('button', { name: /^[\d,]+ locations/ }).first()).toBeVisible();
+    annotate('driver: map of 10,000 locations', await now(), 'ms');
+    await expect(rows(page)).toHaveCount(20);
+    await expect(rows(page).first()).toContainText('2 of 2 available');
+
+    const before = await now();
+    await page.getByRole('searchbox').fill('posto 9876');
+    await expect(rows(page)).toHaveText([/Posto 9876/]);
+    annotate('driver: search in 10,000 locations', await now() - before, 'ms');
+    expect(complaints.splice(0).filter((each) => !each.includes('Service Worker'))).toEqual([]);
+  });
+});
