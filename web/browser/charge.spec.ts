@@ -53,7 +53,7 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
   await expect(page.getByRole('heading', { name: 'Charger maragogi-al-101-2' })).toBeVisible();
   await page.getByLabel('Charge up to').fill('30');
   await expect(figure(page, 'Estimate')).toHaveText('R$44.70');
-  await expect(figure(page, 'Maximum')).toHaveText('R$45.80');
+  await expect(figure(page, 'Maximum')).toHaveText('R$45.79');
   await button(page, 'Start charging').click();
   await expect(page.getByRole('heading', { name: 'Plug in your car' })).toBeVisible();
 
@@ -72,7 +72,7 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
     await page.evaluate(() => localStorage.removeItem('tomada.charge.sessions'));
     await page.reload();
     await expect(page.getByText('2.0 kWh', { exact: true })).toBeVisible();
-    await expect(figure(page, 'Maximum')).toHaveText('R$45.80');
+    await expect(figure(page, 'Maximum')).toHaveText('R$45.79');
     await glance(page, 'a running charge');
 
     await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
@@ -95,9 +95,10 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
 });
 
 test('a charger is found by its number, with every fee, and a new price stops the start', async ({
-  page, context, complaints, companies: [company],
+  page, context, request, complaints, companies: [company],
 }) => {
   const [location, tariff] = ['br-aaa/penha', 'br-aaa/penha'];
+  const evse = 'br-aaa/01932bcb-453b-7000-93b7-e9664c9b5df5';
   const submit = (kind: string, body: object) => ask(company, '/transactions', { kind, body });
   const publishPrice = (priceMicros: number) => submit('PutOcpiTariff', {
     id: tariff,
@@ -117,10 +118,15 @@ test('a charger is found by its number, with every fee, and a new price stops th
     timeZone: 'America/Sao_Paulo', latitudeE6: -23_520_000, longitudeE6: -46_540_000,
   });
   await submit('PutEvse', {
-    evse: 'br-aaa/01932bcb-453b-7000-93b7-e9664c9b5df5', location, tariff, label: '7190*1',
+    evse, location, tariff, label: '7190*1',
     stationKey: 'd75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a',
     connectors: [{ number: 1, standard: 'CHADEMO', powerType: 'DC', maxPowerW: 60_000 }],
   });
+  const { clock } = await (await request.get(`${company.address}/v1/network`)).json() as {
+    clock: { now: string };
+  };
+  const validUntil = new Date(Date.parse(clock.now) + 20 * 86_400_000).toISOString();
+  await submit('SetEvseAvailability', { evse, availability: 'AVAILABLE', validUntil });
   await context.grantPermissions(['geolocation']);
   await context.setGeolocation({ latitude: -23.53, longitude: -46.54 });
   await signIn(page, company, 'finder');

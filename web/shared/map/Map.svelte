@@ -40,7 +40,7 @@
     me?: Position | undefined;
     /** Called for a click on the map, or for Enter with the map's center. */
     pick?: ((at: Position) => void) | undefined;
-    moved?: ((view: { center: Position; bounds: Bounds }) => void) | undefined;
+    moved?: ((view: { center: Position; bounds: Bounds; zoom: number }) => void) | undefined;
   }
   const {
     points = [], lines = [], choose, label, gather = false, groupOf, selected, focus, me, pick,
@@ -89,7 +89,7 @@
 
   function report(on: L.Map) {
     view = { bounds: boundsOf(on.getBounds().pad(0.1)), zoom: on.getZoom() };
-    moved?.({ center: positionAt(on.getCenter()), bounds: boundsOf(on.getBounds()) });
+    moved?.({ center: positionAt(on.getCenter()), bounds: boundsOf(on.getBounds()), zoom: view.zoom });
   }
 
   function choosePosition(at: L.LatLng) {
