@@ -98,5 +98,6 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
         leg is { IsReplaceable: true, GivenUpAt: null }
         && now < leg.Request.Window.Until
         && state.Evses.TryGetValue(leg.Request.Evse, out Evse? evse)
-        && (leg.State == LegState.Broken || evse.Availability != Availability.Available);
+        && (leg.State == LegState.Broken
+            || evse is { Availability: not Availability.Available, IsWithdrawn: false });
 }
