@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -73,13 +74,13 @@ public static class Itineraries
     /// <summary>Returns the JSON as replies contain it, with the same escapes.</summary>
     public static byte[] Encode(JsonElement itinerary)
     {
-        using MemoryStream bytes = new();
+        ArrayBufferWriter<byte> bytes = new();
         using (Utf8JsonWriter writer = new(bytes))
         {
             itinerary.WriteTo(writer);
         }
 
-        return bytes.ToArray();
+        return bytes.WrittenSpan.ToArray();
     }
 
     internal static string? WhyNot(JsonElement? itinerary) => itinerary switch
