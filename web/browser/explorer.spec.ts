@@ -167,7 +167,8 @@ test('a state changes on the map without a reload', async ({ page, companies }) 
 
 test('the companies that decide are told, and how long it takes', async ({ page, companies }) => {
   await page.goto(`${companies[0].address}/#/consensus`);
-  await expect(page.getByText('All 3 companies are online. The network keeps working if 1 goes')).toBeVisible();
+  await expect(page.getByText('All 3 companies are online. The network keeps working if 1 goes'))
+    .toBeVisible();
   const rows = page.getByRole('region', { name: 'Companies' }).getByRole('row');
   await expect(rows).toHaveCount(4);
   await expect(rows.filter({ hasText: / Online .* of \d+/ }).first()).toBeVisible();
@@ -203,7 +204,8 @@ test('the front page shows charging, and a hidden tab closes its stream', async 
   await closing;
   await Promise.all([page.waitForRequest(/\/v1\/events/), hide(false)]);
 
-  await page.getByRole('table', { name: 'Recent charging sessions' }).getByRole('link').first().click();
+  await page.getByRole('table', { name: 'Recent charging sessions' })
+    .getByRole('link').first().click();
   await isProven(page);
   await glance(page, 'a CDR');
 });

@@ -137,7 +137,9 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
 });
 
-test('a charge point whose station never connects is down, and shows its prices', async ({ page, request }) => {
+test('a charge point whose station never connects is down, and shows its prices', async ({
+  page, request,
+}) => {
   const { company } = trio.nodes[2];
   const [location, evse, tariff] = ['br-ccc/posto-1', 'br-ccc/posto-1-1', 'br-ccc/ac'];
   const components = [{ type: 'ENERGY', priceMicros: 150_000, stepSize: 1 }];

@@ -43,7 +43,8 @@ describe('A transaction is a sentence', () => {
     expect(said('ReportCharge', { evse: 'br-mar/evse-1' }))
       .toBe('Axé Recarga reported a session without a reservation at Rio Real.');
     expect(said('AnswerLeg', { ...answer, refused: 'OCCUPIED' }, {}, portuguese)).toBe(
-      'Axé Recarga recusou a parada 2 da viagem ab12cd porque outro carro está usando o ponto de recarga.',
+      'Axé Recarga recusou a parada 2 da viagem ab12cd ' +
+        'porque outro carro está usando o ponto de recarga.',
     );
   });
 

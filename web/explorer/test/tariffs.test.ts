@@ -4,7 +4,8 @@ import { countStatuses } from '../src/sites';
 import { energyPrices, exampleCharges } from '../src/tariffs';
 
 const tariff = (id: string, type: string, priceMicros: number) => readTariff({
-  id, hash: '', currency: 'BRL', elements: [{ priceComponents: [{ type, priceMicros, stepSize: 1 }] }],
+  id, hash: '', currency: 'BRL',
+  elements: [{ priceComponents: [{ type, priceMicros, stepSize: 1 }] }],
 }, '');
 const site = (...evses: object[]) => readLocation({ id: 'br-aaa/x', evses }, '');
 const using = (id: string) => ({ id, connectors: [{ tariff: id }] });
@@ -13,12 +14,10 @@ test('an example never needs more power than the connector has', () => {
   expect(exampleCharges(22_000).map(({ minutes }) => minutes)).toEqual([28, 82, 137]);
 });
 
-test('the price range includes taxes, and omits unused tariffs and those that bill only time', () => {
+test('the price range includes taxes, and omits unused and time-only tariffs', () => {
   const components = [{ type: 'ENERGY', priceMicros: 2_000_000, vatMicros: 100_000, stepSize: 1 }];
-  const taxed = readTariff(
-    { id: 'taxed', hash: '', currency: 'BRL', ocpi: { taxIncluded: 'NO', elements: [{ components }] } },
-    '',
-  );
+  const ocpi = { taxIncluded: 'NO', elements: [{ components }] };
+  const taxed = readTariff({ id: 'taxed', hash: '', currency: 'BRL', ocpi }, '');
   const all = [
     tariff('cheap', 'ENERGY', 1_490_000), tariff('unused', 'ENERGY', 9_000_000),
     tariff('hourly', 'TIME', 5_000_000), taxed,

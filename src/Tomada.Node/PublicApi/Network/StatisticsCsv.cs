@@ -15,7 +15,8 @@ internal static class StatisticsCsv
 
     public static string Write(IEnumerable<DaySum> sums)
     {
-        StringBuilder text = new("day,company,measure,unit,value,value_unit,amount,description\r\n");
+        StringBuilder text =
+            new("day,company,measure,unit,value,value_unit,amount,description\r\n");
         foreach (DaySum sum in sums)
         {
             (string? unit, string description) = Describe(sum.Measure);

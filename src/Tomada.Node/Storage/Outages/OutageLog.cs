@@ -72,7 +72,9 @@ internal sealed class OutageLog : IDisposable
             }
 
             connection.Execute(
-                "DELETE FROM outages WHERE id <= (SELECT max(id) FROM outages) - ?1 AND until <> ?2",
+                """
+                DELETE FROM outages WHERE id <= (SELECT max(id) FROM outages) - ?1 AND until <> ?2
+                """,
                 OutageLimits.OutagesMax, Ongoing);
         });
         _down.ExceptWith(ended);

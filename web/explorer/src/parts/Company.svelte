@@ -22,7 +22,8 @@
       {#if place % 3 === 1}<path d="M1 1h8v8H1z" />
       {:else if place % 3 === 2}<path d="M5 0l5 9H0z" />
       {:else}<circle cx="5" cy="5" r="4.5" />{/if}
-    </svg>{#if linked}<a href={link(['companies', id])}>{$nameOf(id)}</a>{:else}{$nameOf(id)}{/if}</span
+    </svg>{#if linked}<a href={link(['companies', id])}>{$nameOf(id)}</a
+      >{:else}{$nameOf(id)}{/if}</span
   >
 {/if}
 

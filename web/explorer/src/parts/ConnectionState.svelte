@@ -5,7 +5,8 @@
 </script>
 
 <span class="connection {state}" role="status"
-  ><span class="dot" aria-hidden="true"></span><span class="text">{$t(`connection.${state}`)}</span></span
+  ><span class="dot" aria-hidden="true"></span
+  ><span class="text">{$t(`connection.${state}`)}</span></span
 >
 
 <style>

@@ -10,7 +10,12 @@
 {#if list.hasMore || !list.atTop}
   <div class="actions">
     {#if list.hasMore}
-      <button type="button" class="button" disabled={list.loading && !list.atTop} onclick={list.more}>
+      <button
+        type="button"
+        class="button"
+        disabled={list.loading && !list.atTop}
+        onclick={list.more}
+      >
         {$t('list.more')}
       </button>
     {:else if list.full}

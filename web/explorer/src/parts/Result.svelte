@@ -18,7 +18,8 @@
       return from.data !== null && 'sinceMs' in $live.connection ? null : new HttpError(0, '');
     }
     const key = cause.failure === 'refused' ? 'problem.refused' : 'problem.shape';
-    return new Error($t(cause.status === 404 ? 'problem.notFound' : key, { detail: cause.message }));
+    const detail = cause.message;
+    return new Error($t(cause.status === 404 ? 'problem.notFound' : key, { detail }));
   });
 </script>
 

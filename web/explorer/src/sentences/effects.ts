@@ -18,6 +18,8 @@ const paid = part<Contract['LedgerPaymentConfirmed']>()({ period: integer, numbe
 const trip = part<Contract['LedgerTripExpired']>()({ trip: text });
 const waits = part<Contract['LedgerTripWaits']>()({ until: text });
 
+const isOwn = (cdr: { evse: string; home: string }) => cdr.evse.startsWith(`${cdr.home}/`);
+
 const tripEnds: Record<string, Phrase> = { COMPLETED: 'tripCompleted', CANCELED: 'tripCanceled' };
 
 export const effects: Record<string, Consequence> = {
@@ -87,7 +89,7 @@ export const effects: Record<string, Consequence> = {
         home: text, evse: text, energyWh: integer, total: money,
       }),
     }),
-    ({ cdr }, tell) => tell.say(cdr.evse.startsWith(`${cdr.home}/`) ? 'ownCdrIssued' : 'cdrIssued', {
+    ({ cdr }, tell) => tell.say(isOwn(cdr) ? 'ownCdrIssued' : 'cdrIssued', {
       energy: tell.energy(cdr.energyWh), amount: tell.money(cdr.total),
       debtor: tell.name(cdr.home), creditor: tell.name(cdr.evse.split('/')[0] ?? ''),
     }),

@@ -53,7 +53,9 @@
 <Result from={loaded}>
   {#snippet children(shown)}
     {@const asked = askedFor(shown)}
-    <p class="lead soft">{$t('governance.lead', { needed: shown.needed, n: shown.members.length })}</p>
+    <p class="lead soft">
+      {$t('governance.lead', { needed: shown.needed, n: shown.members.length })}
+    </p>
     <Proven
       what={$t('governance.proven')}
       claim={governanceClaim}

@@ -41,7 +41,7 @@
     <Stat
       label={$t('ledger.rate')}
       value={rate === null ? '—' : integer(rate, $language)}
-      detail={rate === null ? $t('ledger.rateWaiting') : $t('ledger.rateNote', { seconds: watched })}
+      detail={$t(rate === null ? 'ledger.rateWaiting' : 'ledger.rateNote', { seconds: watched })}
     />
     <Stat
       label={$t('ledger.clock')}

@@ -7,7 +7,8 @@
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import {
-    energyOf, filled, percent, revenueIn, totals, unusedOf, uptimeOf, uptimeTarget, useOf, waitingOf,
+    energyOf, filled, percent, revenueIn, totals, unusedOf, uptimeOf, uptimeTarget, useOf,
+    waitingOf,
   } from '../numbers';
   import Amount from '../parts/Amount.svelte';
   import Company from '../parts/Company.svelte';

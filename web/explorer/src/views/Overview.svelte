@@ -49,7 +49,9 @@
     {network ? $t('overview.lead', { n: network.n }) : $t('loading')}
   </p>
   <div class="actions">
-    <a class="button primary" href="#/stations"><MapPin aria-hidden="true" />{$t('overview.find')}</a>
+    <a class="button primary" href="#/stations">
+      <MapPin aria-hidden="true" />{$t('overview.find')}
+    </a>
     <a class="button" href="/drive"><Smartphone aria-hidden="true" />{$t('overview.drive')}</a>
   </div>
 </section>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { visible } from '../../../shared/format';
-  import { energyPrice, priceSummary } from '../../../shared/prices';
+  import { energyPrice, priceSummary, type EnergyPrice, type Tariff } from '../../../shared/prices';
   import { link } from '../../../shared/router';
   import type { Column } from '../../../shared/table';
   import Empty from '../../../shared/ui/Empty.svelte';
   import Prices from '../../../shared/ui/Prices.svelte';
   import Table from '../../../shared/ui/Table.svelte';
+  import type { Location } from '../api';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import { localName } from '../names';
@@ -14,9 +15,17 @@
   import { described, tariffsInUse } from '../tariffs';
   import { api, language, nameOf, t } from '../world';
 
+  interface Row {
+    id: string;
+    company: string;
+    sites: Location[];
+    tariff: Tariff;
+    price: EnergyPrice;
+  }
+
   const sitesNamed = 2;
 
-  const loaded = load(() => keys.prices, async (signal) => {
+  const loaded = load<Row[]>(() => keys.prices, async (signal) => {
     const [locations, tariffs] = await Promise.all([api.locations(signal), api.tariffs(signal)]);
     return tariffsInUse(locations.items, tariffs.items).map(({ tariff, sites }) => ({
       id: tariff.id, company: sites[0]?.company ?? '', sites, tariff: described(tariff),
@@ -24,18 +33,18 @@
     }));
   });
 
-  type Row = NonNullable<typeof loaded.data>[number];
   const columns = $derived<Column<Row>[]>([
     { key: 'company', label: $t('filter.company'), sortBy: (row) => $nameOf(row.company) },
     { key: 'tariff', label: $t('price.tariff'), sortBy: (row) => localName(row.id) },
-    { key: 'sites', label: $t('company.locations'), sortBy: (row) => row.sites.length },
+    { key: 'sites', label: $t('company.locations'), sortBy: (row: Row) => row.sites.length },
     {
       key: 'price',
       label: $t('price.perKwh'),
       // A tariff that bills only time is not the cheapest per kWh.
-      sortBy: ({ price }) => (price.high === 0 && price.hasFees ? Number.MAX_VALUE : price.low),
+      sortBy: ({ price }: Row) => (price.high === 0 && price.hasFees ? Number.MAX_VALUE : price.low),
     },
   ]);
+  const idOf = (row: Row) => row.id;
   const searchText = $derived(({ company, id, sites }: Row) =>
     [$nameOf(company), id, ...sites.flatMap(({ name, city }) => [name, city])].join(' '));
 </script>
@@ -45,7 +54,7 @@
   {#snippet children(rows)}
     {#if rows.length === 0}<Empty title={$t('price.none')} />
     {:else}
-      <Table label={$t('nav.prices')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="price">
+      <Table label={$t('nav.prices')} {rows} {columns} {searchText} {idOf} sort="price">
         {#snippet cell(row, key)}
           {#if key === 'company'}<Company id={row.company} linked />
           {:else if key === 'tariff'}{visible(localName(row.id))}

@@ -103,7 +103,11 @@
                   >
                   <td data-name={$t('settlement.state')}><State state={payment.state} /></td>
                   <td data-name={$t('settlement.reference')}>
-                    <Hash value={reference(payment.number)} what={$t('settlement.reference')} whole />
+                    <Hash
+                      value={reference(payment.number)}
+                      what={$t('settlement.reference')}
+                      whole
+                    />
                   </td>
                 </tr>
               {/each}
@@ -119,7 +123,11 @@
             <h2 id="cdrs">{$t('cdrs.inPeriod')}</h2>
             <p class="soft small">{$t('cdrs.periodNote')}</p>
           </div>
-          <CdrList filter={{ period }} label={$t('cdrs.inPeriod')} empty={$t('cdrs.noneInPeriod')} />
+          <CdrList
+            filter={{ period }}
+            label={$t('cdrs.inPeriod')}
+            empty={$t('cdrs.noneInPeriod')}
+          />
         </section>
       {/if}
       {#if settlement.positions.length > 0}<Netting {settlement} {finding} />{/if}

@@ -43,8 +43,12 @@
                     ></td
                   >
                   <td data-name={$t('settlement.state')}><State state={settlement.state} /></td>
-                  <td data-name={$t('settlement.from')}><Time value={settlement.from} form="minute" /></td>
-                  <td data-name={$t('settlement.until')}><Time value={settlement.until} form="minute" /></td>
+                  <td data-name={$t('settlement.from')}>
+                    <Time value={settlement.from} form="minute" />
+                  </td>
+                  <td data-name={$t('settlement.until')}>
+                    <Time value={settlement.until} form="minute" />
+                  </td>
                   <td data-name={$t('settlement.payments')} class="number"
                     >{settlement.payments.length}</td
                   >

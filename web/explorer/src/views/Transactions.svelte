@@ -105,8 +105,9 @@
       <select value={company} onchange={(event) => narrow({ company: event.currentTarget.value })}>
         <option value="">{$t('filter.any')}</option>
         {#each members as member (member)}<option value={member}>{$nameOf(member)}</option>{/each}
-        {#if company !== '' && !members.includes(company)}<option value={company}>{$nameOf(company)}</option
-          >{/if}
+        {#if company !== '' && !members.includes(company)}
+          <option value={company}>{$nameOf(company)}</option>
+        {/if}
       </select>
     </label>
     {#if filtered}<a class="button" href={link(['transactions'])}>{$t('filter.clear')}</a>{/if}
