@@ -153,9 +153,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
         }
     }
 
-    private static string Json(Body body) => Encoding.UTF8.GetString(Body.Codec.EncodeJson(body));
+    internal static string Json(Body body) => Encoding.UTF8.GetString(Body.Codec.EncodeJson(body));
 
-    private static PutTariff Tariff(long priceMicros) => new(
+    internal static PutTariff Tariff(long priceMicros) => new(
         TariffId.Parse("br-aaa/dc"),
         new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, priceMicros, 1)])]));
 

@@ -87,8 +87,8 @@ internal sealed class DriverHandler
                 continue;
             }
 
-            // Staff see the state of ad hoc CDRs here. For a reservation, only its price is kept.
-            if (cdr.Voucher is not null || effect is CdrIssued or DisputeEnded)
+            // Staff see the state of ad hoc CDRs here. A reservation's receipt needs no acceptance.
+            if (cdr.Voucher is not null || effect is not CdrAccepted)
             {
                 changed.Add(id);
             }
@@ -122,7 +122,7 @@ internal sealed class DriverHandler
         _parts.Loop.Spawn(
             () => NoteAsync(
                 from cdr in state.Cdrs.Values
-                where cdr.Home == Self && cdr.Voucher is not null
+                where cdr.Home == Self
                 select cdr.Session,
                 []),
             Stop);
