@@ -143,6 +143,8 @@ internal static class DriverAppEndpoints
         };
         return new FaultReportAnswer(
             report.Number, place.Evse, place.Location, place.Label, report.Problem, report.Comment,
-            report.At, report.Emsp.Value, report.Driver, null, delivery, report.ResolvedAt);
+            report.At, report.Emsp.Value, report.Driver,
+            report.Driver is { } driver ? app.Registry.Names.Of(driver) : null, delivery,
+            report.ResolvedAt);
     }
 }

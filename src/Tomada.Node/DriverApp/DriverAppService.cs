@@ -51,7 +51,7 @@ internal sealed record DriverAppService(
     public bool Erase(string driver) => Reports.Erase(driver) + Subscriptions.Erase(driver) > 0;
 
     private AppAccount Describe(string driver) => new(
-        null,
+        Registry.Names.Of(driver),
         [
             .. from card in Cards.List(
                    CardFilter.OfDriver(driver), 0, DriverAppLimits.ListedMax, showsIds: false)

@@ -115,7 +115,8 @@ public sealed class DriverAppTests : IAsyncLifetime
         string origin = $"http://{NodeEndpoints.TryLoad(_node.DataDirectory)!.Http}";
         using ECDiffieHellman browser = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
         byte[] key = browser.ExportSubjectPublicKeyInfo()[^65..];
-        await _node.CallAsync("POST /driver-app/push-services", $$"""{"services":["{{origin}}"]}""");
+        await _node.CallAsync(
+            "POST /driver-app/push-services", $$"""{"services":["{{origin}}"]}""");
         await CallAsync("POST subscriptions", _ana, Subscription(key), 403);
         await _node.CallAsync("POST /driver-app/support", """{"url":"javascript:x"}""", 400);
         await _node.CallAsync("POST /driver-app/support", """{"email":"help@aratu.example"}""");
@@ -130,7 +131,8 @@ public sealed class DriverAppTests : IAsyncLifetime
             """;
     }
 
-    private static string Text(JsonElement body, string name) => body.GetProperty(name).GetString()!;
+    private static string Text(JsonElement body, string name) =>
+        body.GetProperty(name).GetString()!;
 
     private async Task PublishEvseAsync()
     {

@@ -34,6 +34,11 @@
   const amountOf = (line: Line) => Math.round(line.costMicros / 10 ** (6 - exponent(currency)));
   const rest = $derived(lines.reduce((left, line) => left - amountOf(line), props.total.amount));
 
+  function nameOf({ type, reservation }: Line): string {
+    const key = `line.${type}`;
+    return $t(reservation === undefined ? (t.has(key) ? key : 'other') : 'reservation');
+  }
+
   function rateOf({ type, volume, priceMicros }: Line): string {
     const price = unitPrice(priceMicros, currency, $language);
     return type === 'ENERGY'
@@ -47,7 +52,7 @@
     {#each lines as line, at (at)}
       <p>
         <span>
-          {$t(line.reservation ? 'reservation' : t.has(line.type) ? line.type : 'other')}
+          {nameOf(line)}
           {#if line.type !== 'FLAT'}<small class="soft">{rateOf(line)}</small>{/if}
         </span>
         <span>{money({ amount: amountOf(line), currency }, $language)}</span>

@@ -34,7 +34,7 @@
         <h2>{visible(place.location ?? place.operator)}</h2>
         {#if place.address}<p class="soft">{visible(place.address)}</p>{/if}
       </div>
-      {#if state !== 'BILLED'}<p class="note">{$t(`${state}.how`, names)}</p>{/if}
+      {#if state !== 'BILLED'}<p class="note">{$t(`how.${state}`, names)}</p>{/if}
       <dl class="facts">
         <dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>
         <dt>{$t('start')}</dt><dd>{time(receipt.from)}</dd>

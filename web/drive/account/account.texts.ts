@@ -4,7 +4,6 @@ export const t = texts({
   title: ['Account', 'Conta'],
   customer: ['Customer of {company}', 'Cliente de {company}'],
   receipts: ['Receipts and monthly totals', 'Recibos e totais mensais'],
-  car: ['Your car', 'Seu carro'],
   support: ['Help and support', 'Ajuda e suporte'],
   'support.how': [
     'For questions about a charge, a bill or a card, contact {company}.',

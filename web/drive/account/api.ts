@@ -69,9 +69,9 @@ export async function call<T>(
         fetch(url, { ...init, headers: { ...(init?.headers as object), ...headers } }),
     });
   } catch (cause) {
-    const code = cause instanceof HttpError ? textOf(cause.body, 'code') : '';
-    throw cause instanceof HttpError && t.has(code)
-      ? new HttpError(cause.status, get(t)(code), cause.body)
+    const key = `rejected.${cause instanceof HttpError ? textOf(cause.body, 'code') : ''}`;
+    throw cause instanceof HttpError && t.has(key)
+      ? new HttpError(cause.status, get(t)(key), cause.body)
       : cause;
   }
 }

@@ -29,16 +29,16 @@ export const t = texts({
   BILLED: ['Completed', 'Concluída'],
   DISPUTED: ['Disputed', 'Em contestação'],
   CREDITED: ['Adjusted', 'Valor ajustado'],
-  'CHARGING.how': ['This is the cost so far.', 'Este é o custo até agora.'],
-  'PENDING.how': [
+  'how.CHARGING': ['This is the cost so far.', 'Este é o custo até agora.'],
+  'how.PENDING': [
     'The operator has not sent the final bill yet. The amount may change.',
     'A operadora ainda não enviou a cobrança final. O valor pode mudar.',
   ],
-  'DISPUTED.how': [
+  'how.DISPUTED': [
     '{company} has disputed this bill. The amount may go down.',
     '{company} contestou esta cobrança. O valor pode diminuir.',
   ],
-  'CREDITED.how': [
+  'how.CREDITED': [
     'The original bill was reduced or withdrawn. This is the amount that remains.',
     'A cobrança original foi reduzida ou cancelada. Este é o valor restante.',
   ],
@@ -56,10 +56,10 @@ export const t = texts({
   provider: ['Your provider', 'Sua empresa'],
   reference: ['Reference', 'Referência'],
   breakdown: ['Price details', 'Detalhes do preço'],
-  ENERGY: ['Energy', 'Energia'],
-  TIME: ['Charging time', 'Tempo de recarga'],
-  PARKING_TIME: ['Parking fee', 'Taxa de permanência'],
-  FLAT: ['Session fee', 'Taxa por recarga'],
+  'line.ENERGY': ['Energy', 'Energia'],
+  'line.TIME': ['Charging time', 'Tempo de recarga'],
+  'line.PARKING_TIME': ['Parking fee', 'Taxa de permanência'],
+  'line.FLAT': ['Session fee', 'Taxa por recarga'],
   reservation: ['Reservation fee', 'Taxa de reserva'],
   other: ['Other', 'Outros'],
   adjustment: ['Taxes and adjustments', 'Impostos e ajustes'],

@@ -48,7 +48,6 @@ internal sealed partial class PushSender(
             UseCookies = false,
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
         };
-        using HttpClient http = new(handler);
         ParallelOptions options = new()
         {
             MaxDegreeOfParallelism = DriverAppLimits.SendersMax,
@@ -57,7 +56,7 @@ internal sealed partial class PushSender(
         await Parallel.ForEachAsync(
             _queue.Reader.ReadAllAsync(ct), options,
             async (notice, stop) => await Task.WhenAll(subscriptions.Of(notice.Driver)
-                .Select(each => DeliverAsync(http, notice, each, stop))));
+                .Select(each => DeliverAsync(handler, notice, each, stop))));
     }
 
     private static string CreateKeys()
@@ -88,12 +87,12 @@ internal sealed partial class PushSender(
     }
 
     private async Task DeliverAsync(
-        HttpClient http, Notice notice, AppSubscription to, CancellationToken ct)
+        HttpMessageHandler handler, Notice notice, AppSubscription to, CancellationToken ct)
     {
         AppNotification text = to.Language == "en" ? notice.English : notice.Portuguese;
         for (int attempt = 1; settings.Current.Push.Allows(to.Endpoint); attempt++)
         {
-            HttpStatusCode? status = await SendAsync(http, text, to, ct);
+            HttpStatusCode? status = await SendAsync(handler, text, to, ct);
             if (status is HttpStatusCode.Created)
             {
                 return;
@@ -125,7 +124,7 @@ internal sealed partial class PushSender(
 
     /// <summary>Returns the push service's status, or null if it did not respond.</summary>
     private async Task<HttpStatusCode?> SendAsync(
-        HttpClient http, AppNotification text, AppSubscription to, CancellationToken ct)
+        HttpMessageHandler handler, AppNotification text, AppSubscription to, CancellationToken ct)
     {
         PushSubscription subscription = new() { Endpoint = to.Endpoint };
         subscription.SetKey(PushEncryptionKeyName.P256DH, to.Key);
@@ -145,8 +144,14 @@ internal sealed partial class PushSender(
                     ? $"mailto:{email}"
                     : settings.Current.Support.Url,
             };
+
+            // The client would leave the port out of the token's audience, against RFC 8292.
+            string origin = new Uri(to.Endpoint).GetLeftPart(UriPartial.Authority);
+            using HttpClient http = new(handler, disposeHandler: false);
+            http.DefaultRequestHeaders.Authorization =
+                new("vapid", vapid.GetVapidSchemeAuthenticationHeaderValueParameter(origin));
             await new PushServiceClient(http) { AutoRetryAfter = false }
-                .RequestPushMessageDeliveryAsync(subscription, message, vapid, timeout.Token);
+                .RequestPushMessageDeliveryAsync(subscription, message, timeout.Token);
             return HttpStatusCode.Created;
         }
         catch (PushServiceClientException rejected)
