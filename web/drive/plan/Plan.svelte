@@ -1,12 +1,13 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { money } from '../../shared/format';
+  import { money, visible } from '../../shared/format';
   import { formatDistance } from '../../shared/map/geo';
   import { snappedText } from '../../shared/map/noPlan';
   import { language, wallMs, when } from '../../shared/reader';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
-  import type { Plan } from '../contract';
+  import type { Plan, Stop } from '../contract';
   import { driver } from '../driver.svelte';
+  import { network } from '../network.svelte';
   import { duration } from '../trips/format';
   import Navigate from '../trips/Navigate.svelte';
   import Options from '../trips/Options.svelte';
@@ -29,6 +30,8 @@
   const isLate = $derived(Date.parse(plan?.stops[0]?.window.from ?? '') < driver.now($wallMs));
   const isReserving = $derived(
     trips.orders.some((each) => each.operation === 'reserve' && !each.body.wait));
+  const canSearch = $derived(planner.draft.from && planner.draft.to && driver.vehicle
+    && driver.state === 'online' && !planner.isSearching);
   const scene = $derived.by(() => {
     const { from, to, vias } = planner.draft;
     const places = results
@@ -53,6 +56,8 @@
   const lengthM = ({ drives }: Plan) =>
     drives.flatMap((each) => each.edges).reduce((sum, each) => sum + each.lengthM, 0);
 
+  const townOf = (stop: Stop) => visible(network.location(stop.location)?.city ?? spotOf(stop).name);
+
   function swap(stop: number, choice: number) {
     planner.results = results && {
       ...results,
@@ -61,7 +66,7 @@
   }
 </script>
 
-<WithMap {scene} isOptional={!results} action={results ? action : undefined}>
+<WithMap {scene} isOptional={!results} {action}>
   {#snippet first()}
     <PageHeader title={results ? routeName(results.places) : $t('title')}>
       {#if results}
@@ -72,26 +77,26 @@
       {#each results.snapped.filter((each) => each.distanceM > snappedFarM) as each, i (i)}
         <p class="note small">{snappedText(each, $language)}</p>
       {/each}
-      <Options label={$t('routes')} items={results.plans} bind:chosen={planner.chosen}>
-        {#snippet children(each)}
-          <span class="row spread">
-            <strong>{duration(Date.parse(each.arrival) - Date.parse(each.departure))}</strong>
-            {#if each.stops.length > 0}{$t('about', { price: money(each.price, $language) })}{/if}
-          </span>
-          <span class="soft small">
-            {$t('arrive', { time: $when(each.arrival, 'hour') })} ·
-            {formatDistance(lengthM(each), $language)} ·
-            {each.stops.length > 0 ? $t('stops', { n: each.stops.length }) : $t('stops.none')}
-          </span>
-          <span class="soft small">{each.stops.map((stop) => spotOf(stop).name).join(', ')}</span>
-        {/snippet}
-      </Options>
     {:else}
       <PlanForm />
     {/if}
   {/snippet}
 
   {#if results && plan}
+    <Options label={$t('routes')} items={results.plans} bind:chosen={planner.chosen}>
+      {#snippet children(each)}
+        <span class="row spread">
+          <strong>{duration(Date.parse(each.arrival) - Date.parse(each.departure))}</strong>
+          {#if each.stops.length > 0}{$t('about', { price: money(each.price, $language) })}{/if}
+        </span>
+        <span class="soft small">
+          {$t('arrive', { time: $when(each.arrival, 'hour') })} ·
+          {formatDistance(lengthM(each), $language)} ·
+          {each.stops.length > 0 ? $t('stops', { n: each.stops.length }) : $t('stops.none')}
+        </span>
+        <span class="soft small">{each.stops.map(townOf).join(' · ')}</span>
+      {/snippet}
+    </Options>
     <div class="card">
       <Timeline
         {plan}
@@ -104,7 +109,12 @@
 </WithMap>
 
 {#snippet action()}
-  {#if results && plan?.stops.length === 0}
+  {#if !results}
+    {#if driver.state === 'away'}<p class="soft">{$t('offline')}</p>{/if}
+    <button form="trip-form" class="button primary large" disabled={!canSearch}>
+      {$t(planner.isSearching ? 'searching' : 'search')}
+    </button>
+  {:else if plan?.stops.length === 0}
     <p>{$t('enough')}</p>
     <Navigate place={results.places.vias[0] ?? results.places.to} isPrimary />
   {:else if plan && isLate}

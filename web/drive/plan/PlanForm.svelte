@@ -16,7 +16,6 @@
 
   const objectives = ['FASTEST', 'CHEAPEST', 'FEWEST_STOPS'] as const;
   const draft = $derived(planner.draft);
-  const isReady = $derived(draft.from && draft.to && driver.vehicle && driver.state === 'online');
 
   function reverse() {
     [draft.from, draft.to] = [draft.to, draft.from];
@@ -31,7 +30,7 @@
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' });
 </script>
 
-<form class="stack" onsubmit={submit}>
+<form id="trip-form" class="stack" onsubmit={submit}>
   <div class="card group">
     <PlaceSearch label={$t('from')} bind:value={planner.draft.from} />
     {#each planner.draft.vias as via, i (via)}
@@ -132,10 +131,6 @@
       {#each why?.tips ?? [] as tip (tip)}<p>{tip}</p>{/each}
     </div>
   {/if}
-  {#if driver.state === 'away'}<p class="soft">{$t('offline')}</p>{/if}
-  <button class="button primary large" disabled={!isReady || planner.isSearching}>
-    {$t(planner.isSearching ? 'searching' : 'search')}
-  </button>
 </form>
 
 <style>

@@ -32,7 +32,8 @@ export interface Scene {
 export function sceneOf(places: Place[], stops: Spot[], path: Position[]): Scene {
   return {
     points: [
-      ...places.map(({ name, at }, i) => ({ id: `place-${i}`, at, name, tone: 'calm' as const })),
+      ...places.map(({ name, at }, i) => (
+        { id: `place-${i}`, at, name, mark: String.fromCharCode(65 + i), tone: 'calm' as const })),
       ...stops.flatMap(({ name, at }, i) =>
         at ? { id: `stop-${i}`, at, name, mark: String(i + 1) } : []),
     ],
