@@ -39,8 +39,13 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const figure = (page: Page, name: string) =>
   page.locator('dl > div').filter({ has: page.getByText(name, { exact: true }) }).locator('dd').first();
 const rows = (page: Page) => page.getByRole('list', { name: 'Chargers nearby' }).getByRole('listitem');
-const isExpected = (complaint: string) =>
-  /net::ERR_|WebSocket|only accessible if the page is transferred via https/.test(complaint);
+
+/** Ignores what the browser logs while offline, and the QR library's hints. */
+async function closeWithoutErrors(page: Page, complaints: string[]): Promise<void> {
+  await page.close();
+  const expected = /net::ERR_|WebSocket|transferred via https|willReadFrequently/;
+  expect(complaints.splice(0).filter((each) => !expected.test(each))).toEqual([]);
+}
 
 test('a driver scans a code, starts, follows and stops a charge at another company', async ({
   page, context, request, complaints, companies: [company],
@@ -91,7 +96,7 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
   await expect(figure(page, 'Cost')).toHaveText('R$2.98');
   await button(page, 'Done').click();
   await expect(page.getByRole('searchbox')).toBeVisible();
-  expect(complaints.splice(0).filter((each) => !isExpected(each))).toEqual([]);
+  await closeWithoutErrors(page, complaints);
 });
 
 test('a charger is found by its number, with every fee, and a new price stops the start', async ({
@@ -161,7 +166,7 @@ test('a charger is found by its number, with every fee, and a new price stops th
   await page.reload();
   await page.getByRole('searchbox').fill('maceio farol');
   await expect(rows(page)).toHaveText([/Baobá Recarga Farol.*Status unknown/s]);
-  expect(complaints.splice(0).filter((each) => !isExpected(each))).toEqual([]);
+  await closeWithoutErrors(page, complaints);
 });
 
 test.describe('with 10,000 generated locations', () => {
