@@ -50,5 +50,7 @@ test('a summary never hides a fee', () => {
     ({ currency: 'BRL', elements: [{ priceComponents: [price(type, micros)] }] });
   expect(summary(withFees)).toBe('R$2.09/kWh + fees');
   expect(summary(simple('TIME', 12e6))).toBe('No price per kWh; fees apply');
+  expect(priceSummary([simple('TIME', 9e6), simple('ENERGY', 2e6)].map(energyPrice), 'en'))
+    .toBe('R$2.00/kWh + fees');
   expect(summary(simple('ENERGY', 0))).toBe('Free');
 });

@@ -187,6 +187,9 @@ export interface EnergyPrice {
   hasFees: boolean;
 }
 
+/** A tariff that bills only time or sessions has no price per kWh to compare. */
+export const isComparable = (price: EnergyPrice): boolean => price.high > 0 || !price.hasFees;
+
 export function energyPrice(tariff: Tariff): EnergyPrice {
   const prices = pricesOf(tariff, false);
   const perKwh = prices.filter((each) => each.type === 'ENERGY').map((each) => each.micros);
@@ -206,12 +209,13 @@ export function priceSummary(prices: readonly EnergyPrice[], language: Language)
   const currencies = [...new Set(prices.map((each) => each.currency))];
   return currencies.map((currency) => {
     const own = prices.filter((each) => each.currency === currency);
-    const ends = [Math.min(...own.map(({ low }) => low)), Math.max(...own.map(({ high }) => high))];
+    const ends = own.filter(isComparable).flatMap(({ low, high }) => [low, high]).sort((a, b) => a - b);
     const hasFees = own.some((each) => each.hasFees);
-    if (ends[1] === 0) {
+    if (ends.every((each) => each === 0)) {
       return text(hasFees ? 'otherFees' : 'free');
     }
-    const price = `${[...new Set(ends)].map((each) => unitPrice(each, currency, language)).join('–')}/kWh`;
+    const range = [...new Set([ends[0] ?? 0, ends.at(-1) ?? 0])];
+    const price = `${range.map((each) => unitPrice(each, currency, language)).join('–')}/kWh`;
     return hasFees ? text('withFees', { price }) : price;
   }).join(', ');
 }

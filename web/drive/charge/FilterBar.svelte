@@ -1,10 +1,11 @@
 <script lang="ts">
   import { power, unitPrice, visible } from '../../shared/format';
+  import { isComparable } from '../../shared/prices';
   import { language } from '../../shared/reader';
   import { plugName } from '../../shared/station';
   import { network } from '../network.svelte';
   import { t } from './find.texts';
-  import { isComparable, type Filters } from './search';
+  import type { Filters } from './search';
 
   let { filters = $bindable() }: { filters: Filters } = $props();
 
@@ -86,7 +87,8 @@
     position: relative;
     flex: 1 0 auto;
     min-height: 36px;
-    padding: 0 0.65rem;
+    gap: 0.3em;
+    padding: 0 0.5rem;
     border-radius: 18px;
     font-size: 0.875rem;
     white-space: nowrap;

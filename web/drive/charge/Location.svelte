@@ -61,7 +61,7 @@
       {#snippet children(Map)}
         <Map
           points={[pinOf(location, summarize(statuses), $language)]}
-          focus={{ center: location.at, zoom: 12 }}
+          focus={{ center: location.at, zoom: 10.5 }}
           me={position.at}
           label={$t('map')}
         />
@@ -90,7 +90,7 @@
 
 <style>
   .map {
-    height: 11rem;
+    height: 12rem;
     overflow: hidden;
     border: 1px solid var(--line);
     border-radius: var(--radius);

@@ -243,7 +243,7 @@
   }
 
   .expanded {
-    grid-template-rows: auto 18% auto minmax(0, 1fr);
+    grid-template-rows: auto 180px auto minmax(0, 1fr);
   }
 
   .tools {

@@ -1,6 +1,6 @@
 // Filters and searches the stored locations, so that both work offline.
 import type { Bounds, Position } from '../../shared/map/geo';
-import type { EnergyPrice } from '../../shared/prices';
+import { isComparable, type EnergyPrice } from '../../shared/prices';
 import { evseLabel } from '../../shared/station';
 import type { Connector, Evse, Location } from '../node';
 
@@ -38,9 +38,6 @@ function searchTextOf(location: Location): string {
   searchTexts.set(location, text);
   return text;
 }
-
-/** A tariff that bills only time or sessions has no price per kWh to compare. */
-export const isComparable = (price: EnergyPrice): boolean => price.high > 0 || !price.hasFees;
 
 /** Applies the search text and all filters except availability, which needs live statuses. */
 export function findLocations(
