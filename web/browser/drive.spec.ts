@@ -255,7 +255,10 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
   const { timeZones } = await ask(owner, '/tariffs') as { timeZones: string };
   const price = (type: string, priceMicros: number) => ({ type, priceMicros, stepSize: 1 });
   const elements = [
-    { components: [price('FLAT', 30_000_000)], restrictions: { reservation: 'RESERVATION_EXPIRES' } },
+    {
+      components: [price('FLAT', 30_000_000)],
+      restrictions: { reservation: 'RESERVATION_EXPIRES', days: [] },
+    },
     { components: [price('ENERGY', energyMicros), price('PARKING_TIME', 6_000_000)] },
   ];
   await ask(owner, '/transactions', {
@@ -331,6 +334,7 @@ test('a driver sees every fee, reserves, starts and stops', async ({
   const plugged = tomada('car', 'plug', evse, '--kwh', '150', '--data', company.data, '--cables', cables);
   await expect(heading(page, 'Charging')).toBeVisible();
   await expect(fact(page.getByRole('main'), 'Power')).toHaveText(/^\d+ kW$/);
+  await glance(page, 'a trip while charging');
   await button(page, 'Stop charging').click();
   await button(page, 'Stop now').click();
   await plugged;

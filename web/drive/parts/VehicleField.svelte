@@ -4,9 +4,13 @@
   import type { Vehicle } from '../contract';
   import { driver } from '../driver.svelte';
 
-  let vehicles = $state.raw<Vehicle[]>(driver.vehicle ? [driver.vehicle] : []);
-  // Offline, the list holds only the current model.
-  readVehicles().then((all) => (vehicles = all), () => {});
+  let models = $state.raw<Vehicle[]>([]);
+  readVehicles().then((all) => (models = all), () => {});
+
+  // The driver's model stays selected while offline, and if a later version no longer lists it.
+  const vehicles = $derived(!driver.vehicle || models.some((each) => each.id === driver.vehicle?.id)
+    ? models
+    : [driver.vehicle, ...models]);
 
   function choose(id: string) {
     const model = vehicles.find((each) => each.id === id);
