@@ -17,7 +17,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 async function act(page: Page, name: string, fill: () => Promise<unknown>): Promise<void> {
   await button(page, name).first().click();
   await fill();
-  await page.getByRole('form', { name }).getByRole('button', { name }).click();
+  await page.getByRole('dialog', { name }).getByRole('button', { name }).click();
 }
 
 async function signInAtProvider(page: Page, url: string, user: string): Promise<void> {
@@ -83,48 +83,57 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
   await expect(button(page, 'Create a passkey')).toBeVisible();
   await glance(page, 'an invitation');
   await button(page, 'Create a passkey').click();
-  await expect(page.getByRole('banner')).toContainText(ana);
+  await expect(page.getByRole('contentinfo')).toContainText(ana);
   await button(page, 'Sign out').click();
   await button(page, 'Sign in with a passkey').click();
-  await page.getByRole('link', { name: 'Access' }).click();
-  await act(page, 'Invite a person', async () => {
-    await page.getByLabel('Name or email address').fill(bia);
-    await page.getByRole('checkbox', { name: /^operate/ }).check();
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await act(page, 'Invite user', async () => {
+    await page.getByLabel('Email address or user name').fill(bia);
+    await page.getByRole('checkbox', { name: /^Operations/ }).check();
   });
   await expect(page.getByText(`${site.url}/company#invitation=`)).toBeVisible();
-  await act(page, 'Create a token', () => page.getByLabel('Name of the token').fill('monitor'));
+  await page.getByRole('link', { name: 'API tokens' }).click();
+  await act(page, 'Create token', () => page.getByLabel('Token name').fill('monitor'));
   const headers = { authorization: `Bearer ${await page.getByText(/^tomada_/).innerText()}` };
 
   const other = await browser.newPage();
   await signInAtProvider(other, site.url, 'stranger');
   await expect(other.getByRole('alert')).toContainText('has no account here');
   await signInAtProvider(other, site.url, 'bia');
-  await expect(other.getByRole('banner')).toContainText(bia);
-  await expect(other.getByRole('link', { name: 'Access' })).toHaveCount(0);
+  await expect(other.getByRole('contentinfo')).toContainText(bia);
+  await other.getByRole('link', { name: 'Settings' }).click();
+  await expect(other.getByRole('link', { name: 'Health checks' })).toBeVisible();
+  await expect(other.getByRole('link', { name: 'Users' })).toHaveCount(0);
 
   // Sign-ins, tokens and the audit log survive a kill.
   await site.restart();
   await other.reload();
-  await other.getByRole('link', { name: 'Devices' }).click();
-  await act(other, 'Make a token', () => other.getByRole('textbox').fill('posto'));
-  await expect(other.getByRole('heading', { name: 'station/posto' })).toBeVisible();
+  await other.goto(`${site.url}/company#/devices`);
+  await act(other, 'Create token', () => other.getByLabel('Device ID').fill('posto'));
+  await expect(other.getByRole('img', { name: 'QR code of the token' })).toBeVisible();
   expect((await fetch(`${site.api}/status`, { headers })).status).toBe(200);
   expect((await fetch(`${site.api}/devices`, { headers, method: 'POST' })).status).toBe(403);
   await site.run('device', 'revoke', 'station/posto');
 
   await page.reload();
-  await expect(page.getByRole('region', { name: 'Audit log' })).toContainText('revokeDevice');
-  await glance(page, 'the access page');
-  await page.getByRole('listitem').filter({ hasText: `staff:${bia}` }).getByRole('button').click();
-  await page.getByRole('form').getByRole('button', { name: 'End sign-in' }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: `staff:${bia}` })).toHaveCount(0);
+  await page.getByRole('link', { name: 'Audit log' }).click();
+  await expect(page.getByRole('region', { name: 'Audit log' })).toContainText('Revoke device');
+  await glance(page, 'the audit log');
+  await page.getByRole('link', { name: 'Users' }).click();
+  const signIn = page.getByRole('region', { name: 'Active sign-ins' })
+    .getByRole('listitem').filter({ hasText: bia });
+  await expect(signIn).toBeVisible();
+  await glance(page, 'the users');
+  await signIn.getByRole('button').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'End sign-in' }).click();
+  await expect(signIn).toHaveCount(0);
   await other.reload();
-  await expect(other.getByRole('heading', { name: 'You are not signed in' })).toBeVisible();
+  await expect(other.getByRole('heading', { name: 'Sign in' })).toBeVisible();
   await other.close();
 
   // Saved roles stay checked, and a change applies to the current sign-in.
-  await act(page, 'Change roles', () => page.getByRole('checkbox', { name: /^govern/ }).check());
-  await expect(page.getByRole('banner')).toContainText('vote, manage access');
+  await act(page, 'Change roles', () => page.getByRole('checkbox', { name: /^Voting/ }).check());
+  await expect(page.getByRole('contentinfo')).toContainText('voting, administration');
 
   const log = JSON.parse(await site.run('staff', 'log', '--json')) as
     { actor: string; action: string; subject: string | null; status: number }[];

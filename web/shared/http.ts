@@ -69,7 +69,7 @@ export async function send(url: string, options: RequestOptions = {}): Promise<R
   }
   // A reverse proxy's error is not JSON.
   const problem: unknown = await response.json().catch(() => null);
-  const message = textOf(problem, 'explanation') || textOf(problem, 'detail');
+  const message = textOf(problem, 'detail') || textOf(problem, 'explanation');
   throw new HttpError(response.status, message || `HTTP ${response.status}`, problem);
 }
 

@@ -1,7 +1,7 @@
 // The user's language and time zone, and the wall clock.
-import { derived, readable, writable, type Readable } from 'svelte/store';
+import { derived, readable, writable } from 'svelte/store';
 import { span, time, visible, type Language, type TimeForm } from './format';
-import { fill, pickLanguage, type Values } from './words';
+import { pickLanguage } from './words';
 
 const languageKey = 'tomada.language';
 
@@ -26,16 +26,6 @@ export function chooseLanguage(chosen: Language): void {
   } catch {
     // Without storage the choice holds until the page is closed.
   }
-}
-
-/** A page's words in the reader's language: $t('key', { n: 2 }). */
-export function wordsOf<Key extends string>(
-  dictionaries: Record<Language, Record<Key, string>>,
-): Readable<(key: Key, values?: Values) => string> {
-  return derived(
-    language,
-    (chosen) => (key: Key, values?: Values) => fill(dictionaries[chosen][key], values, chosen),
-  );
 }
 
 /** Whether times are shown in UTC; else in the reader's zone. */

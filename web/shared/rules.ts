@@ -1,43 +1,33 @@
-// The network's rules in words, for every page.
-import { decimalDigits, integer, share, type Language } from './format';
+// Labels and values of the network rules.
+import { integer, money, type Language } from './format';
 
 const names: Record<string, [en: string, pt: string]> = {
-  edition: ['Edition of the rules', 'Edição das regras'],
-  validityMaxMs: ['Longest wait of a transaction', 'Maior espera de uma transação'],
-  decisionMaxMs: ['Time to answer a reservation', 'Tempo para responder a uma reserva'],
-  horizonMs: ['How far ahead one can reserve', 'Com quanta antecedência se reserva'],
-  gridMs: ['Reservations begin and end every', 'Reservas começam e acabam a cada'],
-  leadMs: [
-    'A plug is kept free before a reservation for',
-    'Uma tomada fica livre antes de uma reserva por',
-  ],
-  sessionGraceMs: [
-    'A charge may reach the ledger late by',
-    'Uma recarga pode chegar atrasada ao livro por',
-  ],
-  acceptanceMs: ['Time to answer a bill', 'Tempo para responder a uma conta'],
-  creditLimit: ['What a company may owe to all', 'O que uma empresa pode dever a todas'],
-  clockFactor: ['Speed of the clock', 'Velocidade do relógio'],
-  breakPenaltyPermille: [
-    'Penalty for a reservation that is not kept',
-    'Multa por uma reserva não cumprida',
-  ],
-  idleCapPermille: [
-    'Most that a car costs that stays too long',
-    'Máximo que custa um carro que fica demais',
-  ],
-  periodMs: ['Length of a settlement period', 'Duração de um período de compensação'],
-  keyDelayMs: ['Delay of a new identity key', 'Espera de uma nova chave de identidade'],
-  paymentMs: ['Time to pay', 'Tempo para pagar'],
+  version: ['Version of the rules', 'Versão das regras'],
+  edition: ['Ledger edition', 'Edição do livro-razão'],
+  validityMaxMs: ['Transaction lifetime', 'Validade de uma transação'],
+  decisionMaxMs: ['Time to accept a reservation', 'Prazo para aceitar uma reserva'],
+  horizonMs: ['Advance reservation limit', 'Antecedência máxima da reserva'],
+  gridMs: ['Reservation time step', 'Intervalo das reservas'],
+  leadMs: ['Lead time', 'Bloqueio antes da reserva'],
+  sessionGraceMs: ['Time to report a reserved session', 'Prazo para informar sessão com reserva'],
+  reportMs: ['Time to bill an ad hoc session', 'Prazo para faturar sessão sem reserva'],
+  acceptanceMs: ['Time to review a CDR', 'Prazo para conferir um CDR'],
+  creditLimit: ['Default credit limit', 'Limite de crédito padrão'],
+  clockFactor: ['Clock speed', 'Velocidade do relógio'],
+  breakPenaltyPermille: ['Penalty for a reservation not honored', 'Multa por reserva não cumprida'],
+  idleCapPermille: ['Overstay fee cap', 'Teto da taxa de permanência'],
+  periodMs: ['Settlement period', 'Duração do período de liquidação'],
+  keyDelayMs: ['Key change delay', 'Espera para troca de chave'],
+  paymentMs: ['Time to pay', 'Prazo de pagamento'],
 };
 
-/** One that came after this page is called as the ledger spells it. */
+/** Returns a rule's label. A rule that is newer than this app keeps its name from the ledger. */
 export const ruleName = (name: string, language: Language): string =>
   (Object.hasOwn(names, name) ? names[name]?.[language === 'en' ? 0 : 1] : undefined) ?? name;
 
 const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000]] as const;
 
-/** "3 days": in the largest unit in which it is whole. */
+/** Formats a duration in the largest unit that divides it: "3 days". */
 export function duration(ms: number, language: Language): string {
   const [unit, size] = units.find(([, each]) => ms >= each && ms % each === 0)
     ?? (['second', 1_000] as const);
@@ -46,23 +36,34 @@ export function duration(ms: number, language: Language): string {
 }
 
 export function ruleValue(name: string, value: number, language: Language): string {
-  const amount = new Intl.NumberFormat(language, { minimumFractionDigits: 2 });
-  return name.endsWith('Ms') ? duration(value, language)
-    : name.endsWith('Permille') ? share(value, 1_000, language)
-    : name === 'creditLimit' ? amount.format(decimalDigits(value, 2) as Intl.StringNumericLiteral)
-    : integer(value, language);
+  if (name.endsWith('Ms')) {
+    return duration(value, language);
+  }
+  if (name.endsWith('Permille')) {
+    return new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 1 })
+      .format(value / 1_000);
+  }
+  if (name !== 'creditLimit') {
+    return integer(value, language);
+  }
+  // The limit is in minor units, and applies to each currency separately.
+  const amount = money({ amount: value, currency: 'BRL' }, language);
+  return language === 'en'
+    ? `${amount} (same figure in other currencies)`
+    : `${amount} (mesmo número em outras moedas)`;
 }
 
 export type Rules = Readonly<Record<string, number | undefined>>;
 export interface Change { name: string; label: string; from: string | null; to: string | null }
 
-/** What differs; the version does by itself. Null: the rule is not there. */
+/** Lists the rules that differ, except the version. A rule that is not set is null. */
 export function changesOf(now: Rules, next: Rules, language: Language): Change[] {
-  const say = (name: string, value: number | undefined) =>
+  const format = (name: string, value: number | undefined) =>
     value === undefined ? null : ruleValue(name, value, language);
   return [...new Set([...Object.keys(now), ...Object.keys(next)])]
     .filter((name) => name !== 'version' && now[name] !== next[name])
     .map((name) => ({
-      name, label: ruleName(name, language), from: say(name, now[name]), to: say(name, next[name]),
+      name, label: ruleName(name, language),
+      from: format(name, now[name]), to: format(name, next[name]),
     }));
 }

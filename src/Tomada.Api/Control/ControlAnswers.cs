@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Tomada.Api.Control;
 
 /// <summary>The state of the node.</summary>
@@ -74,13 +76,15 @@ public sealed record StationEvseAnswer(
 /// <param name="Height">The block that contains it.</param>
 /// <param name="Index">Its index in the log.</param>
 /// <param name="Explanation">The result in English.</param>
+/// <param name="Detail">Why it was not applied, in the language of `Accept-Language`.</param>
 public sealed record SubmitAnswer(
     string Id,
     string End,
     string? Outcome,
     long Height,
     long Index,
-    string Explanation);
+    string Explanation,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Detail = null);
 
 /// <summary>A device's new credential.</summary>
 /// <param name="Kind">`car` or `station`.</param>

@@ -47,7 +47,8 @@ public sealed record NettingAnswer(Money Owed, long Debts, Money Paid, long Paym
 /// <param name="RoamingSessions">How many of those sessions were by other companies'
 /// drivers.</param>
 /// <param name="RoamingEnergyWh">The energy of the roaming sessions, in Wh.</param>
-/// <param name="Revenue">The price of all sessions.</param>
+/// <param name="Revenue">The price of all sessions. A credit lowers it on the day of the credit.
+/// </param>
 /// <param name="RoamingRevenue">The part of the revenue that other companies owe.</param>
 /// <param name="TripsAsked">Trips that it proposed for its drivers.</param>
 /// <param name="TripsRefused">How many of those trips the rules rejected, by cause.</param>

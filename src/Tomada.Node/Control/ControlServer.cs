@@ -5,6 +5,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Sessions;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 
@@ -70,7 +71,9 @@ internal static class ControlServer
         routes.MapTrips(status);
         routes.MapCpoSessions(status);
         routes.MapDriverSessions(status);
+        routes.MapSessionHistory(status);
         routes.MapMoney(status);
+        routes.MapDisputeStatements(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);
         routes.MapDevices(status);

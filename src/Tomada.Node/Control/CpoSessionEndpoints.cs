@@ -110,18 +110,7 @@ internal static class CpoSessionEndpoints
             rows.Count > limit ? rows[^2].Sequence : null);
 
         T? Read<T>(ControlParameter parameter, string allowed, Func<string, T> parse)
-            where T : struct
-        {
-            string? text = parameter.Text(context);
-            try
-            {
-                return string.IsNullOrEmpty(text) ? null : parse(text);
-            }
-            catch (FormatException)
-            {
-                throw ControlProblem.Invalid(parameter.Name, text!, allowed);
-            }
-        }
+            where T : struct => parameter.Parse(context, parse, allowed);
     }
 
     private static CpoSession Find(NodeStatus status, HttpContext context)
@@ -158,11 +147,12 @@ internal static class CpoSessionEndpoints
         ReviewResult result = await decide(CpoOf(status).Review, id, note);
         return result.Why is { } why
             ? throw ControlProblem.Unprocessable(
-                $"Cannot {verb} session {id.ToShortString()}: {why}.")
+                $"Cannot {verb} session {id.ToShortString()}: {why}.",
+                result.Portuguese)
             : AnswerOf(status, result.Session);
     }
 
-    private static CpoSessionAnswer AnswerOf(NodeStatus status, CpoSession session) => new(
+    internal static CpoSessionAnswer AnswerOf(NodeStatus status, CpoSession session) => new(
         session.Id.ToString(),
         CpoSession.NameOf(session.State),
         session.Report.Evse.ToString(),

@@ -57,20 +57,6 @@ internal static class DriverSessionEndpoints
             found.Count < filter.Limit ? null : found[^1].Number);
     }
 
-    private static Timestamp? Time(ControlParameter parameter, HttpContext context)
-    {
-        if (parameter.Text(context) is not { Length: > 0 } text)
-        {
-            return null;
-        }
-
-        try
-        {
-            return Timestamp.Parse(text);
-        }
-        catch (FormatException)
-        {
-            throw ControlProblem.Invalid(parameter.Name, text, Timestamp.Codec.Allowed);
-        }
-    }
+    private static Timestamp? Time(ControlParameter parameter, HttpContext context) =>
+        parameter.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed);
 }

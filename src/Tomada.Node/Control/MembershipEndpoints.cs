@@ -121,13 +121,16 @@ internal static class MembershipEndpoints
         UpgradeAnswer upgrade = status.Network!.Upgrade(ledger);
         Rules next = UpgradeStatus.NextRules(ledger.State) ?? throw ControlProblem.Unprocessable(
             $"The network uses edition {upgrade.Edition}, and this version of Tomada has no later "
-            + "one. Install a newer version first.");
+            + "one. Install a newer version first.",
+            "Esta versão do Tomada não tem uma edição mais nova. Atualize-a primeiro.");
         string behind = string.Join(", ", upgrade.LeftBehind.Select(each => each.Company));
         if (behind.Length > 0 && request.Force != true)
         {
             throw ControlProblem.Unprocessable(
                 $"These members are not known to support edition {next.Edition}: {behind}. Wait "
-                + "until they have upgraded, or set 'force' to vote anyway.");
+                + "until they have upgraded, or set 'force' to vote anyway.",
+                $"Estes membros ainda não suportam a edição {next.Edition}: {behind}. Aguarde "
+                + "a atualização deles.");
         }
 
         return new SetRules(next);
@@ -138,7 +141,9 @@ internal static class MembershipEndpoints
         ?? throw ControlProblem.BadRequest(
             $"{company} is not a candidate: it is not connected to this node, or it is a member "
             + "already. It must run 'tomada network join' with an invitation and keep its node "
-            + "running.");
+            + "running.",
+            $"{company} não está conectada a este nó ou já é membro. Peça à empresa que "
+            + "mantenha o nó dela ligado.");
 
     private static CompanyId Company(string text) => CompanyId.TryParse(text, out CompanyId company)
         ? company

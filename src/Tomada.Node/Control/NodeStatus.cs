@@ -93,6 +93,12 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The signed meter values; null until the node runs.</summary>
     public Roaming.SignedValues.SignedValueService? SignedValues { get; set; }
 
+    /// <summary>The statements of disputes; null until the node runs.</summary>
+    public Roaming.Disputes.DisputeStatements? Statements { get; set; }
+
+    /// <summary>The node's database; null until the node runs.</summary>
+    public Storage.NodeStore? Store { get; private set; }
+
     /// <summary>Whose node it is.</summary>
     public CompanyId Company => company;
 
@@ -115,6 +121,7 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     public void Runs(ReplicationLoop loop, Storage.NodeStore store)
     {
         NetworkHeight = () => loop.NetworkHeight;
+        Store = store;
         KeptHeight = () => store.Chain.KeptHeight;
         History = () => new HistoryView(loop.Desk.State, store.History);
         Proofs = new MoneyProofs(loop.Log, store.Chain);

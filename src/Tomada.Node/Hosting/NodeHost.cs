@@ -9,6 +9,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
@@ -23,6 +24,7 @@ public static class NodeHost
     [
         DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension,
         DriverApp.AppSettings.Extension,
+        DisputeStatements.Extension,
     ];
 
     /// <summary>Runs the node of a data directory until it is stopped.</summary>
@@ -104,6 +106,7 @@ public static class NodeHost
         .AddFeature<LedgerHealthFeature>()
         .AddFeature<CardFeature>()
         .AddFeature<SignedValueFeature>()
+        .AddFeature<DisputeFeature>()
         .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
         .AddFeature<DriverAppFeature>()

@@ -66,6 +66,11 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
         await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);
+        await _node.CallAsync("GET /session-history");
+        await _node.CallAsync("GET /session-history/file");
+        await _node.CallAsync($"GET /session-history/detail?id={trip}/1/1", null, 404);
+        await _node.CallAsync("POST /dispute-statements", """{"text":"No energy."}""");
+        await _node.CallAsync($"GET /dispute-statements/{trip}");
         await _node.CallAsync("GET /cpo-sessions");
         await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
         foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])

@@ -31,6 +31,8 @@ public partial class LimitReferenceTests
         ("Metering", "Ocpp", "MeterLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),
+        ("Session list", "Node", "SessionHistoryLimits"),
+        ("Statements in disputes", "Node", "DisputeLimits"),
         ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),

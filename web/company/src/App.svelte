@@ -9,8 +9,8 @@
   import { t } from './frame.texts';
   import { mattersOf } from './matters';
   import { renamed, sections } from './sections';
-  import { invitation, open } from './signIn';
-  import SignIn from './views/SignIn.svelte';
+  import { invitation, open } from './settings/signIn';
+  import SignIn from './settings/SignIn.svelte';
   import { facts, link, refresh, signOut, when } from './world';
 
   // A sign-in link opens the dashboard. Its code leaves the address without an event.

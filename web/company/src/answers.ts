@@ -11,9 +11,6 @@ export type PutLocation = Schemas['LedgerPutLocation'];
 export type PutEvse = Schemas['LedgerPutEvse'];
 export type Payment = Schemas['LedgerPayment'];
 export type OpenPayment = Schemas['OpenPayment'];
-export type Bill = Schemas['LedgerCdr'];
-export type Penalty = Schemas['LedgerBrokenLeg'];
-export type Statement = Schemas['StatementPage'];
 export type Dispute = Schemas['LedgerDispute'];
 export type Limit = Schemas['CreditLimit'];
 export type Accounts = Schemas['MoneyOverview'];
@@ -21,10 +18,8 @@ export type Proposal = Schemas['Proposal'];
 export type Network = Schemas['Network'];
 export type Rules = Schemas['LedgerRules'];
 export type RulesAnswer = Schemas['Rules'];
-export type Running = Schemas['ActiveSession'];
 export type Device = Schemas['Device'];
 export type Estimate = Schemas['Estimate'];
-export type CdrPage = Schemas['CdrPage'];
 export type Hours = NonNullable<PutLocation['hours']>;
 export type Weekly = Hours['week'][number];
 export type PriceList = Schemas['LedgerPutTariff'] | Schemas['LedgerPutOcpiTariff'];
@@ -37,18 +32,6 @@ export type Published = Extract<Schemas['LedgerBody'], {
 }>;
 
 export type Role = 'look' | 'operate' | 'money' | 'govern' | 'admin';
-export type SignInMethods = Schemas['SignInMethods'];
-export type PasskeyChallenge = Schemas['PasskeyChallenge'];
-export type StaffAccount = Schemas['StaffAccount'];
-export type AuditPage = Schemas['AuditPage'];
-
-/** What only the role `admin` can read. */
-export interface Access {
-  accounts: StaffAccount[];
-  signIns: Schemas['StaffSignIn'][];
-  tokens: Schemas['ApiToken'][];
-  audit: AuditPage;
-}
 
 /** The records that every page needs. A field is null until the network exists. */
 export interface Facts {
@@ -57,7 +40,6 @@ export interface Facts {
   accounts: Accounts | null;
   network: Network;
   rules: RulesAnswer | null;
-  running: Running[] | null;
   /** The wall time at which they were read. */
   atMs: number;
 }

@@ -564,6 +564,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/session-history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the sessions and no-show fees of this company's drivers and EVSEs.
+         * @description Role: `look`.
+         */
+        get: operations["listSessionHistory"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-history/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the same sessions as CSV, with the company's own drivers named.
+         * @description Role: `look`.
+         */
+        get: operations["getSessionFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-history/detail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a session or fee with its meter readings, price and dispute.
+         * @description Role: `look`.
+         */
+        get: operations["getSessionDetail"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/money": {
         parameters: {
             query?: never;
@@ -596,6 +656,46 @@ export interface paths {
          * @description Role: `look`.
          */
         get: operations["listCdrs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/dispute-statements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Store a statement for a dispute, and get its hash for the transaction.
+         * @description Role: `money`.
+         */
+        post: operations["addDisputeStatement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/dispute-statements/{hash}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a company's statement in a dispute.
+         * @description Role: `look`.
+         */
+        get: operations["getDisputeStatement"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2942,6 +3042,24 @@ export interface components {
         };
         /** @description A SHA-256 hash or an Ed25519 public key, as 64 hexadecimal digits. */
         Digest: string;
+        /** @description A statement in a dispute. */
+        DisputeStatement: {
+            /** @description The value for `evidence` or `answer` in the transaction. */
+            hash: components["schemas"]["Digest"];
+            /** @description FOUND; NONE if the company has no statement with this hash; or UNREACHABLE if it did not respond and no other member has a copy. */
+            status: string;
+            /** @description The statement, if it was found. */
+            text: null | string;
+            /** @description The SHA-256 hash of its evidence file, if it has one. */
+            fileHash: null | components["schemas"]["Digest"];
+        };
+        /** @description A company's statement in a dispute about a charge or a payment. */
+        DisputeStatementRequest: {
+            /** @description The statement, up to 4,000 characters. Every member can read it. */
+            text: string;
+            /** @description The SHA-256 hash of an evidence file that you send separately. */
+            fileHash?: components["schemas"]["Digest"];
+        };
         /** @description One of the company's drivers. */
         Driver: {
             /** @description The car ID. */
@@ -5111,6 +5229,21 @@ export interface components {
             /** @description The origins that the node may contact. Null stands for the push services of Apple, Google, Microsoft and Mozilla. */
             services: null | string[];
         };
+        /** @description A meter reading. */
+        Reading: {
+            /** @description Its time, in ledger time. */
+            at: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The energy since the start of the session, in Wh.
+             */
+            energyWh: number;
+            /**
+             * Format: int64
+             * @description The meter's register, in Wh; null for an ad hoc session.
+             */
+            meterWh: null | number;
+        };
         /** @description This node's copy of another eMSP's card list. */
         ReceivedCards: {
             /**
@@ -5353,10 +5486,99 @@ export interface components {
             /** @description Whether the CPO treats the card as this company's. */
             stands: boolean;
         };
+        /** @description A session or fee with its evidence. */
+        SessionDetail: {
+            /** @description The summary. */
+            session: components["schemas"]["SessionRow"];
+            /** @description The meter readings, oldest first. */
+            readings: components["schemas"]["Reading"][];
+            /** @description Whether readings between the first and the last are missing. */
+            readingsMissing: boolean;
+            /**
+             * Format: int32
+             * @description The highest power that the EVSE currently publishes, in W.
+             */
+            maxPowerW: null | number;
+            /** @description The CDR, once it is issued. */
+            cdr: null | components["schemas"]["LedgerCdr"];
+            /** @description The price breakdown under an OCPI tariff. */
+            price: null | components["schemas"]["LedgerCdrPrice"];
+            /** @description The record of a penalty or a no-show fee. */
+            fee: null | components["schemas"]["LedgerBrokenLeg"];
+            /** @description The dispute, open or ended. */
+            dispute: null | components["schemas"]["LedgerDispute"];
+            /** @description The deadline for the next step of an open dispute. */
+            disputeUntil: null | components["schemas"]["Time"];
+            /** @description Whether the debtor has so many open disputes with the creditor that an unanswered one goes to a vote instead of being credited. */
+            disputeFlood: boolean;
+            /** @description IMPOSSIBLE_ENERGY or SIGNED_VALUES if a node's check opened the dispute. */
+            automaticReason: null | string;
+            /** @description Whether this company can open a dispute now. */
+            disputable: boolean;
+            /** @description The result of checking the signed meter values, if this node has one. */
+            signedStatus: null | string;
+            /** @description The CPO's record of an ad hoc session at one of this company's EVSEs. */
+            cpoSession: null | components["schemas"]["CpoSession"];
+        };
+        /** @description A page of the company's sessions. Rows are not ordered across pages. */
+        SessionHistory: {
+            /** @description The sessions. A page can be empty even if more pages follow. */
+            items: components["schemas"]["SessionRow"][];
+            /** @description False if this node's history does not reach back to the first block. */
+            complete: boolean;
+            /** @description The value of `page` for the next page; null on the last page. */
+            next: null | string;
+        };
         /** @description Stops, writes off or dismisses a session. */
         SessionNoteRequest: {
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+        };
+        /** @description A charging session, or a fee for a reservation that was not used or honored. */
+        SessionRow: {
+            /** @description The ID of its CDR or reservation. An ad hoc session has a temporary ID until its CDR is issued. */
+            id: string;
+            /** @description RESERVED, AD_HOC, NO_SHOW (the eMSP owes a fee) or PENALTY (the CPO owes one). */
+            kind: string;
+            /** @description CHARGING; ENDED until its CDR is issued; HELD until staff review it; then ISSUED, ACCEPTED, SETTLED, DISPUTED or CREDITED. The states OWN (the CPO's own driver), FREE and WRITTEN_OFF create no debt between companies. */
+            state: string;
+            /** @description The driver's company; null if no company authorized the session. */
+            emsp: null | string;
+            /** @description The operator of the EVSE. */
+            cpo: string;
+            /** @description The EVSE. */
+            evse: string;
+            /** @description The start, in ledger time. For a fee, the start of the reservation. */
+            startedAt: components["schemas"]["Time"];
+            /** @description The end, or the time of the latest reading. */
+            at: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The delivered energy, in Wh.
+             */
+            energyWh: number;
+            /** @description The price with taxes, after any credit; null if there is none yet. */
+            amount: null | components["schemas"]["Money"];
+            /** @description The price before a credit or a write-off; null if there was none. */
+            originalAmount: null | components["schemas"]["Money"];
+            /**
+             * Format: int32
+             * @description The period that settled the original amount.
+             */
+            period: null | number;
+            /** @description The location's name; null if the EVSE is no longer published. */
+            location: null | string;
+            /** @description The number printed on the EVSE. */
+            label: null | string;
+            /** @description The ID of the driver's car. Only the driver's own company has it. */
+            driver: null | string;
+            /** @description The driver's name, if staff entered one. */
+            driverName: null | string;
+            /**
+             * Format: int64
+             * @description The number of the card that started the session.
+             */
+            card: null | number;
         };
         /** @description Turns push notifications on or off. */
         SetPushRequest: {
@@ -5671,6 +5893,8 @@ export interface components {
             index: number;
             /** @description The result in English. */
             explanation: string;
+            /** @description Why it was not applied, in the language of `Accept-Language`. */
+            detail?: string;
         };
         /** @description How drivers reach the company. An empty value is removed. */
         SupportContact: {
@@ -6568,6 +6792,99 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    listSessionHistory: {
+        parameters: {
+            query?: {
+                /** @description Only sessions that started at or after this time. */
+                from?: number;
+                /** @description Only sessions that started before this time. */
+                until?: number;
+                /** @description Only sessions at this EVSE, such as `br-aaa/posto-1`. */
+                evse?: string;
+                /** @description Only sessions of the car with this ID. */
+                driver?: string;
+                /** @description If true, list only penalties and no-show fees. */
+                fees?: boolean;
+                /** @description The `next` field of the previous page. */
+                page?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionHistory"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getSessionFile: {
+        parameters: {
+            query?: {
+                /** @description Only sessions that started at or after this time. */
+                from?: number;
+                /** @description Only sessions that started before this time. */
+                until?: number;
+                /** @description Only sessions at this EVSE, such as `br-aaa/posto-1`. */
+                evse?: string;
+                /** @description Only sessions of the car with this ID. */
+                driver?: string;
+                /** @description If true, list only penalties and no-show fees. */
+                fees?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getSessionDetail: {
+        parameters: {
+            query?: {
+                /** @description The ID of a session, a CDR or a reservation with a fee. */
+                id?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionDetail"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getMoney: {
         parameters: {
             query?: never;
@@ -6609,6 +6926,60 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CdrPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    addDisputeStatement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisputeStatementRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DisputeStatement"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getDisputeStatement: {
+        parameters: {
+            query?: {
+                /** @description The statement's author. Default: this company. */
+                company?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A dispute's `evidence` or `answer`, or a payment's `denial`. */
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DisputeStatement"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -135,7 +135,7 @@ function ofMoney({ accounts, network: { self } }: Facts, nowMs: number): Matter[
 }
 
 function ofVotes({ network, rules }: Facts): Matter[] {
-  const at = '#/network';
+  const at = '#/network/votes';
   const self = network.self;
   const isMember = network.members.includes(self);
   const { upgrade } = network;

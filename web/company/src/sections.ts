@@ -40,19 +40,19 @@ export const sections: Section[] = [
   },
   {
     name: 'sessions', icon: BatteryCharging, paths: ['sessions'],
-    script: () => import('./views/Charges.svelte'),
+    script: () => import('./sessions/Sessions.svelte'),
   },
   {
     name: 'finance', icon: Landmark, paths: ['finance'],
-    script: () => import('./views/Money.svelte'),
+    script: () => import('./finance/Finance.svelte'),
   },
   {
     name: 'network', icon: Network, paths: ['network'],
-    script: () => import('./views/Network.svelte'),
+    script: () => import('./network/Network.svelte'),
   },
   {
     name: 'settings', icon: Settings, paths: ['settings'],
-    script: () => import('./views/Access.svelte'),
+    script: () => import('./settings/Settings.svelte'),
   },
 ];
 

@@ -2,16 +2,13 @@
 import { derived, get, writable } from 'svelte/store';
 import { ledgerNow, money, visible } from '../../shared/format';
 import { HttpError } from '../../shared/http';
-import { language, wallMs, wordsOf } from '../../shared/reader';
+import { language, wallMs } from '../../shared/reader';
 import type { Facts, Money, Role } from './answers';
 import { Control } from './control';
-import { en } from './i18n/en';
-import { pt } from './i18n/pt';
 
 export { chooseLanguage, during, language, wallMs, when } from '../../shared/reader';
 
 export const control = new Control();
-export const t = wordsOf({ en, 'pt-BR': pt });
 
 /** The newest answers; they stay while the node is away. */
 export const facts = writable<Facts | null>(null);

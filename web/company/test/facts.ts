@@ -26,6 +26,5 @@ export const calm: Facts = {
     recoveryKey: null,
   },
   rules: { rules, votesNeeded: 2, asked: [] },
-  running: [],
   atMs: nowMs,
 };

@@ -11,7 +11,7 @@ describe('rules', () => {
       'en',
     )).toEqual([
       {
-        name: 'idleCapPermille', label: 'Most that a car costs that stays too long',
+        name: 'idleCapPermille', label: 'Overstay fee cap',
         from: '100%', to: '50%',
       },
       { name: 'newOne', label: 'newOne', from: null, to: '3' },

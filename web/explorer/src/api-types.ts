@@ -1162,7 +1162,7 @@ export interface components {
              * @description The energy of the roaming sessions, in Wh.
              */
             roamingEnergyWh: number;
-            /** @description The price of all sessions. */
+            /** @description The price of all sessions. A credit lowers it on the day of the credit. */
             revenue: components["schemas"]["Money"][];
             /** @description The part of the revenue that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];

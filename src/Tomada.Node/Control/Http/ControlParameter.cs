@@ -35,4 +35,20 @@ internal sealed record ControlParameter(string Name, Type Type, string Descripti
             ? number
             : throw ControlProblem.Invalid(Name, text, "an integer");
     }
+
+    /// <inheritdoc cref="Text"/>
+    /// <exception cref="ControlProblemException">The parser rejects the value.</exception>
+    public T? Parse<T>(HttpContext context, Func<string, T> parse, string allowed)
+        where T : struct
+    {
+        string? text = Text(context);
+        try
+        {
+            return string.IsNullOrEmpty(text) ? null : parse(text);
+        }
+        catch (FormatException)
+        {
+            throw ControlProblem.Invalid(Name, text!, allowed);
+        }
+    }
 }

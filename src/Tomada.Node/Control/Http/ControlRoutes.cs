@@ -61,7 +61,8 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
                     result.IsApplied ? StatusCodes.Status200OK : StatusCodes.Status409Conflict;
                 await WriteAsync(context, new SubmitAnswer(
                     result.Id.ToString(), result.End.ToString(), result.Outcome?.Code.ToString(),
-                    result.Height, result.Index, result.Explain()));
+                    result.Height, result.Index, result.Explain(),
+                    RejectionText.Of(result, RequestLanguage.IsPortuguese(context))));
             });
 
     /// <summary>Maps a route whose handler writes the response itself.</summary>
@@ -81,7 +82,7 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
 
                 await handle(context);
             }
-            catch (ControlProblemException problem)
+            catch (ControlProblemException problem) when (!context.Response.HasStarted)
             {
                 if (problem.Status == StatusCodes.Status400BadRequest)
                 {

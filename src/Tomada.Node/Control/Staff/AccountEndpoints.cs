@@ -93,7 +93,8 @@ internal static class AccountEndpoints
         await staff.SignIns.RevokeAsync(name) is > 0 and var count
             ? new TextAnswer(Display.Count(count, "sign-in"))
             : throw ControlProblem.NotFound(
-                $"No sign-in has the account or ID {name}. Check it with 'tomada staff sign-ins'.");
+                $"No sign-in has the account or ID {name}. Check it with 'tomada staff sign-ins'.",
+                $"O acesso {name} já foi encerrado. Recarregue a página.");
 
     private static Task<NewApiTokenAnswer> CreateTokenAsync(
         CreateApiTokenRequest request, HttpContext context, StaffServices staff)

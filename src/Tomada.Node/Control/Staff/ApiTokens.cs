@@ -27,14 +27,16 @@ internal sealed class ApiTokens(StaffDatabase database, TimeProvider wall)
             {
                 throw ControlProblem.Unprocessable(
                     $"The API token {name} exists already. Choose another name, or revoke it with "
-                    + "'tomada token revoke'.");
+                    + "'tomada token revoke'.",
+                    $"O token {name} já existe. Escolha outro nome ou revogue-o.");
             }
 
             if (connection.Number("SELECT count(*) FROM tokens") >= StaffLimits.TokensMax)
             {
                 throw ControlProblem.Unprocessable(
                     $"Cannot create {name}: the limit is {StaffLimits.TokensMax} API tokens. "
-                    + "Revoke one with 'tomada token revoke'.");
+                    + "Revoke one with 'tomada token revoke'.",
+                    $"O limite é de {StaffLimits.TokensMax} tokens de API. Revogue um deles.");
             }
 
             string secret = Prefix + StaffSecret.Create();
@@ -76,7 +78,8 @@ internal sealed class ApiTokens(StaffDatabase database, TimeProvider wall)
             connection => connection.Execute("DELETE FROM tokens WHERE name = ?1", name)) == 0)
         {
             throw ControlProblem.NotFound(
-                $"There is no API token {name}. Check the name with 'tomada token list'.");
+                $"There is no API token {name}. Check the name with 'tomada token list'.",
+                $"O token {name} não existe. Recarregue a página.");
         }
     }
 }

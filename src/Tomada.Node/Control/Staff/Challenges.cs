@@ -36,7 +36,8 @@ internal sealed class Challenges<T>(TimeProvider wall)
             return _open.Remove(ticket, out var found) && found.Until > wall.GetUtcNow()
                 ? found.Value
                 : throw ControlProblem.Unauthorized(
-                    "This sign-in attempt has expired or was completed already. Sign in again.");
+                    "This sign-in attempt has expired or was completed already. Sign in again.",
+                    "Esta tentativa de acesso expirou ou já foi concluída. Entre novamente.");
         }
     }
 }

@@ -52,7 +52,9 @@ internal sealed class OidcSignIn(
         {
             throw ControlProblem.Unauthorized(
                 "You have no account here, and the provider sent no verified email address. Open "
-                + "an invitation from your administrator.");
+                + "an invitation from your administrator.",
+                "Você não tem conta aqui, e o provedor não enviou um e-mail verificado. Abra "
+                + "um convite do seu administrador.");
         }
 
         // An address can pass to another person, and a lost device can still be signed in at the
@@ -64,7 +66,9 @@ internal sealed class OidcSignIn(
         {
             throw ControlProblem.Unauthorized(
                 $"'{ControlProblem.Shorten(email)}' has no account here, or its account is not "
-                + "linked to you. Ask your administrator for an invitation.");
+                + "linked to you. Ask your administrator for an invitation.",
+                $"{ControlProblem.Shorten(email)} não tem conta aqui, ou a conta não está "
+                + "vinculada a você. Peça um convite ao administrador.");
         }
 
         // The unused invitation would let whoever finds it add a passkey.
@@ -87,7 +91,9 @@ internal sealed class OidcSignIn(
         {
             throw ControlProblem.Unauthorized(
                 $"This invitation is for {invited}, but you are signed in at {provider.Host} as "
-                + $"the owner of the account {linked}. Sign out there and try again.");
+                + $"the owner of the account {linked}. Sign out there and try again.",
+                $"Este convite é para {invited}, mas você entrou em {provider.Host} como "
+                + $"{linked}. Saia de lá e tente novamente.");
         }
 
         connection.Execute("UPDATE accounts SET oidc_user = ?2 WHERE name = ?1", invited, user.Id);

@@ -59,7 +59,9 @@ internal sealed class Passkeys(
         {
             throw ControlProblem.Unprocessable(
                 $"{request.User.Name} has {StaffLimits.PasskeysMax} passkeys, which is the limit. "
-                + "Ask your administrator to reset the account.");
+                + "Ask your administrator to reset the account.",
+                "A conta atingiu o limite de chaves de acesso. Peça ao administrador que a "
+                + "redefina.");
         }
 
         string options = Verifier(origin).RequestNewCredential(request).ToJson();
@@ -100,12 +102,16 @@ internal sealed class Passkeys(
                 : "malformed response";
             throw ControlProblem.Unauthorized(
                 $"The passkey could not be verified ({why}). Try again, or ask your administrator "
-                + "for a new invitation.");
+                + "for a new invitation.",
+                "Não foi possível verificar a chave de acesso. Tente novamente ou peça um "
+                + "novo convite ao administrador.");
         }
     }
 
     private static ControlProblemException Unknown() => ControlProblem.Unauthorized(
-        "This passkey belongs to no account. Ask your administrator for a new invitation.");
+        "This passkey belongs to no account. Ask your administrator for a new invitation.",
+        "Esta chave de acesso não pertence a nenhuma conta. Peça um novo convite ao "
+        + "administrador.");
 
     private async Task<NewSignIn> RegisterAsync(
         Challenge challenge, JsonElement response, string address)
@@ -124,7 +130,8 @@ internal sealed class Passkeys(
             if (connection.Number("SELECT count(*) FROM passkeys WHERE id = ?1", passkey.Id) > 0)
             {
                 throw ControlProblem.Unauthorized(
-                    "This passkey is registered already. Create a new one.");
+                    "This passkey is registered already. Create a new one.",
+                    "Esta chave de acesso já está cadastrada. Crie uma nova.");
             }
 
             connection.Execute(

@@ -86,7 +86,9 @@ internal static partial class SignInEndpoints
         Uri origin = staff.Site.PasskeyOrigin(context.Request)
             ?? throw ControlProblem.Unprocessable(
                 "Passkeys do not work at an IP address. Open "
-                + $"{staff.Site.NamedPage(context)} instead.");
+                + $"{staff.Site.NamedPage(context)} instead.",
+                "Chaves de acesso não funcionam em um endereço IP. Abra "
+                + $"{staff.Site.NamedPage(context)}.");
         return request.Invitation is { } invitation
             ? await staff.Passkeys.StartRegistrationAsync(origin, invitation)
             : staff.Passkeys.StartSignIn(origin);
@@ -117,7 +119,8 @@ internal static partial class SignInEndpoints
         if (context.Request.Cookies[cookie] != request.State)
         {
             throw ControlProblem.Unauthorized(
-                "This sign-in has expired, or it was started in another browser. Sign in again.");
+                "This sign-in has expired, or it was started in another browser. Sign in again.",
+                "Este acesso expirou ou foi iniciado em outro navegador. Entre novamente.");
         }
 
         context.Response.Cookies.Delete(cookie, staff.Site.Cookie(context));

@@ -55,7 +55,9 @@ internal sealed class SignIns(StaffDatabase database, AuditLog audit, TimeProvid
             ? Add(connection, StaffSecret.CreateId(), account, roles, method, address)
             : throw ControlProblem.Unauthorized(
                 $"The account {account} is disabled, because the node was restored from a backup. "
-                + "Ask its operator to run 'tomada staff confirm'.");
+                + "Ask its operator to run 'tomada staff confirm'.",
+                $"A conta {account} está desativada, porque o nó foi restaurado de um backup. "
+                + "Peça ao responsável que execute 'tomada staff confirm'.");
 
     /// <summary>Returns the owner of a cookie with its current roles, or null.</summary>
     public Task<Caller?> FindAsync(string secret) => database.ReadAsync(

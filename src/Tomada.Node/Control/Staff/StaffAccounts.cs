@@ -31,7 +31,8 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
         {
             throw ControlProblem.Unprocessable(
                 $"Cannot add {name}: the limit is {StaffLimits.AccountsMax} accounts. Remove one "
-                + "with 'tomada staff remove'.");
+                + "with 'tomada staff remove'.",
+                $"O limite é de {StaffLimits.AccountsMax} contas. Remova uma delas.");
         }
 
         // The credentials of an unconfirmed account may have been revoked after the backup.
@@ -58,7 +59,9 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
         row => row.GetString(0), StaffSecret.Hash(code), wall.NowMs()).SingleOrDefault()
         ?? throw ControlProblem.Unauthorized(
             "This invitation has been used or replaced, or it has expired. Ask your administrator "
-            + "for a new one.");
+            + "for a new one.",
+            "Este convite já foi usado, foi substituído ou expirou. Peça um novo ao "
+            + "administrador.");
 
     /// <summary>Uses up an invitation within the caller's write, and returns its account.</summary>
     /// <exception cref="ControlProblemException">The invitation is not valid.</exception>
@@ -107,5 +110,6 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
     private static int RequireFound(int rows, string name) => rows > 0
         ? rows
         : throw ControlProblem.NotFound(
-            $"There is no account {name}. Check the name with 'tomada staff list'.");
+            $"There is no account {name}. Check the name with 'tomada staff list'.",
+            $"A conta {name} não existe. Recarregue a página.");
 }

@@ -46,7 +46,8 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
             ? "No staff role allows this request. Use the 'tomada' command on the node's machine, "
                 + "or send the control token."
             : $"This request needs the role {string.Join(" or ", needed.Names())}, and you have "
-                + $"{caller.Roles.Text()}. Ask your administrator for the role.");
+                + $"{caller.Roles.Text()}. Ask your administrator for the role.",
+                "Você não tem permissão para esta ação. Fale com o administrador.");
     }
 
     public async Task PassAsync(HttpContext context, RequestDelegate next)
@@ -128,7 +129,8 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         ?? throw ControlProblem.Unauthorized(
             "The request has no valid token or sign-in. Send 'Authorization: Bearer TOKEN' with "
             + $"an API token or the content of {ControlToken.FileName}, or sign in to the staff "
-            + "app.");
+            + "app.",
+            "Seu acesso expirou. Entre novamente.");
 
     private async Task RunAuditedAsync(
         HttpContext context, RequestDelegate next, Caller caller, ControlRoute route)
@@ -175,7 +177,8 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         {
             throw new ControlProblemException(
                 (int)HttpStatusCode.TooManyRequests,
-                $"There are too many {what}. Wait a minute and try again.");
+                $"There are too many {what}. Wait a minute and try again.",
+                "Há tentativas demais. Aguarde um minuto e tente novamente.");
         }
     }
 

@@ -7,7 +7,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>The result of a decision by staff.</summary>
 /// <param name="Session">The session as it is now.</param>
 /// <param name="Why">If present, nothing was changed. This is the reason and what to do.</param>
-internal sealed record ReviewResult(CpoSession Session, string? Why);
+/// <param name="Portuguese">The same as a full message in Portuguese.</param>
+internal sealed record ReviewResult(CpoSession Session, string? Why, string? Portuguese = null);
 
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPricing pricing)
@@ -32,9 +33,9 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             LedgerState state = parts.Ledger.State();
             int attempt = (SessionBilling.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
             if ((WhyUnchangeable(session) ?? WhyNotBilled(state, session, total, attempt))
-                is { } why)
+                is { } rejected)
             {
-                return new(session, why);
+                return rejected;
             }
 
             bool isOwn = session.Home == parts.Ledger.Self;
@@ -48,15 +49,14 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         {
             LedgerState state = parts.Ledger.State();
             bool isLive = SessionBilling.FindCdr(state, session).IsLive;
-            string? why = WhyUnchangeable(session);
-            if (why is null && (isLive || session.State == CpoState.Billed))
+            ReviewResult? rejected = WhyUnchangeable(session);
+            if (rejected is null && (isLive || session.State == CpoState.Billed))
             {
-                why = WhyExpired(session);
+                rejected = WhyExpired(session);
             }
 
-            return why is null
-                ? new(Close(session, isLive ? CpoState.Revoking : CpoState.WrittenOff), null)
-                : new(session, why);
+            return rejected
+                ?? new(Close(session, isLive ? CpoState.Revoking : CpoState.WrittenOff), null);
         });
 
     /// <summary>Takes a session off the review list, and leaves its CDR as it is.</summary>
@@ -65,7 +65,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         {
             if (session.Review is null)
             {
-                return new(session, "it does not need review");
+                return new(session, "it does not need review", "A sessão não precisa de revisão.");
             }
 
             if (session.State == CpoState.Held
@@ -85,7 +85,9 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             }
 
             return session.State is CpoState.Held or CpoState.Charging
-                ? new(session, "it is not billed yet. Bill it or write it off")
+                ? new(
+                    session, "it is not billed yet. Bill it or write it off",
+                    "A sessão ainda não foi faturada. Fature-a ou dê baixa nela.")
                 : new(session with { Review = null }, null);
         });
 
@@ -95,7 +97,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         DecideAsync(id, note, session =>
             session is { State: CpoState.Charging, Report.Reason: null }
                 ? new(session with { Stop = session.Stop ?? Closed }, null)
-                : new(session, "it has already ended"));
+                : new(session, "it has already ended", "A sessão já terminou."));
 
     private static CpoSession Close(CpoSession session, CpoState state) => session with
     {
@@ -106,70 +108,97 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         IsEndSent = false,
     };
 
-    private static string? WhyUnchangeable(CpoSession session) => session switch
+    private static ReviewResult? WhyUnchangeable(CpoSession session) => session switch
     {
-        { State: CpoState.Reserved } =>
+        { State: CpoState.Reserved } => new(
+            session,
             "the ledger bills a reserved session. Dismiss it, or lower its CDR with "
             + "'tomada company credit-cdr'",
-        { State: CpoState.Charging, Review: null } => "it is still running. Stop it first",
-        { State: CpoState.Reporting or CpoState.Revoking } =>
-            "it is on its way to the ledger. Try again when it has arrived",
+            "Uma sessão com reserva é faturada pela rede. Marque-a como revisada."),
+        { State: CpoState.Charging, Review: null } => new(
+            session, "it is still running. Stop it first",
+            "A sessão ainda está em andamento. Encerre-a primeiro."),
+        { State: CpoState.Reporting or CpoState.Revoking } => new(
+            session, "it is on its way to the ledger. Try again when it has arrived",
+            "A sessão está sendo enviada à rede. Tente novamente em instantes."),
         _ => null,
     };
 
-    private string? WhyExpired(CpoSession session) =>
+    private ReviewResult? WhyExpired(CpoSession session) =>
         DeadlineOf(session) is { } deadline && parts.Ledger.Now() > deadline
-            ? $"its voucher expired at {deadline}. Settle it with {session.Home} directly"
+            ? new(
+                session,
+                $"its voucher expired at {deadline}. Settle it with {session.Home} directly",
+                $"A autorização expirou em {deadline}. Acerte diretamente com {session.Home}.")
             : null;
 
-    private string? WhyNotBilled(
+    private ReviewResult? WhyNotBilled(
         LedgerState state, CpoSession session, EnergyReading total, int attempt)
     {
         if (session.Grant is null or { Voucher: null, Alias: null })
         {
-            return "no eMSP has authorized it, so it can only be written off";
+            return new(
+                session, "no eMSP has authorized it, so it can only be written off",
+                "Nenhuma empresa autorizou a sessão, por isso só é possível dar baixa nela.");
         }
 
         if (total.EnergyWh <= 0)
         {
-            return "it would have no energy. Give the energy, or write it off";
+            return new(
+                session, "it would have no energy. Give the energy, or write it off",
+                "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
         }
 
         if (total.At <= session.Start || total.At > parts.Ledger.Now())
         {
-            return $"its end {total.At} must lie between its start {session.Start} and now. "
-                + "Give the end";
+            return new(
+                session,
+                $"its end {total.At} must lie between its start {session.Start} and now. "
+                + "Give the end",
+                $"O término, {total.At}, precisa estar entre o início, {session.Start}, e agora.");
         }
 
         long mostWh = Math.Min(
             SessionBilling.MostWh(state, session, total.At), LedgerLimits.EnergyWhMax);
         if (total.EnergyWh > mostWh)
         {
-            return $"the EVSE delivers at most {mostWh} Wh until {total.At}, not {total.EnergyWh} "
-                + "Wh. Give less energy or a later end";
+            return new(
+                session,
+                $"the EVSE delivers at most {mostWh} Wh until {total.At}, not {total.EnergyWh} "
+                + "Wh. Give less energy or a later end",
+                $"O ponto de recarga fornece no máximo {mostWh} Wh até {total.At}, e não "
+                + $"{total.EnergyWh} Wh. Informe menos energia.");
         }
 
         if (SessionBilling.FindCdr(state, session) is ({ } cdr, true)
             && session.State == CpoState.Billed && total == session.Total
             && cdr.Total == session.Cost)
         {
-            return $"it is already billed with {total.EnergyWh} Wh. Give another energy or end";
+            return new(
+                session,
+                $"it is already billed with {total.EnergyWh} Wh. Give another energy or end",
+                $"A sessão já foi faturada com {total.EnergyWh} Wh. Informe outra energia.");
         }
 
         return attempt > SessionId.AttemptMax
-            ? $"it was already reported {SessionId.AttemptMax} times, which is the limit"
+            ? new(
+                session,
+                $"it was already reported {SessionId.AttemptMax} times, which is the limit",
+                $"A sessão já foi enviada {SessionId.AttemptMax} vezes, que é o limite.")
             : WhyExpired(session);
     }
 
     private async Task<ReviewResult> DecideAsync(
         Digest id, string? note, Func<CpoSession, ReviewResult> decide)
     {
-        string? why = null;
+        ReviewResult? result = null;
         CpoSession? stored = await book.UpdateAsync(id, session =>
         {
-            (CpoSession changed, why) = decide(session!);
-            return why is null ? changed with { Note = note ?? changed.Note } : null;
+            result = decide(session!);
+            return result.Why is null
+                ? result.Session with { Note = note ?? result.Session.Note }
+                : null;
         });
-        return new ReviewResult(stored!, why);
+        return new ReviewResult(stored!, result?.Why, result?.Portuguese);
     }
 }

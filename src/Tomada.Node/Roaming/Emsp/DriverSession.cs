@@ -152,12 +152,13 @@ internal sealed record BilledSession(
     /// <summary>Reads a CDR and the outcome of its dispute from a state.</summary>
     public static BilledSession Of(LedgerState state, Cdr cdr)
     {
-        Money owed = cdr.State != CdrState.Credited
-            ? cdr.Total
-            : state.Of(Tables.Disputes).GetValueOrDefault(cdr.Session)?.Admitted
-                ?? Money.Zero(cdr.Total.Currency);
+        // A CDR that is credited after its settlement stays settled.
+        Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(cdr.Session);
+        bool isCredited = cdr.State == CdrState.Credited || dispute?.State == DisputeState.Credited;
+        Money owed = isCredited ? dispute?.Admitted ?? Money.Zero(cdr.Total.Currency) : cdr.Total;
         CdrState stage = cdr.State switch
         {
+            _ when isCredited => CdrState.Credited,
             CdrState.Acknowledged => CdrState.Issued,
             CdrState.Settled => CdrState.Accepted,
             _ => cdr.State,

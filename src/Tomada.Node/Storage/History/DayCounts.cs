@@ -54,14 +54,43 @@ internal static class DayCounts
         {
             yield return each;
         }
+
+        foreach (DaySum each in Credits(EffectsOf(entry)))
+        {
+            yield return each;
+        }
+    }
+
+    /// <summary>
+    /// Lowers the revenue on the day on which a CDR is credited. The first posting after the end of
+    /// the dispute reverses the CDR's total.
+    /// </summary>
+    private static IEnumerable<DaySum> Credits(ImmutableArray<Effect> effects)
+    {
+        DisputeEnded? credit = null;
+        foreach (Effect effect in effects)
+        {
+            if (effect is DisputeEnded { End: DisputeState.Credited, Session.Attempt: > 0 } ended)
+            {
+                credit = ended;
+            }
+            else if (credit is not null && effect is Posted { Postings: [var reversal, ..] })
+            {
+                Money change = credit.Owed - reversal.Amount;
+                yield return Sum(reversal.Credit.Company, DayMeasure.Revenue, change);
+                yield return Sum(reversal.Credit.Company, DayMeasure.RoamingRevenue, change);
+                credit = null;
+            }
+        }
     }
 
     /// <param name="effect">What changed.</param>
     /// <param name="sender">Whose transaction did it; null when the rules did.</param>
     private static IEnumerable<DaySum> Of(Effect effect, CompanyId? sender) => effect switch
     {
-        // A corrected report is the same session again.
-        CdrIssued { Cdr: { Voucher: not null, Session.Attempt: > 1 } } => [],
+        // A corrected report is the same session again. Its revocation credited the earlier price.
+        CdrIssued { Cdr: { Voucher: not null, Session.Attempt: > 1 } corrected } =>
+            Of(corrected).Where(each => each.Unit.Length > 0),
         CdrIssued issued => Of(issued.Cdr),
         TripServed => [Count(null, DayMeasure.TripsServed)],
         TripConfirmed => [Count(null, DayMeasure.TripsConfirmed)],

@@ -9,6 +9,8 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Action from '../parts/Action.svelte';
+  import SessionList from '../sessions/SessionList.svelte';
+  import { t as sessionText } from '../sessions/sessions.texts';
   import { control } from '../world';
   import { accessOf, accessTones, createLink, findDrivers } from './api';
   import Cards from './Cards.svelte';
@@ -94,6 +96,8 @@
         {#if url}<SignInLink {url} />{/if}
       </section>
       <Cards driver={id} bind:this={cards} />
+      <h2>{$sessionText('title')}</h2>
+      <SessionList driver={id} />
     {/if}
   {/snippet}
 </Loaded>

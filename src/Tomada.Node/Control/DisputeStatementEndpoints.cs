@@ -1,0 +1,77 @@
+using Tomada.Api.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.Disputes;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes for the statements that companies write in disputes.</summary>
+internal static class DisputeStatementEndpoints
+{
+    private static readonly ControlParameter s_hash = new(
+        "hash", typeof(string), "A dispute's `evidence` or `answer`, or a payment's `denial`.");
+
+    private static readonly ControlParameter s_company =
+        new("company", typeof(string), "The statement's author. Default: this company.");
+
+    public static void MapDisputeStatements(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Post(
+            new("/dispute-statements", "addDisputeStatement", StaffRole.Money,
+                "Store a statement for a dispute, and get its hash for the transaction.")
+            {
+                Needs = node => node.Statements,
+            },
+            (DisputeStatementRequest request, HttpContext context) =>
+            {
+                DisputeStatement added =
+                    status.Statements!.Add(RequireText(request.Text), request.FileHash);
+                StaffGuard.SetLogSubject(context, added.Hash.ToString());
+                return Describe(added);
+            });
+        routes.Get(
+            new("/dispute-statements/{hash}", "getDisputeStatement", StaffRole.Look,
+                "Get a company's statement in a dispute.", s_hash, s_company)
+            {
+                Needs = node => node.Statements,
+            },
+            context => FetchAsync(status, context));
+    }
+
+    private static string RequireText(string written)
+    {
+        const int Max = DisputeLimits.StatementCharsMax;
+        string text = written.Trim();
+        return text.Length is > 0 and <= Max
+            ? text
+            : throw ControlProblem.BadRequest(
+                $"The statement has {text.Length} characters. Write 1 to {Max}.",
+                $"A justificativa tem {text.Length} caracteres. Escreva de 1 a {Max}.");
+    }
+
+    private static async Task<DisputeStatementAnswer> FetchAsync(
+        NodeStatus status, HttpContext context)
+    {
+        if (!Digest.TryParse(s_hash.Text(context), out Digest hash))
+        {
+            throw ControlProblem.Invalid(
+                s_hash.Name, s_hash.Text(context)!, "64 lower-case hexadecimal digits");
+        }
+
+        CompanyId author = status.Company;
+        if (s_company.Text(context) is { } named && !CompanyId.TryParse(named, out author))
+        {
+            throw ControlProblem.Invalid(s_company.Name, named, CompanyId.Allowed);
+        }
+
+        (DisputeStatement? found, bool isUnreachable) = await status.Statements!.FetchAsync(
+            hash, author, status.RequireLedger().State.Members.Keys, context.RequestAborted);
+        return found is null
+            ? new DisputeStatementAnswer(hash, isUnreachable ? "UNREACHABLE" : "NONE", null, null)
+            : Describe(found);
+    }
+
+    private static DisputeStatementAnswer Describe(DisputeStatement statement) =>
+        new(statement.Hash, "FOUND", statement.Text, statement.FileHash);
+}

@@ -1,0 +1,227 @@
+// Staff bill their drivers, dispute charges, pay each other and vote on rules.
+import { readFile } from 'node:fs/promises';
+import type { Locator, Page } from '@playwright/test';
+import { ask } from './control';
+import type { Company } from './network';
+import { expect, glance, isLong, test } from './test';
+
+interface Row {
+  id: string; kind: string; state: string; emsp: string; cpo: string; driver: string | null;
+  driverName: string | null; amount: { amount: number } | null;
+}
+
+/** Signs in with a link, and opens a page of the staff app. */
+async function open(page: Page, company: Company, path: string): Promise<void> {
+  const { address } = await ask(company, '/links', { roles: [] }) as { address: string };
+  await page.goto(address);
+  await expect(page.getByRole('navigation')).toBeVisible();
+  await page.goto(`${new URL(address).origin}/company#/${path}`);
+}
+
+/** Opens the dialog of an action, lets the caller fill it, and confirms it. */
+async function act(
+  page: Page, name: string, fill?: (dialog: Locator) => Promise<unknown>, within?: Locator,
+): Promise<void> {
+  await (within ?? page).getByRole('button', { name }).first().click();
+  const dialog = page.getByRole('dialog', { name });
+  await fill?.(dialog);
+  await dialog.getByRole('button', { name }).click();
+  await expect(dialog).toHaveCount(0);
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const coming = page.waitForEvent('download');
+  await page.getByRole('link', { name }).click();
+  return readFile(await (await coming).path(), 'utf8');
+}
+
+async function byId(companies: Company[]): Promise<Map<string, Company>> {
+  return new Map(await Promise.all(companies.map(async (each) =>
+    [(await ask(each, '/sign-in') as { company: string }).company, each] as const)));
+}
+
+function found<T>(value: T | undefined): T {
+  if (value === undefined) {
+    throw new Error('The network does not have what the test needs.');
+  }
+  return value;
+}
+
+/** Polls until the search returns a value. */
+async function eventually<T>(what: string, search: () => Promise<T | undefined>): Promise<T> {
+  let value: T | undefined;
+  await expect.poll(async () => (value = await search()), what).toBeDefined();
+  return found(value);
+}
+
+/** Makes an operator fail to honor a reservation of another company. */
+async function breakReservation(nodes: Map<string, Company>) {
+  interface Trip {
+    id: string; home: string; legs: { number: number; evse: string; state: string }[];
+  }
+  const answer = await fetch(`${found([...nodes.values()][0]).address}/v1/trips?limit=50`);
+  for (const { id, home, legs } of (await answer.json() as { items: Trip[] }).items) {
+    const leg = legs.find((each) => each.state === 'CONFIRMED' && !each.evse.startsWith(`${home}/`));
+    if (leg !== undefined) {
+      const cpo = found(nodes.get(leg.evse.split('/')[0] ?? ''));
+      const { ledgerNow: at } = await ask(cpo, '/status') as { ledgerNow: string };
+      const report = { leg: `${id}/${leg.number}`, evse: leg.evse, reason: 'FAULTED', at };
+      // The car may start charging first.
+      return ask(cpo, '/transactions', { kind: 'BreakLeg', body: { break: report } })
+        .then(() => ({ cpo, leg: report.leg }), () => undefined);
+    }
+  }
+  return undefined;
+}
+
+// These tests change the same balances.
+test.describe.configure({ mode: 'default' });
+
+test('a session names the driver, and a third company decides its dispute on the evidence', async ({
+  page, companies,
+}) => {
+  const nodes = await byId(companies);
+  const row = await eventually('a roaming CDR', async () => {
+    const pages = await Promise.all([...nodes].map(async ([self, node]) =>
+      (await ask(node, '/session-history') as { items: Row[] }).items.filter((each) =>
+        each.kind === 'RESERVED' && each.emsp === self && (each.amount?.amount ?? 0) > 150
+        && ['ISSUED', 'ACCEPTED', 'SETTLED'].includes(each.state))));
+    return pages.flat()[0];
+  });
+  const driver = row.driverName ?? found(row.driver ?? undefined);
+  const [emsp, cpo] = [found(nodes.get(row.emsp)), found(nodes.get(row.cpo))];
+  const voter = found(companies.find((each) => each !== emsp && each !== cpo));
+  const listed = page.getByRole('row').filter({ has: page.locator(`a[href$="${row.id}"]`) });
+  const dispute = page.getByRole('region', { name: 'Dispute' });
+  const search = `sessions?q=${row.id.slice(0, 12)}`;
+
+  await open(page, emsp, search);
+  await expect(listed).toContainText(driver);
+  await expect(listed).toContainText('You pay');
+  await glance(page, 'the sessions');
+  await listed.getByRole('link').first().click();
+  await act(page, 'Dispute charge', async (dialog) => {
+    await dialog.getByLabel('Amount you accept').fill('1,50');
+    await dialog.getByLabel('Your statement').fill('The car logged <b>1 kWh</b>.');
+  });
+  await expect(dispute).toContainText(/Otherwise the charge is reduced from .* to R\$1\.50/);
+
+  await open(page, cpo, search);
+  await expect(listed).toContainText('Driver of');
+  await expect(listed).toContainText('You receive');
+  await expect(listed.locator('a[href*="drivers"]')).toHaveCount(0);
+  await listed.getByRole('link').first().click();
+  await expect(dispute).toContainText('The car logged <b>1 kWh</b>.');
+  await act(page, 'Uphold charge', (dialog) =>
+    dialog.getByLabel('Your statement').fill('The meter was calibrated in May.'));
+
+  await open(page, voter, 'finance/disputes');
+  await expect(listed).toContainText('Your vote is needed');
+  await listed.getByRole('link').click();
+  await expect(dispute).toContainText('The car logged <b>1 kWh</b>.');
+  await expect(dispute).toContainText('The meter was calibrated in May.');
+  await expect(page.getByRole('table', { name: 'Meter readings' }).getByRole('row').nth(2))
+    .toContainText('kWh');
+  await glance(page, 'a dispute');
+  await act(page, 'Vote to credit');
+  await expect(dispute).toContainText(/The charge was reduced from .* to R\$1\.50/);
+
+  // The driver is billed what remains after the credit.
+  await open(page, emsp, search);
+  await expect(listed).toContainText(/R\$1\.50.*Credited/s);
+  const [header = '', ...lines] = (await download(page, 'Export CSV')).split('\r\n');
+  expect(header).toContain('driver,driverName');
+  expect(header).toContain('energyWh,amount,originalAmount,currency');
+  const line = found(lines.find((each) => each.includes(row.id)));
+  expect(line).toContain(`,${row.driver ?? ''},`);
+  expect(line).toContain(`,1.50,${((row.amount?.amount ?? 0) / 100).toFixed(2)},BRL,`);
+});
+
+test('staff dispute a penalty, and read a rejection in Portuguese', async ({
+  page, companies, complaints,
+}) => {
+  const nodes = await byId(companies);
+  const { cpo, leg } = await eventually('a broken reservation', () => breakReservation(nodes));
+  await open(page, cpo, 'finance/penalties');
+  const listed = page.getByRole('row').filter({ has: page.locator(`a[href$="${leg}"]`) });
+  await expect(listed).toContainText(/Reservation not honored.*You pay/s);
+  await listed.getByRole('link').first().click();
+  await act(page, 'Dispute charge', (dialog) =>
+    dialog.getByLabel('Your statement').fill('The driver damaged the cable.'));
+  await expect(page.getByRole('button', { name: 'Dispute charge' })).toHaveCount(0);
+
+  // A colleague withdraws the dispute just before this request reaches the node.
+  await page.route('**/transactions', async (route) => {
+    await ask(cpo, '/transactions', { kind: 'WithdrawDispute', body: { session: leg } });
+    await route.continue();
+  });
+  await page.getByRole('button', { name: 'PT', exact: true }).click();
+  await page.getByRole('button', { name: 'Retirar contestação' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Retirar contestação' }).click();
+  await expect(page.getByRole('alert')).toHaveText(/^A contestação já foi encerrada \(retirada\)/);
+  expect(complaints.splice(0).filter((each) => !each.includes('409 (Conflict)'))).toEqual([]);
+});
+
+test('staff close a period, pay, confirm and download the statement', async ({ page, companies }) => {
+  interface Accounts {
+    period: number;
+    payments: unknown[];
+    open: {
+      period: number; reference: string; referenceHash: string;
+      payment: { from: string; to: string; number: number };
+    }[];
+  }
+  const nodes = await byId(companies);
+  const accounts = async () => await ask(companies[0], '/money') as Accounts;
+  await expect.poll(async () => (await accounts()).payments, 'a debt').not.toEqual([]);
+  await open(page, companies[0], 'finance');
+  await expect(page.getByRole('table')).toContainText('R$');
+  await glance(page, 'the balances');
+  await act(page, 'Close period', (dialog) => expect(dialog).toContainText(/ pays .*R\$/s));
+  const { period, reference, payment } =
+    await eventually('a payment', async () => (await accounts()).open[0]);
+  const card = page.getByRole('article', { name: reference });
+
+  await open(page, found(nodes.get(payment.from)), 'finance/payments');
+  await act(page, 'Mark as paid', undefined, card);
+  await expect(card).toContainText('Marked as paid');
+  await open(page, found(nodes.get(payment.to)), 'finance/payments');
+  await act(page, 'Confirm payment', undefined, card);
+  await expect(card).toHaveCount(0);
+  // An overdue company gets no reservations, and other tests need them.
+  for (const { referenceHash, payment: { from, to, number } } of (await accounts()).open) {
+    const body = { period, number, referenceHash };
+    await ask(found(nodes.get(from)), '/transactions', { kind: 'ReportPayment', body });
+    await ask(found(nodes.get(to)), '/transactions', { kind: 'ConfirmPayment', body });
+  }
+
+  await page.getByRole('link', { name: 'Periods' }).click();
+  expect(await download(page, `Statement of period ${period} as CSV`)).toMatch(/\n.*\d\.\d\d,BRL/);
+  await page.getByRole('link', { name: 'Credit limits' }).click();
+  // The limit is too high to stop any car.
+  await act(page, 'Set limit', (dialog) => dialog.getByLabel('Amount').fill('900000'));
+  await expect(page.getByRole('region', { name: 'Credit you grant' }))
+    .toContainText('of R$900,000.00');
+});
+
+test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {
+  await open(page, companies[0], 'network/rules');
+  await page.getByRole('button', { name: 'Propose a change' }).click();
+  const delay = page.getByRole('textbox', { name: 'Key change delay' });
+  await delay.fill('7');
+  await expect(page.getByRole('alert')).toContainText('from 1 second to 6 days');
+  await delay.fill('2');
+  await glance(page, 'the rules');
+  await act(page, 'Submit proposal');
+
+  await open(page, companies[1], 'network/votes');
+  await expect(page.getByRole('article')).toContainText(/Key change delay.*→ 2 days.*1 of \d votes/s);
+  await expect(page.getByRole('button', { name: 'Vote in favor' })).toBeVisible();
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await expect(page.getByRole('region', { name: 'All checks' })).toContainText('Free disk space');
+  for (const path of isLong ? ['settings', 'network', 'network/votes', 'finance/periods'] : []) {
+    await open(page, companies[1], path);
+    await expect(page.getByText('Loading…')).toHaveCount(0);
+    await glance(page, path);
+  }
+});

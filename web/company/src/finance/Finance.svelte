@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { address } from '../../../shared/router';
+  import Navigation from '../../../shared/ui/Navigation.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import SessionList from '../sessions/SessionList.svelte';
+  import Balances from './Balances.svelte';
+  import Disputes from './Disputes.svelte';
+  import { t } from './finance.texts';
+  import Limits from './Limits.svelte';
+  import Payments from './Payments.svelte';
+  import Periods from './Periods.svelte';
+  import { disputeNeeds, paymentNeeds } from './tasks';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const tabs = ['balances', 'payments', 'disputes', 'penalties', 'limits', 'periods'] as const;
+  const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
+  const accounts = $derived(facts.accounts);
+  const self = $derived(facts.signIn.company);
+  const counts = $derived<Record<string, number | undefined>>({
+    payments: accounts?.open.filter((each) => paymentNeeds(each, self)).length,
+    disputes: accounts?.disputes.filter((each) => disputeNeeds(each.dispute, self)).length,
+  });
+  const items = $derived(tabs.map((each) => ({
+    href: `#/finance/${each}`, label: $t(`tab.${each}`), isCurrent: each === tab,
+    count: counts[each] ?? 0,
+  })));
+</script>
+
+<PageHeader title={$t('title')} subtitle={$t('subtitle')} />
+{#if accounts === null}
+  <p class="card">{$t('noNetwork')}</p>
+{:else}
+  <Navigation {items} label={$t('title')} />
+  {#if tab === 'payments'}<Payments {accounts} {self} />
+  {:else if tab === 'disputes'}<Disputes {accounts} {self} />
+  {:else if tab === 'penalties'}<SessionList fees />
+  {:else if tab === 'limits'}<Limits {accounts} {facts} />
+  {:else if tab === 'periods'}<Periods {accounts} {self} />
+  {:else}<Balances {accounts} {self} />{/if}
+{/if}

@@ -1,0 +1,186 @@
+import { texts } from '../../../shared/texts';
+import { labelsOf } from '../parts/labels';
+
+export const t = texts({
+  title: ['Finance', 'Financeiro'],
+  subtitle: [
+    'What your company and the other members owe each other for roaming.',
+    'O que sua empresa e os outros membros devem entre si pelo roaming.',
+  ],
+  noNetwork: [
+    'Balances appear here once the network is created.',
+    'Os saldos aparecem aqui depois que a rede for criada.',
+  ],
+  'tab.balances': ['Balances', 'Saldos'],
+  'tab.payments': ['Payments', 'Pagamentos'],
+  'tab.disputes': ['Disputes', 'Contestações'],
+  'tab.penalties': ['Penalties', 'Multas'],
+  'tab.limits': ['Credit limits', 'Limites de crédito'],
+  'tab.periods': ['Periods', 'Períodos'],
+  company: ['Company', 'Empresa'],
+  status: ['Status', 'Situação'],
+
+  'stat.balance': ['Your balance', 'Seu saldo'],
+  'stat.balanceHint': ['If period {n} closed now', 'Se o período {n} fechasse agora'],
+  'stat.pay': ['To pay', 'A pagar'],
+  'stat.payHint': ['Not yet marked as paid', 'Ainda não marcado como pago'],
+  'stat.receive': ['To receive', 'A receber'],
+  'stat.receiveHint': ['Not yet confirmed', 'Ainda não confirmado'],
+  'part.positions': ['Accepted', 'Aceito'],
+  'part.unaccepted': ['Not yet accepted', 'Ainda não aceito'],
+  'part.running': ['Active reserved sessions', 'Sessões ativas com reserva'],
+  'part.forecast': ['Forecast', 'Previsão'],
+  'balances.none': [
+    'There are no roaming charges in this period yet.',
+    'Ainda não há cobranças de roaming neste período.',
+  ],
+  'balances.hint': [
+    'A company with a positive balance receives money, and one with a negative balance pays. '
+    + 'Closing the period nets only the accepted amounts.',
+    'A empresa com saldo positivo recebe, e a com saldo negativo paga. O fechamento do '
+    + 'período compensa somente os valores aceitos.',
+  ],
+
+  period: ['Period {n}', 'Período {n}'],
+  periodColumn: ['Period', 'Período'],
+  'period.since': ['Open since {time}.', 'Aberto desde {time}.'],
+  'period.closes': ['It closes automatically on {time}.', 'Fecha automaticamente em {time}.'],
+  'period.manual': ['Any member can close it.', 'Qualquer membro pode fechá-lo.'],
+  'period.pruned': ['Not stored on this node', 'Não armazenado neste nó'],
+  'state.OPEN': ['Open', 'Aberto'],
+  'state.CUT_OFF': ['Being netted', 'Em compensação'],
+  'state.CLOSED': ['Awaiting payments', 'Aguardando pagamentos'],
+  'state.FINAL': ['Completed', 'Concluído'],
+  close: ['Close period', 'Fechar período'],
+  'close.means': [
+    'Period {n} ends for all members, and its accepted charges are netted into payments. '
+    + 'Other charges move to the next period. You cannot undo this.',
+    'O período {n} termina para todos os membros, e as cobranças aceitas são compensadas em '
+    + 'pagamentos. As demais passam para o próximo período. Não é possível desfazer.',
+  ],
+  'close.payments': [
+    'With the current balances, these payments become due:',
+    'Com os saldos atuais, estes pagamentos passam a ser devidos:',
+  ],
+  'close.none': [
+    'With the current balances, no payment becomes due.',
+    'Com os saldos atuais, nenhum pagamento passa a ser devido.',
+  ],
+  statement: ['Statement', 'Extrato'],
+  'statement.hint': [
+    'A statement lists your charges, penalties and credits in a period.',
+    'O extrato lista suas cobranças, multas e estornos em um período.',
+  ],
+  'statement.file': ['Statement of period {n} as {format}', 'Extrato do período {n} em {format}'],
+  newer: ['Newer periods', 'Períodos mais recentes'],
+  older: ['Older periods', 'Períodos anteriores'],
+
+  'pay.none': ['No open payments', 'Nenhum pagamento em aberto'],
+  'pay.noneHint': [
+    'Payments are created when a period closes.',
+    'Os pagamentos são gerados quando um período fecha.',
+  ],
+  'pay.to': ['You pay {to}', 'Você paga a {to}'],
+  'pay.from': ['{from} pays you', '{from} paga a você'],
+  'pay.between': ['{from} pays {to}', '{from} paga a {to}'],
+  'pay.due': ['Due', 'Vencimento'],
+  'pay.reference': ['Payment reference', 'Referência do pagamento'],
+  'stage.open': ['Open', 'Em aberto'],
+  'stage.overdue': ['Overdue', 'Vencido'],
+  'stage.reported': ['Marked as paid', 'Marcado como pago'],
+  'stage.denied': ['Reported as not received', 'Informado como não recebido'],
+  'pay.report': ['Mark as paid', 'Marcar como pago'],
+  'pay.reportMeans': [
+    'Tomada does not transfer money. Continue only after your bank has sent {amount} to {to} '
+    + 'with the reference {reference}.',
+    'O Tomada não transfere dinheiro. Continue somente depois que seu banco enviar {amount} a '
+    + '{to} com a referência {reference}.',
+  ],
+  'pay.awaitsConfirmation': [
+    '{to} has not confirmed this payment.',
+    '{to} ainda não confirmou este pagamento.',
+  ],
+  'pay.awaitsReport': [
+    'You can confirm this payment after {from} marks it as paid.',
+    'Você poderá confirmar este pagamento depois que {from} o marcar como pago.',
+  ],
+  'pay.confirm': ['Confirm payment', 'Confirmar pagamento'],
+  'pay.confirmMeans': [
+    'You confirm that {amount} from {from} has arrived in your bank account. You cannot undo '
+    + 'this.',
+    'Você confirma que {amount} de {from} entrou na sua conta bancária. Não é possível '
+    + 'desfazer.',
+  ],
+  'pay.deny': ['Report as not received', 'Informar que não recebeu'],
+  'pay.denyMeans': [
+    'The other members read your statement and vote. The payment counts as unpaid unless '
+    + 'enough of them vote that it was paid.',
+    'Os outros membros leem sua justificativa e votam. O pagamento conta como não feito, a '
+    + 'menos que haja votos suficientes de que foi pago.',
+  ],
+  'pay.denial': ['Statement of {to}', 'Justificativa de {to}'],
+  'pay.votePaid': ['Vote that it was paid', 'Votar que foi pago'],
+  'pay.voteUnpaid': ['Vote that it was not paid', 'Votar que não foi pago'],
+  'pay.votedPaid': ['Voted that it was paid', 'Votou que foi pago'],
+  'pay.votedUnpaid': ['Voted that it was not paid', 'Votou que não foi pago'],
+  'pay.voteMeans': [
+    'If the creditor reported the payment as not received, more than half of the other '
+    + 'members decide at once. Otherwise the votes are counted at the deadline.',
+    'Se a credora informou que não recebeu, mais da metade dos outros membros decide de '
+    + 'imediato. Caso contrário, os votos são contados no fim do prazo.',
+  ],
+  'pay.voteAgainMeans': [
+    'The debtor marked this payment as paid again. It counts as paid once more than half of '
+    + 'the other members vote that it was.',
+    'A devedora marcou este pagamento como pago novamente. Ele conta como pago quando mais da '
+    + 'metade dos outros membros votar que foi.',
+  ],
+  writeOff: ['Vote to write off', 'Votar pela baixa'],
+  'writeOff.means': [
+    'Once a quorum has voted, the payment is closed unpaid and {to} bears the loss of '
+    + '{amount}. This cannot be undone.',
+    'Quando houver quórum, o pagamento é encerrado sem ser pago e {to} arca com a perda de '
+    + '{amount}. Não é possível desfazer.',
+  ],
+  'writeOff.withdraw': ['Withdraw write-off vote', 'Retirar voto pela baixa'],
+  'writeOff.withdrawMeans': [
+    'Your vote to write off the {amount} owed to {to} no longer counts.',
+    'Seu voto pela baixa de {amount} devidos a {to} deixa de contar.',
+  ],
+  'writeOff.votes': ['Votes to write off', 'Votos pela baixa'],
+
+  'limit.default': [
+    'Where no limit is set, a company can owe all other members together {limit}.',
+    'Onde não há limite definido, uma empresa pode dever ao conjunto dos outros membros '
+    + '{limit}.',
+  ],
+  'limit.granted': ['Credit you grant', 'Crédito que você concede'],
+  'limit.received': ['Credit granted to you', 'Crédito concedido a você'],
+  'limit.none': ['No limits are set.', 'Nenhum limite definido.'],
+  'limit.used': [
+    '{owed} of {limit} used, including reservations',
+    '{owed} de {limit} em uso, incluindo reservas',
+  ],
+  'limit.near': ['Nearly reached', 'Quase atingido'],
+  'limit.reached': ['Reached', 'Atingido'],
+  'limit.set': ['Set limit', 'Definir limite'],
+  'limit.setMeans': [
+    'Drivers of this company cannot make a reservation at your locations that would exceed '
+    + 'the limit. A limit of 0 grants no credit.',
+    'Os motoristas desta empresa não podem fazer, nos seus locais, uma reserva que ultrapasse '
+    + 'o limite. Um limite de 0 não concede crédito.',
+  ],
+  'limit.amount': ['Amount', 'Valor'],
+  'limit.currency': ['Currency', 'Moeda'],
+  'limit.format': [
+    'Enter the amount without thousands separators, such as 5000.00.',
+    'Informe o valor sem separador de milhares, como 5000,00.',
+  ],
+  'limit.remove': ['Remove limit', 'Remover limite'],
+  'limit.removeMeans': [
+    'The network’s default limit applies to {company} again.',
+    'O limite padrão da rede volta a valer para {company}.',
+  ],
+});
+
+export const label = labelsOf(t);

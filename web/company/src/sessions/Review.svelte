@@ -1,0 +1,88 @@
+<script lang="ts">
+  // What the operator can decide about a session at one of its charge points.
+  import { visible } from '../../../shared/format';
+  import { parseDecimal } from '../finance/amounts';
+  import Action from '../parts/Action.svelte';
+  import { cash, control, may, when } from '../world';
+  import type { CpoSession } from './history';
+  import { t } from './sessions.texts';
+
+  const { session, done }: { session: CpoSession; done: () => void } = $props();
+
+  let note = $state('');
+  let kwh = $state('');
+  const energyWh = $derived(kwh === '' ? session.energyWh : parseDecimal(kwh, 3));
+  const isHeld = $derived(session.state === 'held' || (session.state === 'charging' && !!session.review));
+  const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
+  const hasActions = $derived(
+    (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
+
+  async function decide(action: string, fields: object = {}) {
+    await control.post(`/cpo-sessions/${session.id}/${action}`, { note: note || null, ...fields });
+    [note, kwh] = ['', ''];
+    done();
+  }
+</script>
+
+{#snippet noteField()}
+  <label class="field"><span>{$t('note.label')}</span><input bind:value={note} maxlength="500" /></label>
+{/snippet}
+
+{#if session.review ?? session.note ?? hasActions}
+  <section class="card stack" aria-label={$t('actions')}>
+    {#if session.review}
+      <p class="note">
+        <strong>{$t('review.title')}.</strong>
+        {$t('review.reason')} <span lang="en">{visible(session.review)}</span>
+      </p>
+    {/if}
+    {#if isHeld && session.reportBy}
+      <p>{$t('review.deadline', { time: $when(session.reportBy, 'minute') })}</p>
+    {/if}
+    {#if session.note}<p>{$t('note', { note: visible(session.note) })}</p>{/if}
+    <div class="actions">
+      {#if session.state === 'charging'}
+        <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
+      {/if}
+      {#if isChangeable && session.home !== null}
+        <Action
+          label={$t(isHeld ? 'bill' : 'correct')}
+          meaning={$t(session.cdr === null ? 'bill.means' : 'correct.means')}
+          needs="money"
+          primary={isHeld}
+          ready={energyWh !== null}
+          act={() => decide('bill', { energyWh })}
+        >
+          <label class="field">
+            <span>{$t('bill.energy')}</span>
+            <input
+              inputmode="decimal"
+              placeholder={String(session.energyWh / 1000)}
+              aria-invalid={energyWh === null}
+              bind:value={kwh}
+            />
+            {#if session.cap}<small>{$t('bill.cap', { amount: $cash(session.cap) })}</small>{/if}
+          </label>
+          {@render noteField()}
+        </Action>
+      {/if}
+      {#if isChangeable}
+        <Action
+          label={$t('writeOff')}
+          meaning={$t('writeOff.means')}
+          needs="money"
+          danger
+          act={() => decide('write-off')}>{@render noteField()}</Action
+        >
+      {/if}
+      {#if session.review && (!isHeld || session.cdr !== null)}
+        <Action
+          label={$t('dismiss')}
+          meaning={$t('dismiss.means')}
+          needs="money"
+          act={() => decide('dismiss')}>{@render noteField()}</Action
+        >
+      {/if}
+    </div>
+  </section>
+{/if}

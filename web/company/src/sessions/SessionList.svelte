@@ -1,0 +1,196 @@
+<script lang="ts">
+  // The company's sessions with totals and export. It contains a Table, so a page can have one.
+  import BatteryCharging from '@lucide/svelte/icons/battery-charging';
+  import Download from '@lucide/svelte/icons/download';
+  import { energy, integer, visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import { address, setQuery } from '../../../shared/router';
+  import type { Column } from '../../../shared/table';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import Stat from '../../../shared/ui/Stat.svelte';
+  import Table from '../../../shared/ui/Table.svelte';
+  import { cash, control, facts, language, ledgerMs, named, when } from '../world';
+  import Driver from './Driver.svelte';
+  import {
+    boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths, sessionLink, toneOf,
+    totalOf, type Page, type Row,
+  } from './history';
+  import { label as nameOf, t } from './sessions.texts';
+
+  interface Props {
+    evse?: string;
+    /** The id of the driver's car. */
+    driver?: string;
+    /** Lists penalties and no-show fees instead of sessions. */
+    fees?: boolean;
+  }
+  const { evse, driver, fees = false }: Props = $props();
+
+  const self = $derived($facts?.signIn.company ?? '');
+  const range = $derived($address.query.get('range') ?? '30');
+  const direction = $derived($address.query.get('direction') ?? '');
+  const status = $derived($address.query.get('status') ?? '');
+  const query = $derived(new URLSearchParams({
+    ...boundsOf(range, $ledgerMs), ...(evse && { evse }), ...(driver && { driver }),
+    ...(fees && { fees: 'true' }),
+  }).toString());
+
+  let pagesMax = $state(pagesPerLoad);
+  const loaded = resource(async (signal) => {
+    const asked = query;
+    const read = (page: string) =>
+      control.get<Page>(`/session-history?${asked}&page=${page}`, signal);
+    return { asked, ...await loadPages(read, pagesMax) };
+  }, 20_000);
+  // The totals of one range must never appear under the name of another.
+  const history = {
+    get data() { return loaded.data?.asked === query ? loaded.data : undefined; },
+    get error() { return loaded.error; },
+    refresh: loaded.refresh,
+  };
+
+  const all = $derived(history.data?.items ?? []);
+  const rows = $derived(all.filter((row) =>
+    (direction === '' || directionOf(row, self) === direction)
+    && (status === '' || row.state === status)));
+  const states = $derived([...new Set([...all.map((row) => row.state), status])].filter(Boolean));
+  const total = $derived((isIncluded: (row: Row) => boolean) =>
+    totalOf(all.filter(isIncluded)).map((sum) => $cash(sum)).join(' + ') || '—');
+
+  const monthName = $derived((month: string) => new Intl.DateTimeFormat(
+    $language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(month)));
+  const place = (row: Row) => row.location ?? row.evse;
+  const party = $derived((row: Row) => row.driverName ?? row.driver ?? $named(row.emsp ?? ''));
+  const columns = $derived<Column<Row>[]>([
+    { key: 'start', label: $t('start'), sortBy: (row) => Date.parse(row.startedAt) },
+    ...(evse ? [] : [{ key: 'place', label: $t('location'), sortBy: place }]),
+    ...(driver ? [] : [{ key: 'driver', label: $t('driver'), sortBy: party }]),
+    fees
+      ? { key: 'kind', label: $t('type'), sortBy: (row) => row.kind }
+      : { key: 'energy', label: $t('energy'), sortBy: (row) => row.energyWh, isNumber: true },
+    { key: 'amount', label: $t('amount'), sortBy: (row) => row.amount?.amount ?? 0, isNumber: true },
+    { key: 'state', label: $t('status'), sortBy: (row) => $nameOf(`state.${row.state}`) },
+  ]);
+  const searchText = $derived((row: Row) => [
+    row.id, row.evse, row.location, row.label, row.driver, row.driverName, row.card,
+    $named(row.emsp ?? ''), $named(row.cpo),
+  ].join(' '));
+
+  const choose = (name: string) => (event: Event & { currentTarget: HTMLSelectElement }) =>
+    setQuery({ [name]: event.currentTarget.value, page: '' });
+</script>
+
+<div class="fields spread">
+  <label class="field">
+    <span>{$t('range')}</span>
+    <select value={range} onchange={choose('range')}>
+      <option value="1">{$t('range.today')}</option>
+      {#each ['7', '30'] as n (n)}<option value={n}>{$t('range.days', { n })}</option>{/each}
+      {#each recentMonths($ledgerMs) as month (month)}
+        <option value={month}>{monthName(month)}</option>
+      {/each}
+      <option value="all">{$t('range.all')}</option>
+    </select>
+  </label>
+  <a class="button" href="/control/v1/session-history/file?{query}" download>
+    <Download aria-hidden="true" />{$t('export')}
+  </a>
+</div>
+
+<Loaded from={history}>
+  {#snippet children({ complete, next })}
+    {#if !complete}<p class="note">{$t('incomplete')}</p>{/if}
+    {#if next !== null}
+      <p class="note row spread">
+        {$t('partial')}
+        <button type="button" class="button" onclick={() => (pagesMax += pagesPerLoad)}>
+          {$t('loadMore')}
+        </button>
+      </p>
+    {/if}
+    {#if all.length === 0}
+      <Empty icon={BatteryCharging} title={$t(fees ? 'empty.fees' : 'empty')} text={$t('empty.hint')} />
+    {:else}
+      <div class="grid" style:--column="9.5rem">
+        {#if fees}
+          <Stat label={$t('total.out')} value={total((row) => directionOf(row, self) === 'out')} />
+          <Stat label={$t('total.in')} value={total((row) => directionOf(row, self) === 'in')} />
+        {:else}
+          {@const count = all.filter((row) => row.kind !== 'NO_SHOW').length}
+          {@const wh = all.reduce((sum, row) => sum + row.energyWh, 0)}
+          {@const detail = all.some(isEstimate) ? $t('total.final') : undefined}
+          <Stat label={$t('title')} value={integer(count, $language)} />
+          <Stat label={$t('energy')} value={energy(wh, $language)} />
+          <Stat
+            label={$t(driver ? 'total.driver' : 'total.own')}
+            value={total((row) => row.emsp === self)}
+            {detail}
+          />
+          {#if !driver}
+            <Stat label={$t('total.visitors')} value={total((row) => row.emsp !== self)} {detail} />
+          {/if}
+        {/if}
+      </div>
+      <Table
+        label={$t(fees ? 'fees' : 'title')}
+        {rows}
+        {columns}
+        {searchText}
+        idOf={(row) => row.id}
+        sort="-start"
+      >
+        {#snippet filters()}
+          <label class="field">
+            <span>{$t('direction')}</span>
+            <select value={direction} onchange={choose('direction')}>
+              <option value="">{$t('all')}</option>
+              {#each ['in', 'out', ...(fees ? [] : ['own'])] as each (each)}
+                <option value={each}>{$nameOf(`direction.${each}`)}</option>
+              {/each}
+            </select>
+          </label>
+          <label class="field">
+            <span>{$t('status')}</span>
+            <select value={status} onchange={choose('status')}>
+              <option value="">{$t('all')}</option>
+              {#each states as each (each)}<option value={each}>{$nameOf(`state.${each}`)}</option>{/each}
+            </select>
+          </label>
+        {/snippet}
+        {#snippet cell(row, key)}
+          {#if key === 'start'}
+            <a href={sessionLink(row.id)}>{$when(row.startedAt, 'minute')}</a>
+          {:else if key === 'place'}
+            {visible(place(row))}
+            <small>{[visible(row.label ?? ''), $named(row.cpo)].filter(Boolean).join(' · ')}</small>
+          {:else if key === 'driver'}
+            <Driver {row} />
+          {:else if key === 'kind' || (key === 'energy' && row.kind === 'NO_SHOW')}
+            {$nameOf(`kind.${row.kind}`)}
+          {:else if key === 'energy'}
+            {energy(row.energyWh, $language)}
+          {:else if key === 'amount'}
+            {#if row.originalAmount}
+              <s class="soft"><span class="hidden">{$t('original')}</span>{$cash(row.originalAmount)}</s>
+            {/if}
+            {row.amount ? $cash(row.amount) : '—'}
+            <small>
+              {isEstimate(row) ? $t('estimate') : $nameOf(`direction.${directionOf(row, self)}`)}
+            </small>
+          {:else}
+            <Badge text={$nameOf(`state.${row.state}`)} tone={toneOf(row.state)} />
+          {/if}
+        {/snippet}
+      </Table>
+    {/if}
+  {/snippet}
+</Loaded>
+
+<style>
+  small {
+    display: block;
+    color: var(--soft);
+  }
+</style>

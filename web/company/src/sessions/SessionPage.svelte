@@ -1,0 +1,115 @@
+<script lang="ts">
+  import { exactEnergy, power, visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import { link } from '../../../shared/router';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Copy from '../../../shared/ui/Copy.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import Stat from '../../../shared/ui/Stat.svelte';
+  import type { Facts } from '../answers';
+  import DisputeForm from '../finance/DisputeForm.svelte';
+  import DisputePanel from '../finance/DisputePanel.svelte';
+  import { cash, control, during, language, named, when } from '../world';
+  import Driver from './Driver.svelte';
+  import { isEstimate, toneOf, type Detail } from './history';
+  import PriceLines from './PriceLines.svelte';
+  import Readings from './Readings.svelte';
+  import Review from './Review.svelte';
+  import { label, t } from './sessions.texts';
+
+  const { id, facts }: { id: string; facts: Facts } = $props();
+
+  const detail = resource(
+    (signal) => control.get<Detail>(`/session-history/detail?id=${encodeURIComponent(id)}`, signal),
+    10_000,
+  );
+  const row = $derived(detail.data?.session);
+  const explorer = $derived(facts.signIn.explorer);
+</script>
+
+<PageHeader
+  title={row ? visible(row.location ?? row.evse) : $t('session')}
+  subtitle={row && `${$label(`kind.${row.kind}`)} · ${$when(row.startedAt, 'minute')}`}
+  back={{ href: '#/sessions', label: $t('title') }}
+>
+  {#if row?.amount && detail.data?.disputable}
+    <DisputeForm id={row.id} total={row.amount} isFee={!!detail.data.fee} done={detail.refresh} />
+  {/if}
+</PageHeader>
+
+<Loaded from={detail}>
+  {#snippet children(found)}
+    {@const { session, fee, cdr, dispute, cpoSession, readings } = found}
+    {@const minutes = Math.round((Date.parse(session.at) - Date.parse(session.startedAt)) / 60_000)}
+    <div class="grid" style:--column="9.5rem">
+      <Stat
+        label={$t(isEstimate(session) ? 'estimate' : 'amount')}
+        value={session.amount ? $cash(session.amount) : '—'}
+        detail={session.originalAmount
+          ? $t('reducedFrom', { amount: $cash(session.originalAmount) })
+          : undefined}
+      />
+      {#if !fee}
+        <Stat label={$t('energy')} value={exactEnergy(session.energyWh, $language)} />
+        <Stat label={$t('duration')} value={$t('minutes', { n: minutes })} />
+      {/if}
+    </div>
+    {#if cpoSession}<Review session={cpoSession} done={detail.refresh} />{/if}
+    {#if dispute}<DisputePanel {dispute} detail={found} {facts} done={detail.refresh} />{/if}
+
+    <div class="grid columns" style:--column="24rem">
+      <div class="stack">
+        <section class="card" aria-labelledby="details">
+          <h2 id="details">{$t('details')}</h2>
+          <dl class="facts">
+            <dt>{$t('status')}</dt>
+            <dd><Badge text={$label(`state.${session.state}`)} tone={toneOf(session.state)} /></dd>
+            {#if fee}
+              <dt>{$t('cause')}</dt>
+              <dd>{$label(`cause.${fee.reason}`)}</dd>
+              <dt>{$t('debtor')}</dt>
+              <dd>{$named(session.kind === 'PENALTY' ? fee.owner : fee.home)}</dd>
+            {:else}
+              <dt>{$t('time')}</dt>
+              <dd>{$during(session.startedAt, session.at)}</dd>
+            {/if}
+            <dt>{$t('driver')}</dt>
+            <dd><Driver row={session} /></dd>
+            <dt>{$t('operator')}</dt>
+            <dd>{$named(session.cpo)}</dd>
+            <dt>{$t('chargePoint')}</dt>
+            <dd>
+              {#if session.cpo === facts.signIn.company}
+                <a href={link(['chargers', session.evse])}>{visible(session.label ?? session.evse)}</a>
+              {:else}{visible(session.label ?? session.evse)}{/if}
+              {#if found.maxPowerW}· {power(found.maxPowerW, $language)}{/if}
+            </dd>
+            {#if session.period}
+              <dt>{$t('settledIn')}</dt>
+              <dd>{$t('period', { n: session.period })}</dd>
+            {/if}
+            <dt>ID</dt>
+            <dd>
+              <code>{session.id.replace(/^(.{12})[0-9a-f]+/, '$1…')}</code>
+              <Copy value={session.id} what="ID" />
+              {#if explorer && (cdr ?? fee)}
+                <a href={explorer + link(cdr ? ['bills', cdr.session] : ['trips', id.slice(0, 64)])}>
+                  {$t('publicRecord')}
+                </a>
+              {/if}
+            </dd>
+          </dl>
+        </section>
+        {#if cdr}<PriceLines {cdr} price={found.price ?? null} />{/if}
+      </div>
+      {#if readings.length > 0}<Readings detail={found} />{/if}
+    </div>
+  {/snippet}
+</Loaded>
+
+<style>
+  .columns {
+    align-items: start;
+  }
+</style>

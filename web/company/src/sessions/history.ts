@@ -1,0 +1,77 @@
+// The company's sessions: time ranges, loading and totals.
+import { sumsOf } from '../../../shared/format';
+import { link } from '../../../shared/router';
+import type { Tone } from '../../../shared/ui/types';
+import type { Money } from '../answers';
+import type { components } from '../api-types';
+
+export type Row = components['schemas']['SessionRow'];
+export type Detail = components['schemas']['SessionDetail'];
+export type CpoSession = components['schemas']['CpoSession'];
+export type Page = components['schemas']['SessionHistory'];
+
+/** Who pays: the company's driver at its own EVSE, the company, or another company. */
+export type Direction = 'own' | 'out' | 'in';
+
+/** A query loads this many pages by itself. Staff request the rest with a button. */
+export const pagesPerLoad = 10;
+
+export const sessionLink = (id: string): string => link(['sessions', ...id.split('/')]);
+
+export function directionOf(row: Row, self: string): Direction {
+  if (row.emsp === row.cpo) {
+    return 'own';
+  }
+  const debtor = row.kind === 'PENALTY' ? row.cpo : row.emsp;
+  return debtor === self ? 'out' : 'in';
+}
+
+const tones: Record<string, Tone> = {
+  CHARGING: 'good', SETTLED: 'good', HELD: 'bad', DISPUTED: 'bad', ISSUED: 'wait', ENDED: 'wait',
+};
+export const toneOf = (state: string): Tone => tones[state] ?? 'calm';
+
+/** Whether the row's amount is still an estimate. */
+export const isEstimate = (row: Row): boolean => ['CHARGING', 'ENDED', 'HELD'].includes(row.state);
+
+/** Sums the amounts by currency, without estimates. */
+export const totalOf = (rows: readonly Row[]): Money[] =>
+  sumsOf(rows.flatMap((row) => (isEstimate(row) || row.amount === null ? [] : [row.amount])));
+
+/**
+ * Returns the bounds of a range in the user's time zone. A range is a number of days that end
+ * today ("30"), a month ("2026-11") or "all".
+ */
+export function boundsOf(range: string, nowMs: number): { from?: string; until?: string } {
+  const [, year, month] = /^(2\d{3})-(\d\d)$/.exec(range) ?? [];
+  if (year !== undefined) {
+    const startOf = (index: number) => new Date(Number(year), index).toISOString();
+    return { from: startOf(Number(month) - 1), until: startOf(Number(month)) };
+  }
+  if (!/^\d{1,3}$/.test(range)) {
+    return {};
+  }
+  const now = new Date(nowMs);
+  const day = now.getDate() + 1 - Number(range);
+  return { from: new Date(now.getFullYear(), now.getMonth(), day).toISOString() };
+}
+
+/** Returns the current month and the twelve before it, as "2026-11". */
+export function recentMonths(nowMs: number): string[] {
+  const now = new Date(nowMs);
+  return Array.from({ length: 13 }, (_, back) =>
+    new Date(Date.UTC(now.getFullYear(), now.getMonth() - back)).toISOString().slice(0, 7));
+}
+
+/** Reads up to `pagesMax` pages. A session that got its CDR between two pages is listed once. */
+export async function loadPages(
+  read: (page: string) => Promise<Page>, pagesMax: number,
+): Promise<Page> {
+  let page = await read('');
+  const rows = [...page.items];
+  for (let count = 1; count < pagesMax && page.next !== null; count++) {
+    page = await read(page.next);
+    rows.push(...page.items);
+  }
+  return { ...page, items: [...new Map(rows.map((row) => [row.id, row])).values()] };
+}

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import CircleX from '@lucide/svelte/icons/circle-x';
+  import { integer, visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import Stat from '../../../shared/ui/Stat.svelte';
+  import type { Facts } from '../answers';
+  import type { components } from '../api-types';
+  import { control, language, named, when } from '../world';
+  import { label, t } from './health.texts';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const changesMax = 10;
+  const health =
+    resource((signal) => control.get<components['schemas']['Health']>('/health', signal), 5_000);
+  const title = $derived(({ code, subject }: { code: string; subject: string }) =>
+    $label(`check.${code}`) + (subject === '' ? '' : ` (${$named(subject)})`));
+</script>
+
+<Loaded from={health}>
+  {#snippet children({ ready, problems, checks, changes })}
+    {@const passed = checks.filter((each) => each.passed).length}
+    <div class="grid" style:--column="9.5rem">
+      <Stat label={$t('node')} value={$t(ready ? 'ready' : 'notReady')} />
+      <Stat label={$t('passed')} value={$t('of', { n: passed, all: checks.length })} />
+      <Stat label={$t('block')} value={integer(facts.status.height, $language)} />
+    </div>
+    {#if problems.length > 0}
+      <section class="card" aria-labelledby="problems">
+        <h2 id="problems">{$t('problems')}</h2>
+        <ul class="rows">
+          {#each problems as problem (`${problem.code} ${problem.subject}`)}
+            {@const isCritical = problem.severity === 'critical'}
+            <li>
+              <p class="row">
+                <Badge text={$t(isCritical ? 'critical' : 'warning')} tone={isCritical ? 'bad' : 'wait'} />
+                <strong>{title(problem)}</strong>
+                <span class="soft small">{$t('since', { time: $when(problem.since, 'minute') })}</span>
+              </p>
+              <p lang="en">{visible(problem.message)}</p>
+              <p class="soft small">{$t('runbook')} <code>{problem.code}</code></p>
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
+    <section class="card" aria-labelledby="checks">
+      <h2 id="checks">{$t('checks')}</h2>
+      <ul class="grid checks" style:--column="17rem">
+        {#each checks as check (check.code)}
+          {@const Icon = check.passed ? CircleCheck : CircleX}
+          <li>
+            <span class={check.passed ? 'good' : 'bad'}><Icon aria-hidden="true" /></span>
+            {$label(`check.${check.code}`)}
+            <span class="hidden">{$t(check.passed ? 'ok' : 'failed')}</span>
+          </li>
+        {/each}
+      </ul>
+    </section>
+    {#if changes.length > 0}
+      <section class="card" aria-labelledby="changes">
+        <h2 id="changes">{$t('changes')}</h2>
+        <ul class="rows">
+          {#each changes.slice(-changesMax).reverse() as { at, ended, problem }, index (index)}
+            <li class="row">
+              <Badge text={$t(ended ? 'resolved' : 'failed')} tone={ended ? 'good' : 'wait'} />
+              {title(problem)}
+              <span class="soft small">{$when(at, 'minute')}</span>
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
+  {/snippet}
+</Loaded>
+
+<style>
+  .checks {
+    gap: 0.45rem 1rem;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  .good {
+    color: var(--accent);
+  }
+</style>

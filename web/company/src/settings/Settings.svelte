@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { address } from '../../../shared/router';
+  import Navigation from '../../../shared/ui/Navigation.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import type { Facts } from '../answers';
+  import SupportContact from '../reports/SupportContact.svelte';
+  import { may } from '../world';
+  import AuditLog from './AuditLog.svelte';
+  import Health from './Health.svelte';
+  import { t } from './settings.texts';
+  import Tokens from './Tokens.svelte';
+  import Users from './Users.svelte';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const adminTabs = ['users', 'tokens', 'audit'] as const;
+  const tabs = $derived([...($may('admin') ? adminTabs : []), 'health', 'driver-app'] as const);
+  const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? tabs[0]);
+  const items = $derived(tabs.map((each) => ({
+    href: `#/settings/${each}`, label: $t(`tab.${each}`), isCurrent: each === tab,
+    count: each === 'health' ? facts.status.health.length : 0,
+  })));
+</script>
+
+<PageHeader title={$t('title')} subtitle={$may('admin') ? undefined : $t('adminOnly')} />
+<Navigation {items} label={$t('title')} />
+{#if tab === 'users'}<Users />
+{:else if tab === 'tokens'}<Tokens />
+{:else if tab === 'audit'}<AuditLog />
+{:else if tab === 'driver-app'}<SupportContact />
+{:else}<Health {facts} />{/if}

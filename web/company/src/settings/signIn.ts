@@ -1,0 +1,75 @@
+// Signs in with a link, a passkey or an OpenID Connect provider.
+import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
+import { get, writable } from 'svelte/store';
+import { HttpError } from '../../../shared/http';
+import type { components } from '../api-types';
+import { control, refresh } from '../world';
+
+type FailureKey = 'failed' | 'cancelled' | 'linkSpent';
+
+/** The code of the invitation that opened the page, until it is accepted. */
+export const invitation = writable<string | null>(null);
+
+/** Why the latest sign-in failed. */
+export const failure = writable<{ key: FailureKey; cause: unknown } | null>(null);
+
+async function attempt(signIn: () => Promise<unknown>, key: FailureKey = 'failed'): Promise<void> {
+  failure.set(null);
+  try {
+    await signIn();
+  } catch (cause) {
+    const isCancelled = cause instanceof Error && cause.name === 'NotAllowedError';
+    const isRejected = cause instanceof HttpError && cause.status === 401;
+    const shown = isRejected ? key : 'failed';
+    failure.set({ key: isCancelled ? 'cancelled' : shown, cause });
+  }
+}
+
+/** Removes a code from the address bar and the browser's history. */
+const clearAddress = () => history.replaceState(null, '', location.pathname);
+
+/** Uses the link, invitation or redirect of a provider that opened the page, if there is one. */
+export async function open(): Promise<void> {
+  const [, kind, code] = /^#(code|invitation)=([0-9a-f]+)$/.exec(location.hash) ?? [];
+  const query = new URLSearchParams(location.search);
+  const state = query.get('state');
+  // An invitation stays in the address until it is accepted, so that a reload keeps it.
+  invitation.set(kind === 'invitation' ? code ?? null : null);
+  if (kind === 'code' && code !== undefined) {
+    clearAddress();
+    await attempt(() => control.post('/sign-in', { code }), 'linkSpent');
+  } else if (state !== null) {
+    clearAddress();
+    const granted = query.get('code');
+    // Anyone can write this address, so only the short error code of OAuth is shown.
+    const error = /^[a-z_]{1,40}$/.exec(query.get('error') ?? '')?.[0] ?? 'invalid_request';
+    await attempt(() => (granted === null
+      ? Promise.reject(new Error(error))
+      : control.post('/sign-in/oidc', { code: granted, state })));
+  }
+  await refresh();
+}
+
+/** Signs in with a passkey. With an invitation, it creates the passkey first. */
+export const signInWithPasskey = (): Promise<void> => attempt(async () => {
+  const code = get(invitation);
+  const { ticket, options } = await control.post<components['schemas']['PasskeyChallenge']>(
+    '/sign-in/passkey/start', { invitation: code });
+  const optionsJSON = options as never;
+  const credential = code === null
+    ? await startAuthentication({ optionsJSON })
+    : await startRegistration({ optionsJSON });
+  await control.post('/sign-in/passkey', { ticket, credential });
+  await refresh();
+  if (code !== null) {
+    clearAddress();
+    invitation.set(null);
+  }
+});
+
+/** Leaves for the provider, which redirects back to this page. */
+export const signInAtProvider = (): Promise<void> => attempt(async () => {
+  const { text } =
+    await control.post<{ text: string }>('/sign-in/oidc/start', { invitation: get(invitation) });
+  location.assign(text);
+});
