@@ -144,14 +144,9 @@ internal sealed partial class PushSender(
                     ? $"mailto:{email}"
                     : settings.Current.Support.Url,
             };
-
-            // The client would leave the port out of the token's audience, against RFC 8292.
-            string origin = new Uri(to.Endpoint).GetLeftPart(UriPartial.Authority);
-            using HttpClient http = new(handler, disposeHandler: false);
-            http.DefaultRequestHeaders.Authorization =
-                new("vapid", vapid.GetVapidSchemeAuthenticationHeaderValueParameter(origin));
+            using HttpClient http = new(new Signer(handler, vapid), disposeHandler: false);
             await new PushServiceClient(http) { AutoRetryAfter = false }
-                .RequestPushMessageDeliveryAsync(subscription, message, timeout.Token);
+                .RequestPushMessageDeliveryAsync(subscription, message, vapid, timeout.Token);
             return HttpStatusCode.Created;
         }
         catch (PushServiceClientException rejected)
@@ -170,4 +165,20 @@ internal sealed partial class PushSender(
         Message = "Dropped a notification that {Host} did not accept (HTTP status: {Status}). "
             + "Check this node's internet access and its support contact.")]
     private static partial void LogDropped(ILogger logger, string host, string status);
+
+    /// <summary>
+    /// Signs a request for its whole origin, as RFC 8292 requires. The library leaves out the port.
+    /// </summary>
+    private sealed class Signer(HttpMessageHandler inner, VapidAuthentication vapid)
+        : DelegatingHandler(inner)
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            string origin = request.RequestUri!.GetLeftPart(UriPartial.Authority);
+            request.Headers.Authorization =
+                new("vapid", vapid.GetVapidSchemeAuthenticationHeaderValueParameter(origin));
+            return base.SendAsync(request, cancellationToken);
+        }
+    }
 }
