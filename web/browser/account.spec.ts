@@ -140,15 +140,16 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
 
   await test.step('the receipt and the month', async () => {
     const receipt = page.getByRole('article');
-    await expect(receipt.getByRole('region', { name: 'Price details' })).toContainText('/kWh');
+    await expect(receipt.getByRole('region', { name: 'Price details' })).toContainText(/ × R\$[\d.]+\/(kWh|h)/);
     await expect(receipt).toContainText(name);
     await expect(receipt).toContainText(cpo.name);
     await expect(receipt).toContainText('7001');
     await glance(page, 'receipt');
     const sessions = await ask(company, '/driver-sessions?driver=account-2') as {
-      items: { cost: { amount: number } }[];
+      items: { price: { amount: number }; startedAt: string }[];
     };
-    const total = `R$${(sessions.items[0]!.cost.amount / 100).toFixed(2)}`;
+    const { price, startedAt } = sessions.items[0]!;
+    const total = `R$${(price.amount / 100).toFixed(2)}`;
     await expect(receipt.locator('.head')).toContainText(total);
 
     await button(page, 'Report a problem').click();
@@ -163,7 +164,8 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
       items: [{ driver: 'account-2', delivery: 'DELIVERED' }],
     });
 
-    await page.getByRole('main').getByRole('link', { name: 'Receipts' }).click();
+    const month = new Date(startedAt).toLocaleDateString('sv', { timeZone: 'America/Bahia' }).slice(0, 7);
+    await page.goto(`${company.address}/drive#/receipts?month=${month}`);
     await expect(page.getByRole('region', { name: 'Total for the month' })).toContainText(total);
     await glance(page, 'month');
   });

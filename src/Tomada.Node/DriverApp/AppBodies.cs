@@ -15,9 +15,12 @@ internal sealed record Place(
     {
         PutEvse? evse = state.Evses.GetValueOrDefault(id)?.Published;
         PutLocation? at = evse is null ? null : state.Locations.GetValueOrDefault(evse.Location);
+        string? address = at is null || at.Address.Contains(at.City, StringComparison.Ordinal)
+            ? at?.Address
+            : $"{at.Address}, {at.City}";
         return new Place(
             id.ToString(), state.Members.GetValueOrDefault(id.Company)?.Name ?? id.Company.Value,
-            at?.Name, at is null ? null : $"{at.Address}, {at.City}", evse?.Label);
+            at?.Name, address, evse?.Label);
     }
 }
 

@@ -41,9 +41,11 @@
 
   function rateOf({ type, volume, priceMicros }: Line): string {
     const price = unitPrice(priceMicros, currency, $language);
+    const seconds = Math.round(volume);
+    const minutes = `${integer(Math.floor(seconds / 60), $language)} min`;
     return type === 'ENERGY'
       ? `${exactEnergy(volume, $language)} × ${price}/kWh`
-      : `${integer(Math.round(volume / 60), $language)} min × ${price}/h`;
+      : `${minutes}${seconds % 60 === 0 ? '' : ` ${seconds % 60} s`} × ${price}/h`;
   }
 </script>
 

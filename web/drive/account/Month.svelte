@@ -30,7 +30,7 @@
   const move = (offset: number) => setQuery({ month: monthOf(startOf(month, offset)) });
 </script>
 
-<PageHeader title={$t('title')} back={{ href: '#/account', label: $t('account') }} />
+<PageHeader title={$t('title')} />
 
 <div class="line">
   <button type="button" class="button" aria-label={$t('previous')} onclick={() => move(-1)}>

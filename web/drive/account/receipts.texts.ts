@@ -2,7 +2,6 @@ import { texts } from '../../shared/texts';
 
 export const t = texts({
   title: ['Receipts', 'Recibos'],
-  account: ['Account', 'Conta'],
   previous: ['Previous month', 'Mês anterior'],
   next: ['Next month', 'Próximo mês'],
   month: ['Total for the month', 'Total do mês'],
