@@ -203,4 +203,17 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
   await confirm(page, 'Block card');
   await expect(page.getByRole('region', { name: 'Charging cards' })).toContainText('Blocked');
   service.close();
+
+  await test.step("the operator's staff resolve the report", async () => {
+    const { address } = await ask(cpo, '/links', { roles: ['operate'] }) as { address: string };
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.goto(address);
+    await expect(heading(page, 'Dashboard')).toBeVisible();
+    await page.goto(address.replace(/#.*/, '#/reports'));
+    await expect(page.getByText('Cabo <b>rachado</b>')).toBeVisible();
+    await glance(page, 'fault reports');
+    await button(page, 'Mark as resolved').click();
+    await confirm(page, 'Mark as resolved');
+    await expect(page.getByText('No open fault reports')).toBeVisible();
+  });
 });
