@@ -14,7 +14,8 @@ export class Charger {
       const frame = JSON.parse(data.toString()) as Frame;
       const [type, id, action] = frame;
       if (type === call) {
-        const answer = action === 'GetConfiguration' ? { configurationKey: [] } : { status: 'Accepted' };
+        const answer =
+          action === 'GetConfiguration' ? { configurationKey: [] } : { status: 'Accepted' };
         socket.send(JSON.stringify([result, id, answer]));
       } else {
         this.waiting.get(id)?.(frame);
@@ -49,7 +50,8 @@ export class Charger {
 
   /** Taps a card and returns the gateway's decision, such as "Accepted". */
   async authorize(idTag: string): Promise<string> {
-    return (await this.call<{ idTagInfo: { status: string } }>('Authorize', { idTag })).idTagInfo.status;
+    return (await this.call<{ idTagInfo: { status: string } }>('Authorize', { idTag }))
+      .idTagInfo.status;
   }
 
   /** Runs a whole session at connector 1. */
@@ -59,7 +61,8 @@ export class Charger {
     const { transactionId } = await this.call<{ transactionId: number }>(
       'StartTransaction', { connectorId: 1, idTag, meterStart: 5_000, timestamp: now() });
     await this.report('Charging');
-    await this.call('StopTransaction', { transactionId, meterStop: 5_000 + energyWh, timestamp: now() });
+    await this.call('StopTransaction',
+      { transactionId, meterStop: 5_000 + energyWh, timestamp: now() });
     await this.report('Available');
   }
 

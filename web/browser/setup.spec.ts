@@ -11,7 +11,8 @@ import type { Company } from './network';
 import { expect, glance, test } from './test';
 import { initNode } from './trio';
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('main').getByRole('button', { name });
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('main').getByRole('button', { name });
 const follow = (page: Page, name: string) =>
   page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
 const open = (page: Page, hash: string) => page.evaluate((to) => (location.hash = to), hash);
@@ -29,7 +30,8 @@ const newCompany = test.extend<{ company: Company }>({
       await expect.poll(() => ask(node.company, '/setup').then(() => true, () => false)).toBe(true);
       const { address } = await ask(node.company, '/links', { roles: [] }) as { address: string };
       await page.goto(address);
-      await expect(page.getByRole('heading', { name: 'Get ready for your first charge' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Get ready for your first charge' }))
+        .toBeVisible();
       await use(node.company);
     } finally {
       await page.goto('about:blank');
@@ -122,7 +124,8 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   await charger.charge('04A1B2C3', 100);
   await expect(page.getByText('5 of 6 done')).toBeHidden();
   expect(await ask(company, '/cdrs')).toMatchObject(
-    { items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 100, total: { amount: 170, currency: 'BRL' } }] });
+    { items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 100,
+      total: { amount: 170, currency: 'BRL' } }] });
 
   await open(page, '#/drivers');
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');
@@ -139,7 +142,8 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
 
 const record = (id: string, name: string, publish: boolean) => ({
   country_code: 'BR', party_id: 'XYZ', id, publish, name, address: 'AL-101', city: 'Maceió',
-  country: 'BRA', time_zone: 'America/Maceio', coordinates: { latitude: '-9.649', longitude: '-35.709' },
+  country: 'BRA', time_zone: 'America/Maceio',
+  coordinates: { latitude: '-9.649', longitude: '-35.709' },
   evses: [{
     uid: `${id}-1`, status: 'AVAILABLE', physical_reference: '7190*1',
     connectors: [{

@@ -23,7 +23,8 @@ describe('a tariff', () => {
         elements: [
           {
             components: [{ ...energy, priceMicros: 1_200_000, vatMicros: 100_000 }],
-            restrictions: { startTime: '22:00', maxPowerW: 50_000, minDurationS: 100, days: ['SUNDAY'] },
+            restrictions: { startTime: '22:00', maxPowerW: 50_000, minDurationS: 100,
+              days: ['SUNDAY'] },
           },
           { components: [{ type: 'TIME', priceMicros: 1, stepSize: 300 }, energy] },
         ],
@@ -31,7 +32,8 @@ describe('a tariff', () => {
     },
   };
   const withPrice = (parts: Part[], kind: Part['kind'], prices: Partial<Part['prices']>) =>
-    parts.map((each) => (each.kind === kind ? { ...each, prices: { ...each.prices, ...prices } } : each));
+    parts.map((each) =>
+      (each.kind === kind ? { ...each, prices: { ...each.prices, ...prices } } : each));
 
   test('has prices that are read exactly as typed, or not at all', () => {
     expect(['2.09', ' 2,09 ', '0.000001', '7'].map(readPrice))
@@ -72,7 +74,8 @@ describe('a tariff', () => {
   test('needs a price, no invalid one, and a condition for special prices', () => {
     const parts = toParts(undefined, 'en');
     expect(toTariff(parts, head, undefined)).toBeNull();
-    expect(toTariff(withPrice(parts, 'base', { ENERGY: '2', FLAT: 'x' }), head, undefined)).toBeNull();
+    expect(toTariff(withPrice(parts, 'base', { ENERGY: '2', FLAT: 'x' }), head, undefined))
+      .toBeNull();
     expect(lacksCondition(emptyPart('special'))).toBe(true);
     expect(lacksCondition({ ...emptyPart('special'), startTime: '18:00' })).toBe(false);
   });
@@ -108,7 +111,8 @@ describe('the charge points of a new station', () => {
   const station = { identity: 'ALP 0012', key: 'own', location: 'br-aaa/posto' };
   const first = nextPoint([], 'br-aaa/dc');
   const points = [first, nextPoint([first], '')];
-  const ids = (published: PutEvse[]) => toEvses(points, station, published).map((each) => each.evse);
+  const ids = (published: PutEvse[]) =>
+    toEvses(points, station, published).map((each) => each.evse);
 
   test('replace no other EVSE, and keep their IDs in a retry', () => {
     const created = toEvses(points, station, []);

@@ -9,7 +9,13 @@
 <div class="grid" style:--column="12rem">
   <label class="field">
     <span>{$t('card.id')}</span>
-    <input {required} pattern={cardPattern} autocomplete="off" spellcheck="false" bind:value={card.id} />
+    <input
+      {required}
+      pattern={cardPattern}
+      autocomplete="off"
+      spellcheck="false"
+      bind:value={card.id}
+    />
     <small>{$t('card.id.hint')}</small>
   </label>
   <label class="field">

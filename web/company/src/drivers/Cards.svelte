@@ -44,7 +44,8 @@
       : byLabel;
   });
   const names = resource(async () => new Map(
-    driver === undefined ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
+    driver === undefined
+      ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
 
   export const refresh = (): void => page.refresh();
 
@@ -100,7 +101,9 @@
                 <code class="soft">{visible(each.id)}</code>
                 <Badge tone={tones[statusOf(each)]} text={$t(`status.${statusOf(each)}`)} />
                 {#if each.expiresAt}
-                  <span class="soft small">{$t('card.until', { date: $when(each.expiresAt, 'day') })}</span>
+                  <span class="soft small">
+                    {$t('card.until', { date: $when(each.expiresAt, 'day') })}
+                  </span>
                 {/if}
                 {#if driver === undefined && each.driver !== null}
                   <a href={link(['drivers', each.driver])}>
@@ -125,10 +128,20 @@
       {/if}
       {#if search === '' && (after !== null || pages.length > 1)}
         <div class="actions">
-          <button type="button" class="button" disabled={pages.length === 1} onclick={() => pages.pop()}>
+          <button
+            type="button"
+            class="button"
+            disabled={pages.length === 1}
+            onclick={() => pages.pop()}
+          >
             {$ui('previous')}
           </button>
-          <button type="button" class="button" disabled={after === null} onclick={() => pages.push(after ?? 0)}>
+          <button
+            type="button"
+            class="button"
+            disabled={after === null}
+            onclick={() => pages.push(after ?? 0)}
+          >
             {$ui('next')}
           </button>
         </div>

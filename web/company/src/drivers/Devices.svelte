@@ -47,7 +47,13 @@
 
 <div class="actions spread">
   <p class="soft">{$t('devices.hint')}</p>
-  <Action label={$t('token.create')} meaning={$t('token.means')} needs="operate" act={enroll} icon={Plus}>
+  <Action
+    label={$t('token.create')}
+    meaning={$t('token.means')}
+    needs="operate"
+    act={enroll}
+    icon={Plus}
+  >
     <label class="field">
       <span>{$t('device.kind')}</span>
       <select bind:value={form.kind}>
@@ -57,7 +63,13 @@
     </label>
     <label class="field">
       <span>{$t('device.id')}</span>
-      <input required pattern="[a-z0-9\-]+" maxlength="40" autocapitalize="off" bind:value={form.id} />
+      <input
+        required
+        pattern="[a-z0-9\-]+"
+        maxlength="40"
+        autocapitalize="off"
+        bind:value={form.id}
+      />
       <small>{$t('device.id.hint')}</small>
     </label>
   </Action>
@@ -75,9 +87,18 @@
         {#if key === 'id'}
           {row.id}
         {:else if key === 'credential'}
-          <Badge tone={row.credential === 'TOKEN' ? 'wait' : 'calm'} text={$t(`credential.${credentialOf(row)}`)} />
+          <Badge
+            tone={row.credential === 'TOKEN' ? 'wait' : 'calm'}
+            text={$t(`credential.${credentialOf(row)}`)}
+          />
         {:else}
-          <Action label={$t('revoke')} meaning={$t('revoke.means', { id: row.id })} needs="operate" act={revoke(row)} quiet />
+          <Action
+            label={$t('revoke')}
+            meaning={$t('revoke.means', { id: row.id })}
+            needs="operate"
+            act={revoke(row)}
+            quiet
+          />
         {/if}
       {/snippet}
     </Table>

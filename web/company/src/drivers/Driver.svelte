@@ -61,7 +61,11 @@
   }
 </script>
 
-<PageHeader {title} subtitle={$t('id', { id: visible(id) })} back={{ href: '#/drivers', label: $t('tab.drivers') }}>
+<PageHeader
+  {title}
+  subtitle={$t('id', { id: visible(id) })}
+  back={{ href: '#/drivers', label: $t('tab.drivers') }}
+>
   {#if found.data}
     <Action label={$t('rename')} meaning={$t('name.hint')} needs="operate" act={rename}>
       <label class="field">
@@ -69,8 +73,20 @@
         <input required pattern=".*\S.*" maxlength="100" bind:value={name} />
       </label>
     </Action>
-    <Action label={$t('block')} meaning={$t('block.means', { name: title })} needs="operate" act={block} danger />
-    <Action label={$t('erase')} meaning={$t('erase.means', { name: title })} needs="operate" act={erase} danger />
+    <Action
+      label={$t('block')}
+      meaning={$t('block.means', { name: title })}
+      needs="operate"
+      act={block}
+      danger
+    />
+    <Action
+      label={$t('erase')}
+      meaning={$t('erase.means', { name: title })}
+      needs="operate"
+      act={erase}
+      danger
+    />
   {/if}
 </PageHeader>
 <Loaded from={found}>

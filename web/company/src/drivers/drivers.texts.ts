@@ -27,13 +27,17 @@ export const t = texts({
   rename: ['Rename', 'Renomear'],
   block: ['Block driver', 'Bloquear motorista'],
   'block.means': [
-    '{name} will be signed out of the app, and all their cards will be blocked. Existing reservations remain.',
-    '{name} perderá o acesso ao aplicativo, e todos os seus cartões serão bloqueados. As reservas existentes continuam valendo.',
+    '{name} will be signed out of the app, and all their cards will be blocked. Existing '
+      + 'reservations remain.',
+    '{name} perderá o acesso ao aplicativo, e todos os seus cartões serão bloqueados. As '
+      + 'reservas existentes continuam valendo.',
   ],
   erase: ['Delete driver', 'Excluir motorista'],
   'erase.means': [
-    'This blocks {name} and erases their name, cards and history. Bill their sessions first, because these will no longer name a driver. You cannot undo this.',
-    'Isto bloqueia {name} e apaga nome, cartões e histórico. Cobre as sessões antes, pois elas deixarão de indicar o motorista. Não é possível desfazer.',
+    'This blocks {name} and erases their name, cards and history. Bill their sessions first, '
+      + 'because these will no longer name a driver. You cannot undo this.',
+    'Isto bloqueia {name} e apaga nome, cartões e histórico. Cobre as sessões antes, pois '
+      + 'elas deixarão de indicar o motorista. Não é possível desfazer.',
   ],
 
   app: ['Driver app', 'Aplicativo'],
@@ -44,16 +48,21 @@ export const t = texts({
   'link.create': ['Create sign-in link', 'Gerar link de acesso'],
   'link.means': [
     'The link replaces any earlier one. Once it is used, the driver’s other phones are signed out.',
-    'O link substitui os anteriores. Quando ele for usado, os outros celulares do motorista serão desconectados.',
+    'O link substitui os anteriores. Quando ele for usado, os outros celulares do motorista '
+      + 'serão desconectados.',
   ],
   'link.qr': ['QR code of the sign-in link', 'QR code do link de acesso'],
   'link.how': [
-    'Let the driver scan this code with their phone, or send them the link. It works once, within 24 hours. Anyone who has it can charge at your expense.',
-    'Peça ao motorista que leia este código com o celular ou envie o link. Ele funciona uma vez, em até 24 horas. Quem tiver o link pode recarregar por sua conta.',
+    'Let the driver scan this code with their phone, or send them the link. It works once, '
+      + 'within 24 hours. Anyone who has it can charge at your expense.',
+    'Peça ao motorista que leia este código com o celular ou envie o link. Ele funciona uma '
+      + 'vez, em até 24 horas. Quem tiver o link pode recarregar por sua conta.',
   ],
   'link.local': [
-    'This link works only on the server itself. For phones, your administrator must set the public address (“page” in tomada.json).',
-    'Este link só funciona no próprio servidor. Para celulares, o administrador precisa definir o endereço público (“page” em tomada.json).',
+    'This link works only on the server itself. For phones, your administrator must set the '
+      + 'public address (“page” in tomada.json).',
+    'Este link só funciona no próprio servidor. Para celulares, o administrador precisa '
+      + 'definir o endereço público (“page” em tomada.json).',
   ],
 
   'cards.none': ['No cards yet.', 'Nenhum cartão cadastrado.'],
@@ -78,7 +87,8 @@ export const t = texts({
   ],
   'card.add.nobody': [
     'This card will belong to no driver. To give a driver a card, add it on their page.',
-    'Este cartão ficará sem motorista. Para dar um cartão a um motorista, adicione-o na página dele.',
+    'Este cartão ficará sem motorista. Para dar um cartão a um motorista, adicione-o na '
+      + 'página dele.',
   ],
   'card.blocked': ['Block', 'Bloquear'],
   'card.blocked.means': [
@@ -101,7 +111,10 @@ export const t = texts({
     'Estas estações usam a API MQTT. Adicione estações OCPP em Locais.',
   ],
   'device.id': ['Device ID', 'ID do dispositivo'],
-  'device.id.hint': ['Lowercase letters, digits and hyphens.', 'Letras minúsculas, números e hifens.'],
+  'device.id.hint': [
+    'Lowercase letters, digits and hyphens.',
+    'Letras minúsculas, números e hifens.',
+  ],
   'device.kind': ['Type', 'Tipo'],
   'device.station': ['Charging station', 'Estação de recarga'],
   'device.car': ['Car (listed under Drivers)', 'Carro (listado em Motoristas)'],
@@ -115,8 +128,10 @@ export const t = texts({
   token: ['Enrollment token', 'Token de cadastro'],
   'token.create': ['Create token', 'Gerar token'],
   'token.means': [
-    'The device exchanges the token for its own credentials. Its old credentials then stop working.',
-    'O dispositivo troca o token por credenciais próprias. As credenciais antigas deixam de funcionar.',
+    'The device exchanges the token for its own credentials. Its old credentials then stop '
+      + 'working.',
+    'O dispositivo troca o token por credenciais próprias. As credenciais antigas deixam de '
+      + 'funcionar.',
   ],
   'token.once': [
     'The token is shown only once and is valid for 24 hours.',

@@ -110,7 +110,8 @@
             bind:value={form.location}
             onchange={() => form.points.forEach((point) => (point.existing = ''))}
           >
-            {#each locations.toSorted((a, b) => a.name.localeCompare(b.name)) as each (each.location)}
+            {#each locations.toSorted((a, b) =>
+              a.name.localeCompare(b.name)) as each (each.location)}
               <option value={each.location}>{visible(`${each.name} · ${each.city}`)}</option>
             {/each}
           </select>
@@ -174,7 +175,11 @@
       {/each}
       {#if isDuplicated}<p class="note bad" role="status">{$t('points.duplicate')}</p>{/if}
       <div class="actions">
-        <button type="button" class="button" onclick={() => form.points.push(nextPoint(form.points, ''))}>
+        <button
+          type="button"
+          class="button"
+          onclick={() => form.points.push(nextPoint(form.points, ''))}
+        >
           <Plus aria-hidden="true" />{$t('point.add')}
         </button>
       </div>

@@ -31,7 +31,8 @@
   }
 
   const progress = resource(
-    async (signal) => (isNeeded ? control.get<Schemas['Setup']>('/setup', signal) : null), periodMs);
+    async (signal) =>
+      (isNeeded ? control.get<Schemas['Setup']>('/setup', signal) : null), periodMs);
   $effect(() => {
     if (progress.data?.hasCdr) {
       hide();
@@ -59,7 +60,9 @@
         <button type="button" class="link" onclick={hide}>{$t('checklist.hide')}</button>
       </span>
     </div>
-    <div class="bar" aria-hidden="true"><div style:width="{(100 * done) / steps.length}%"></div></div>
+    <div class="bar" aria-hidden="true">
+      <div style:width="{(100 * done) / steps.length}%"></div>
+    </div>
     <ol>
       {#each steps as step, i (step.name)}
         <li class:done={step.isDone} aria-current={step === next ? 'step' : undefined}>
@@ -74,7 +77,9 @@
           </div>
           {#if !step.isDone && $may('operate')}
             <div class="actions">
-              {#if step.name === 'location'}<a class="button" href="#/import">{$t('import')}</a>{/if}
+              {#if step.name === 'location'}
+                <a class="button" href="#/import">{$t('import')}</a>
+              {/if}
               <a class="button" class:primary={step === next} href={step.href}>
                 {$t(`step.${step.name}.go`)}
               </a>

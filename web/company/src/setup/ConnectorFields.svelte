@@ -18,7 +18,8 @@
   <span>{$t('connector.type')}</span>
   <select
     bind:value={connector.standard}
-    onchange={({ currentTarget }) => Object.assign(connector, commonConnectors[currentTarget.value])}
+    onchange={({ currentTarget }) =>
+      Object.assign(connector, commonConnectors[currentTarget.value])}
   >
     {#each standards as standard (standard)}
       <option value={standard}>{plugName(standard)}</option>

@@ -10,7 +10,10 @@
 <div class="grid" style:--column="14rem">
   <label class="field">
     <span>{$t('gateway.reach')}</span>
-    <select value={host} onchange={({ currentTarget }) => (listen = `${currentTarget.value}:${port}`)}>
+    <select
+      value={host}
+      onchange={({ currentTarget }) => (listen = `${currentTarget.value}:${port}`)}
+    >
       <option value="0.0.0.0">{$t('gateway.network')}</option>
       <option value="127.0.0.1">{$t('gateway.local')}</option>
       {#if !['0.0.0.0', '127.0.0.1'].includes(host)}<option>{host}</option>{/if}

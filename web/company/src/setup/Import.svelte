@@ -39,7 +39,8 @@
         throw new Error($t('tooLarge', { size: mebibytesMax }));
       }
       const query = new URLSearchParams({
-        sizes: files.map((each) => each.size).join(), adopt: String(options.adopt), tariff: options.tariff,
+        sizes: files.map((each) => each.size).join(), adopt: String(options.adopt),
+        tariff: options.tariff,
       });
       preview = files.length === 0 ? null
         : await request(`/control/v1/import/preview?${query.toString()}`, { body });
@@ -73,7 +74,13 @@
     <label class="field">
       <span>{$t('files')}</span>
       {#key isOwn && files.length === 0}
-        <input type="file" multiple accept=".json,.jsonl,.gz" disabled={isReading || !$may('operate')} onchange={choose} />
+        <input
+          type="file"
+          multiple
+          accept=".json,.jsonl,.gz"
+          disabled={isReading || !$may('operate')}
+          onchange={choose}
+        />
       {/key}
       <small>{$t('files.hint', { size: mebibytesMax })}</small>
     </label>
@@ -94,7 +101,8 @@
         </label>
       {:else}
         <p class="note">
-          {$t('tariff.needed', { n: preview.unpriced })} <a href="#/tariffs/new">{$t('tariff.add')}</a>
+          {$t('tariff.needed', { n: preview.unpriced })}
+          <a href="#/tariffs/new">{$t('tariff.add')}</a>
         </p>
       {/if}
     {/if}
@@ -106,7 +114,12 @@
   {#if preview}
     <ImportPreview {preview} />
     <p class="soft">{$t(changes === 0 ? 'nothing' : 'effect')}</p>
-    <Form label={$t('publish', { n: changes })} save={start} back="#/locations" ready={changes > 0 && !isReading} />
+    <Form
+      label={$t('publish', { n: changes })}
+      save={start}
+      back="#/locations"
+      ready={changes > 0 && !isReading}
+    />
   {/if}
 {/if}
 

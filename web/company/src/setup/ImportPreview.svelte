@@ -51,7 +51,8 @@
   {@const { micros, usualMicros, currency } = preview.unusual}
   <p class="note">
     {$t('unusual', {
-      price: unitPrice(micros, currency, $language), usual: unitPrice(usualMicros, currency, $language),
+      price: unitPrice(micros, currency, $language),
+      usual: unitPrice(usualMicros, currency, $language),
     })}
   </p>
 {/if}
@@ -60,7 +61,9 @@
 {/if}
 {#if preview.corrected.length > 0}
   <details class="card">
-    <summary>{$t('corrected', { n: preview.corrected.reduce((sum, each) => sum + each.count, 0) })}</summary>
+    <summary>
+      {$t('corrected', { n: preview.corrected.reduce((sum, each) => sum + each.count, 0) })}
+    </summary>
     {@render notes(preview.corrected)}
   </details>
 {/if}

@@ -22,7 +22,8 @@
   /** Leaves room in the ID for a number that makes it unique. */
   const stemMax = 34;
   const typed = (at: Position) => `${at.latitude.toFixed(6)}, ${at.longitude.toFixed(6)}`;
-  const start = before && { latitude: before.latitudeE6 / 1e6, longitude: before.longitudeE6 / 1e6 };
+  const start =
+    before && { latitude: before.latitudeE6 / 1e6, longitude: before.longitudeE6 / 1e6 };
 
   const form = $state({
     name: before?.name ?? '',
@@ -38,7 +39,8 @@
   const zones = [...new Set([form.timeZone, ...Intl.supportedValuesOf('timeZone')])].sort();
   const at = $derived(parseCoordinates(form.coordinates));
   const hours = $derived(form.isAlwaysOpen ? undefined : readLines(form.lines, before?.hours));
-  const weekday = $derived(new Intl.DateTimeFormat($language, { weekday: 'long', timeZone: 'UTC' }));
+  const weekday =
+    $derived(new Intl.DateTimeFormat($language, { weekday: 'long', timeZone: 'UTC' }));
 
   function show(center: Position) {
     form.coordinates = typed(center);

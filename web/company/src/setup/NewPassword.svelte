@@ -14,7 +14,8 @@
 
   async function replace() {
     const numbersOf = (evse: string) =>
-      new Set(charger.connectors.filter((each) => each.evse === evse).map((each) => each.connector));
+      new Set(charger.connectors.filter((each) => each.evse === evse)
+        .map((each) => each.connector));
     access = await control.post<Schemas['ChargerAccess']>('/ocpp/chargers', {
       charger: charger.charger,
       evses: charger.evses.map((evse) => `${evse}=${[...numbersOf(evse)].join()}`),

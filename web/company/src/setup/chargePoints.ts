@@ -52,7 +52,8 @@ export function nextPoint(points: readonly PointDraft[], tariff: string): PointD
 
 /** Whether two charge points claim the same connector number or the same EVSE. */
 export function hasDuplicates(points: readonly PointDraft[]): boolean {
-  const claims = points.flatMap((each) => [...numbersOf(each), ...each.existing ? [each.existing] : []]);
+  const claims =
+    points.flatMap((each) => [...numbersOf(each), ...each.existing ? [each.existing] : []]);
   return new Set(claims).size < claims.length;
 }
 

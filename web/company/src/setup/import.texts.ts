@@ -4,8 +4,10 @@ export const t = texts({
   title: ['Import OCPI file', 'Importar arquivo OCPI'],
   locations: ['Locations', 'Locais'],
   how: [
-    'Import the locations and tariffs that another system has exported. Nothing is published until you confirm the preview.',
-    'Importe os locais e as tarifas exportados por outro sistema. Nada é publicado até você confirmar a prévia.',
+    'Import the locations and tariffs that another system has exported. Nothing is published '
+      + 'until you confirm the preview.',
+    'Importe os locais e as tarifas exportados por outro sistema. Nada é publicado até você '
+      + 'confirmar a prévia.',
   ],
   files: ['Files', 'Arquivos'],
   'files.hint': [
@@ -25,8 +27,10 @@ export const t = texts({
   tariff: ['Tariff for charge points that have none', 'Tarifa para os pontos que não têm uma'],
   'tariff.none': ['Skip these charge points', 'Ignorar esses pontos'],
   'tariff.needed': [
-    '{n|# charge point has|# charge points have} no tariff in the files. Add one that they can use, then import again.',
-    '{n|# ponto de recarga está|# pontos de recarga estão} sem tarifa nos arquivos. Cadastre uma e importe novamente.',
+    '{n|# charge point has|# charge points have} no tariff in the files. Add one that they '
+      + 'can use, then import again.',
+    '{n|# ponto de recarga está|# pontos de recarga estão} sem tarifa nos arquivos. Cadastre '
+      + 'uma e importe novamente.',
   ],
   'tariff.add': ['Add tariff', 'Adicionar tarifa'],
 
@@ -36,11 +40,13 @@ export const t = texts({
   'kind.tariffs': ['Tariffs', 'Tarifas'],
   counts: [
     '{added|# new|# new}, {changed|# changed|# changed}, {unchanged|# unchanged|# unchanged}',
-    '{added|# inclusão|# inclusões}, {changed|# alteração|# alterações}, {unchanged|# igual|# iguais}',
+    '{added|# inclusão|# inclusões}, {changed|# alteração|# alterações}, {unchanged|# igual|#'
+      + ' iguais}',
   ],
   repriced: [
     '{n|# published charge point|# published charge points} will get a different tariff.',
-    '{n|# ponto de recarga publicado passará|# pontos de recarga publicados passarão} a usar outra tarifa.',
+    '{n|# ponto de recarga publicado passará|# pontos de recarga publicados passarão} a usar '
+      + 'outra tarifa.',
   ],
   unusual: [
     'The price {price} is far from the usual price in this network, {usual}. Check the file.',
@@ -58,8 +64,10 @@ export const t = texts({
   'change.UNCHANGED': ['Unchanged', 'Sem alteração'],
   nothing: ['There is nothing to publish.', 'Não há nada a publicar.'],
   effect: [
-    'Published records are public. Drivers can use a new charge point once you add its charging station. Nothing is deleted.',
-    'Os registros publicados são públicos. Um novo ponto só atende motoristas depois que você adicionar a estação dele. Nada é excluído.',
+    'Published records are public. Drivers can use a new charge point once you add its '
+      + 'charging station. Nothing is deleted.',
+    'Os registros publicados são públicos. Um novo ponto só atende motoristas depois que você'
+      + ' adicionar a estação dele. Nada é excluído.',
   ],
   publish: ['Publish {n|# record|# records}', 'Publicar {n|# registro|# registros}'],
 
@@ -83,7 +91,8 @@ export const t = texts({
   ],
   again: [
     'To finish it, import the same files again. Published records are not duplicated.',
-    'Para concluí-la, importe os mesmos arquivos novamente. Os registros publicados não são duplicados.',
+    'Para concluí-la, importe os mesmos arquivos novamente. Os registros publicados não são '
+      + 'duplicados.',
   ],
   failures: ['Records that failed', 'Registros com falha'],
 });

@@ -17,9 +17,18 @@ const subjects: Record<string, Both> = {
 const rules: [RegExp, pt: string, en?: string][] = [
   [/^belongs to another company/, 'pertence a outra empresa'],
   [/^no tariff.*/, 'sem tarifa', 'no tariff'],
-  [/^country_code and party_id taken.*/, 'sem operadora; atribuído à sua empresa', 'no operator; assigned to your company'],
-  [/^refers to a missing tariff/, 'indica uma tarifa que não está nos arquivos', 'its tariff is not in the files'],
-  [/^no EVSE that can be published/, 'nenhum ponto pode ser publicado', 'no charge point can be published'],
+  [
+    /^country_code and party_id taken.*/,
+    'sem operadora; atribuído à sua empresa', 'no operator; assigned to your company',
+  ],
+  [
+    /^refers to a missing tariff/,
+    'indica uma tarifa que não está nos arquivos', 'its tariff is not in the files',
+  ],
+  [
+    /^no EVSE that can be published/,
+    'nenhum ponto pode ser publicado', 'no charge point can be published',
+  ],
   [/^no usable EVSE/, 'nenhum ponto de recarga utilizável', 'no usable charge point'],
   [/^no (supported|usable) connector/, 'nenhum conector compatível'],
   [/^already published at another location/, 'já publicado em outro local'],

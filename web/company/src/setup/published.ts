@@ -8,7 +8,8 @@ export const readTariffs = (signal?: AbortSignal) =>
 /** Returns the IDs of the company's tariffs. */
 export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
   (await readTariffs(signal)).tariffs.flatMap(({ published }) =>
-    published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff' ? [published.body.id] : []);
+    published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff'
+      ? [published.body.id] : []);
 
 /** Returns one location with its EVSEs, or without an ID all of them. */
 export async function readLocations(

@@ -49,8 +49,10 @@ export const t = texts({
   'step.driver.go': ['Add driver', 'Adicionar motorista'],
   'step.charge': ['Charge a car', 'Faça a primeira recarga'],
   'step.charge.how': [
-    'Tap the card at the station, or press Start in the driver app. The session is billed when it ends.',
-    'Aproxime o cartão da estação ou toque em Iniciar no aplicativo. A sessão é cobrada ao terminar.',
+    'Tap the card at the station, or press Start in the driver app. The session is billed '
+      + 'when it ends.',
+    'Aproxime o cartão da estação ou toque em Iniciar no aplicativo. A sessão é cobrada ao '
+      + 'terminar.',
   ],
   'step.charge.go': ['View sessions', 'Ver sessões'],
 
@@ -117,8 +119,10 @@ export const t = texts({
   'charger.open': ['View station', 'Ver estação'],
   points: ['Charge points', 'Pontos de recarga'],
   'points.hint': [
-    'Add one for each car that can charge at the same time. If two OCPP connectors share a charge point, enter both numbers: 1,2.',
-    'Adicione um para cada carro que pode recarregar ao mesmo tempo. Se dois conectores OCPP dividem um ponto, informe os dois números: 1,2.',
+    'Add one for each car that can charge at the same time. If two OCPP connectors share a '
+      + 'charge point, enter both numbers: 1,2.',
+    'Adicione um para cada carro que pode recarregar ao mesmo tempo. Se dois conectores OCPP '
+      + 'dividem um ponto, informe os dois números: 1,2.',
   ],
   'points.duplicate': [
     'Each connector number and each published charge point can be used only once.',
@@ -157,8 +161,10 @@ export const t = texts({
   ],
   'gateway.on': ['The OCPP gateway uses {listen}.', 'O gateway OCPP usa {listen}.'],
   'gateway.separate': [
-    'No OCPP gateway listens on {listen} on this server. Stations can connect only if it runs elsewhere.',
-    'Nenhum gateway OCPP atende em {listen} neste servidor. As estações só se conectam se ele rodar em outra máquina.',
+    'No OCPP gateway listens on {listen} on this server. Stations can connect only if it runs'
+      + ' elsewhere.',
+    'Nenhum gateway OCPP atende em {listen} neste servidor. As estações só se conectam se ele'
+      + ' rodar em outra máquina.',
   ],
   'gateway.reach': ['Accept connections from', 'Aceitar conexões de'],
   'gateway.network': ['Any network of this server', 'Qualquer rede deste servidor'],
@@ -167,14 +173,18 @@ export const t = texts({
   'gateway.move': ['Change address', 'Alterar endereço'],
   'gateway.start': ['Start gateway here', 'Iniciar o gateway aqui'],
   'gateway.move.means': [
-    'The gateway will listen on this address. Stations that use another one stay offline until you update their server URL.',
-    'O gateway passa a atender neste endereço. Estações que usam outro ficam offline até você atualizar a URL do servidor nelas.',
+    'The gateway will listen on this address. Stations that use another one stay offline '
+      + 'until you update their server URL.',
+    'O gateway passa a atender neste endereço. Estações que usam outro ficam offline até você'
+      + ' atualizar a URL do servidor nelas.',
   ],
 
   access: ['Connection settings', 'Dados de conexão'],
   'access.how': [
-    'Enter these values in the station’s settings. Switch off its free charging and its local card list.',
-    'Informe estes dados nas configurações da estação. Desative nela a recarga gratuita e a lista local de cartões.',
+    'Enter these values in the station’s settings. Switch off its free charging and its local'
+      + ' card list.',
+    'Informe estes dados nas configurações da estação. Desative nela a recarga gratuita e a '
+      + 'lista local de cartões.',
   ],
   'access.url': ['Server URL', 'URL do servidor'],
   'access.user': ['Identity and user name', 'Identificação e usuário'],

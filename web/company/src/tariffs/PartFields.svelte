@@ -21,11 +21,13 @@
     .filter(([name]) => name !== 'reservation')
     .map(([name, value]) => {
       const key = `only.${name}`;
-      const shown = typeof value === 'number' ? value / (name === 'maxDurationS' ? 60 : 1000) : value;
+      const shown =
+        typeof value === 'number' ? value / (name === 'maxDurationS' ? 60 : 1000) : value;
       const text = shown.toLocaleString($language);
       return t.has(key) ? $t(key, { value: text }) : `${name} ${text}`;
     }));
-  const weekday = $derived(new Intl.DateTimeFormat($language, { weekday: 'short', timeZone: 'UTC' }));
+  const weekday =
+    $derived(new Intl.DateTimeFormat($language, { weekday: 'short', timeZone: 'UTC' }));
 
   function toggle(day: string) {
     part.days = weekdays.filter((each) => part.days.includes(each) !== (each === day));
@@ -46,7 +48,11 @@
     {#each fields as { type, label } (type)}
       <label class="field">
         <span>{$t(label, { currency })}</span>
-        <input inputmode="decimal" aria-invalid={!isValid(part.prices[type])} bind:value={part.prices[type]} />
+        <input
+          inputmode="decimal"
+          aria-invalid={!isValid(part.prices[type])}
+          bind:value={part.prices[type]}
+        />
       </label>
     {/each}
   </div>
@@ -55,8 +61,12 @@
   {/if}
   {#if hasConditions}
     <div class="grid" style:--column="7rem">
-      <label class="field"><span>{$t('from')}</span><input type="time" bind:value={part.startTime} /></label>
-      <label class="field"><span>{$t('until')}</span><input type="time" bind:value={part.endTime} /></label>
+      <label class="field">
+        <span>{$t('from')}</span><input type="time" bind:value={part.startTime} />
+      </label>
+      <label class="field">
+        <span>{$t('until')}</span><input type="time" bind:value={part.endTime} />
+      </label>
       <label class="field">
         <span>{$t('after')}</span>
         <input type="number" min="0" max="100000" step="any" bind:value={part.afterMinutes} />
@@ -65,7 +75,12 @@
     <div class="actions days" role="group" aria-label={$t('days')}>
       {#each weekdays as day, i (day)}
         <!-- The first day of 2024 was a Monday. -->
-        <button type="button" class="button" aria-pressed={part.days.includes(day)} onclick={() => toggle(day)}>
+        <button
+          type="button"
+          class="button"
+          aria-pressed={part.days.includes(day)}
+          onclick={() => toggle(day)}
+        >
           {weekday.format(Date.UTC(2024, 0, 1 + i))}
         </button>
       {/each}
@@ -73,7 +88,9 @@
     </div>
     {#if lacksCondition(part)}<p class="note" role="status">{$t('condition')}</p>{/if}
   {/if}
-  {#if others.length > 0}<p class="soft small">{$t('only', { list: visible(others.join(', ')) })}</p>{/if}
+  {#if others.length > 0}
+    <p class="soft small">{$t('only', { list: visible(others.join(', ')) })}</p>
+  {/if}
 </div>
 
 <style>

@@ -43,7 +43,8 @@
 
   const estimates = resource(async (signal) => {
     const [wanted, sent] = [next, JSON.stringify(next)];
-    const query = new URLSearchParams({ zone: clock, ...(form.start !== '' && { at: form.start }) });
+    const query =
+      new URLSearchParams({ zone: clock, ...(form.start !== '' && { at: form.start }) });
     const estimate = (tariff: Tariff | null | undefined) => tariff
       && control.post<Schemas['Estimate']>(`/prices/estimate?${query.toString()}`, tariff);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
@@ -60,7 +61,8 @@
 
   /** Special prices come before the base prices, which they replace. */
   const addSpecial = () =>
-    form.parts.splice(form.parts.findIndex((each) => each.kind === 'base'), 0, emptyPart('special'));
+    form.parts.splice(form.parts.findIndex((each) => each.kind === 'base'), 0,
+      emptyPart('special'));
   const remove = (part: Part) => form.parts.splice(form.parts.indexOf(part), 1);
 
   async function publish() {
@@ -95,7 +97,13 @@
         <div class="card grid" style:--column="11rem">
           <label class="field">
             <span>{$t('name')}</span>
-            <input required pattern=".*[A-Za-z0-9].*" maxlength="40" aria-invalid={isTaken} bind:value={form.name} />
+            <input
+              required
+              pattern=".*[A-Za-z0-9].*"
+              maxlength="40"
+              aria-invalid={isTaken}
+              bind:value={form.name}
+            />
             <small>
               {#if isTaken}{$t('name.taken')}
               {:else if slug(form.name)}{$t('name.as', { name: slug(form.name) })}
@@ -105,7 +113,9 @@
           <label class="field">
             <span>{$t('currency')}</span>
             <select bind:value={form.currency}>
-              {#each Intl.supportedValuesOf('currency') as code (code)}<option>{code}</option>{/each}
+              {#each Intl.supportedValuesOf('currency') as code (code)}
+                <option>{code}</option>
+              {/each}
             </select>
           </label>
         </div>
@@ -138,7 +148,9 @@
                   <dd class="number">
                     <strong>{money(total, $language)}</strong>
                     {#if old && old.amount !== total.amount}
-                      <div class="soft small">{$t('example.now', { amount: money(old, $language) })}</div>
+                      <div class="soft small">
+                        {$t('example.now', { amount: money(old, $language) })}
+                      </div>
                     {/if}
                   </dd>
                 </div>
@@ -150,7 +162,8 @@
         {/snippet}
       </Loaded>
       <p class="soft small">
-        {$t(next?.kind === 'PutOcpiTariff' && next.body.tariff.taxIncluded === 'NO' ? 'tax.added' : 'tax.included')}
+        {$t(next?.kind === 'PutOcpiTariff' && next.body.tariff.taxIncluded === 'NO'
+          ? 'tax.added' : 'tax.included')}
         {#if evses > 0}{$t('applies', { n: evses })}{/if}
       </p>
       {#if changesTime}<p class="note">{$t('changesTime')}</p>{/if}
@@ -168,7 +181,13 @@
 </Form>
 {#if before && evses === 0}
   <div>
-    <Action label={$t('delete')} meaning={$t('delete.means')} needs="operate" act={withdraw} danger />
+    <Action
+      label={$t('delete')}
+      meaning={$t('delete.means')}
+      needs="operate"
+      act={withdraw}
+      danger
+    />
   </div>
 {/if}
 

@@ -95,7 +95,13 @@
     {:else if rows.length === 0}
       <Empty icon={Tag} title={$t('none')} text={$t('none.how')}>{@render add()}</Empty>
     {:else}
-      <Table label={$t('title')} {rows} {columns} idOf={(row) => row.id} searchText={(row) => row.id}>
+      <Table
+        label={$t('title')}
+        {rows}
+        {columns}
+        idOf={(row) => row.id}
+        searchText={(row) => row.id}
+      >
         {#snippet cell(row, key)}
           {#if key === 'name'}
             <a href={link(['tariffs', row.id])}>{nameOf(row.id)}</a>

@@ -53,7 +53,8 @@ function toPart(kind: Part['kind'], source: Element, language: Language): Part {
 }
 
 export function emptyPart(kind: 'base' | 'special' | 'noShow'): Part {
-  const restrictions = { days: [], ...(kind === 'noShow' && { reservation: 'RESERVATION_EXPIRES' }) };
+  const restrictions =
+    { days: [], ...(kind === 'noShow' && { reservation: 'RESERVATION_EXPIRES' }) };
   return toPart(kind, { components: [], restrictions }, 'en');
 }
 
@@ -129,7 +130,8 @@ export function toTariff(
     .find((each) => each.vatMicros !== undefined)?.vatMicros;
   const elements = parts.map((each) => toElement(each, vatMicros))
     .filter((each) => each.components.length > 0);
-  if (elements.length === 0 || !parts.flatMap((each) => Object.values(each.prices)).every(isValid)) {
+  if (elements.length === 0
+    || !parts.flatMap((each) => Object.values(each.prices)).every(isValid)) {
     return null;
   }
   const isSimple = elements.every(({ restrictions, components }) =>
@@ -138,5 +140,6 @@ export function toTariff(
     return { kind: 'PutTariff', body: { id, tariff: { currency, elements } } };
   }
   const kept = before?.kind === 'PutOcpiTariff' ? before.body.tariff : { taxIncluded: 'YES' };
-  return { kind: 'PutOcpiTariff', body: { id, tariff: { ...kept, currency, elements, timeZones } } };
+  return { kind: 'PutOcpiTariff',
+    body: { id, tariff: { ...kept, currency, elements, timeZones } } };
 }

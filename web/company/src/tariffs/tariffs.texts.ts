@@ -28,8 +28,10 @@ export const t = texts({
 
   'part.base': ['Standard prices', 'Preços padrão'],
   'part.base.hint': [
-    'Leave empty what you do not charge for. The parking fee applies while a car is plugged in but not charging.',
-    'Deixe em branco o que você não cobra. A taxa de permanência vale enquanto o carro está conectado sem recarregar.',
+    'Leave empty what you do not charge for. The parking fee applies while a car is plugged '
+      + 'in but not charging.',
+    'Deixe em branco o que você não cobra. A taxa de permanência vale enquanto o carro está '
+      + 'conectado sem recarregar.',
   ],
   'part.special': ['Special prices', 'Preços especiais'],
   'part.special.hint': [
@@ -49,7 +51,10 @@ export const t = texts({
   'price.ENERGY': ['Energy ({currency} per kWh)', 'Energia ({currency} por kWh)'],
   'price.FLAT': ['Session fee ({currency})', 'Taxa por sessão ({currency})'],
   'price.TIME': ['Charging time ({currency} per hour)', 'Tempo de recarga ({currency} por hora)'],
-  'price.PARKING_TIME': ['Parking fee ({currency} per hour)', 'Taxa de permanência ({currency} por hora)'],
+  'price.PARKING_TIME': [
+    'Parking fee ({currency} per hour)',
+    'Taxa de permanência ({currency} por hora)',
+  ],
   'reserved.FLAT': ['Fixed amount ({currency})', 'Valor fixo ({currency})'],
   'reserved.TIME': ['Reserved time ({currency} per hour)', 'Tempo reservado ({currency} por hora)'],
   invalid: [
@@ -87,12 +92,16 @@ export const t = texts({
     'Os impostos são somados aos preços. Os exemplos já os incluem.',
   ],
   applies: [
-    'New prices apply at once at {n|# charge point|# charge points}. Existing reservations keep the old prices.',
-    'Os novos preços valem imediatamente em {n|# ponto de recarga|# pontos de recarga}. As reservas existentes mantêm os preços antigos.',
+    'New prices apply at once at {n|# charge point|# charge points}. Existing reservations '
+      + 'keep the old prices.',
+    'Os novos preços valem imediatamente em {n|# ponto de recarga|# pontos de recarga}. As '
+      + 'reservas existentes mantêm os preços antigos.',
   ],
   changesTime: [
-    'The price for charging time will no longer cover time without charging. Set a parking fee for that.',
-    'O preço por tempo de recarga deixará de valer para o tempo sem recarga. Para ele, defina uma taxa de permanência.',
+    'The price for charging time will no longer cover time without charging. Set a parking '
+      + 'fee for that.',
+    'O preço por tempo de recarga deixará de valer para o tempo sem recarga. Para ele, defina'
+      + ' uma taxa de permanência.',
   ],
   unusual: [
     '{price} is far from the usual price in this network, {usual}. Check the decimal point.',
