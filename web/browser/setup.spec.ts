@@ -53,7 +53,7 @@ async function addLocation(page: Page): Promise<void> {
   await follow(page, 'Add location');
   await page.getByLabel(/^Name/).fill('<b>Posto</b> São João');
   await page.getByLabel('Street address').fill('BR-324, km 12');
-  await page.getByLabel('City').fill('Salvador');
+  await page.getByLabel('City', { exact: true }).fill('Salvador');
   await page.getByLabel(/^Coordinates/).fill('-12.9, -38.4');
   await page.getByLabel(/^Coordinates/).blur();
   await page.getByLabel('Map for choosing the position').click({ position: { x: 150, y: 110 } });
@@ -78,7 +78,7 @@ async function addTariff(page: Page): Promise<void> {
 async function addCharger(page: Page): Promise<Charger> {
   await page.getByLabel('OCPP identity').fill('ALP-0012');
   await page.getByLabel('Accept connections from').selectOption('127.0.0.1');
-  await page.getByLabel('Port').fill(String(await freePort()));
+  await page.getByLabel('Port', { exact: true }).fill(String(await freePort()));
   await glance(page, 'a new charging station');
   await button(page, 'Add charging station').click();
   await expect(page.getByText('Waiting for the station…')).toBeVisible();
@@ -122,7 +122,7 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   expect(await charger.authorize('FFFFFFFF')).not.toBe('Accepted');
   await expect.poll(() => charger.authorize('04A1B2C3')).toBe('Accepted');
   await charger.charge('04A1B2C3', 100);
-  await expect(page.getByText('5 of 6 done')).toBeHidden();
+  await expect(page.getByText(/\d of 6 done/)).toBeHidden();
   expect(await ask(company, '/cdrs')).toMatchObject(
     { items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 100,
       total: { amount: 170, currency: 'BRL' } }] });
