@@ -13,7 +13,8 @@ const scriptBytesMax = 200_000;
 
 const button = (within: Page | Locator, name: string | RegExp) =>
   within.getByRole('button', { name, exact: true });
-const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name, exact: true });
+const heading = (page: Page, name: string | RegExp) =>
+  page.getByRole('heading', { name, exact: true });
 const tab = (page: Page, name: string) => page.getByRole('navigation', { name: 'Main navigation' })
   .getByRole('link', { name, exact: true }).click();
 const next = (page: Page) => page.getByRole('region', { name: 'Next stop' });
@@ -31,7 +32,8 @@ async function signIn(page: Page, { address, data }: Company, car: string): Prom
 
 async function choose(page: Page, field: string, place: string): Promise<void> {
   await page.getByRole('combobox', { name: field, exact: true }).fill(place);
-  await page.getByRole('listbox').getByRole('option', { name: new RegExp(`^${place}`) }).first().click();
+  await page.getByRole('listbox')
+    .getByRole('option', { name: new RegExp(`^${place}`) }).first().click();
 }
 
 async function fill(page: Page, from: string, to: string): Promise<void> {
@@ -54,7 +56,8 @@ async function reserve(page: Page): Promise<void> {
 interface PublicLeg { leg: string; evse: string; state: string }
 
 async function legsOf(page: Page, { address }: Company): Promise<PublicLeg[]> {
-  const id = (await page.getByRole('link', { name: 'Public record' }).getAttribute('href'))?.slice(-64);
+  const record = await page.getByRole('link', { name: 'Public record' }).getAttribute('href');
+  const id = record?.slice(-64);
   const { legs } = await (await fetch(`${address}/v1/trips/${id}`)).json() as { legs: PublicLeg[] };
   return legs.map((each, i) => ({ ...each, leg: `${id}/${i + 1}` }));
 }
@@ -81,7 +84,8 @@ test('a trip and its cancellation survive tabs, reloads, no signal and cleared s
   expect(parseInt(await page.locator('.battery').last().innerText())).toBeGreaterThanOrEqual(30);
   const routes = await page.getByRole('radiogroup').locator('label').allInnerTexts();
   expect([...new Set(routes)]).toEqual(routes);
-  const target = /→ (\d+%)/.exec(await page.locator('.stop .battery').first().innerText())?.[1] ?? '';
+  const target =
+    /→ (\d+%)/.exec(await page.locator('.stop .battery').first().innerText())?.[1] ?? '';
   const count = await page.locator('.stop').count();
   await glance(page, 'routes');
 
@@ -93,7 +97,8 @@ test('a trip and its cancellation survive tabs, reloads, no signal and cleared s
     await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
     await expect(page.getByText(/^Arrival .+ with \d+%$/)).toBeVisible();
     await expect(fact(next(page), 'Charge to')).toHaveText(target);
-    await expect(next(page).getByRole('link', { name: 'Navigate' })).toHaveAttribute('href', /-\d+\.\d+/);
+    await expect(next(page).getByRole('link', { name: 'Navigate' }))
+      .toHaveAttribute('href', /-\d+\.\d+/);
     await glance(page, 'a trip');
   });
   const typed = await code(page).textContent() ?? '';
@@ -128,7 +133,8 @@ test('a trip and its cancellation survive tabs, reloads, no signal and cleared s
     await expect(dialog(page)).toContainText('No fee');
     await button(dialog(page), /^Cancel reservation/).click();
     await page.reload();
-    await expect(page.getByText(/Confirming your cancellation…\s+It has not been confirmed/)).toBeVisible();
+    await expect(page.getByText(/Confirming your cancellation…\s+It has not been confirmed/))
+      .toBeVisible();
     await context.setOffline(false);
     await expect(heading(page, 'Chargers nearby')).toBeAttached();
     await tab(page, 'Activity');
@@ -265,7 +271,8 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
     kind: 'PutOcpiTariff',
     body: { id, tariff: { currency: 'BRL', taxIncluded: 'YES', elements, timeZones } },
   });
-  const published = await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
+  const published =
+    await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
   for (const { kind, body } of published) {
     if (kind === 'PutEvse' && body.location === 'br-aaa/praia-do-forte') {
       await ask(owner, '/transactions', { kind, body: { ...body, tariff: id } });
@@ -281,7 +288,8 @@ test('a driver sees every fee, reserves, starts and stops', async ({
     'tomada.drive.vehicle',
     JSON.stringify({
       id: 'van', name: 'Van', batteryWh: 200_000, acPowerMaxW: 11_000, connectors: ['IEC_62196_T2'],
-      consumption: { rollingWhPerKm: 46, airWhPerKmAt100: 96, auxiliaryW: 1000 }, dcCurve: [],
+      consumption: { rollingWhPerKm: 46, airWhPerKmAt100: 96, auxiliaryW: 1000 },
+      dcCurve: [0, 1000].map((socPermille) => ({ socPermille, powerW: 11_000 })),
     }),
   ));
   await publishFees(owner, 1_990_000);
@@ -296,7 +304,8 @@ test('a driver sees every fee, reserves, starts and stops', async ({
 
   await review(page);
   await expect(fact(dialog(page), 'No-show fee')).toHaveText('R$30.00');
-  await expect(fact(dialog(page), 'Cancellation')).toHaveText(/^No fee until .+, then up to R\$30\.00$/);
+  await expect(fact(dialog(page), 'Cancellation'))
+    .toHaveText(/^No fee until .+, then up to R\$30\.00$/);
   await expect(dialog(page)).toContainText(/Parking fee.*R\$6\.00\/h/);
   await glance(page, 'the review of a reservation');
   await publishFees(owner, 2_090_000);
@@ -306,15 +315,17 @@ test('a driver sees every fee, reserves, starts and stops', async ({
 
   // An hour of this network is six seconds. A slow machine needs a later departure.
   let shown: string[] = [];
-  const terms = (within: Locator) =>
-    Promise.all(['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
+  const terms = (within: Locator) => Promise.all(
+    ['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
   for (const hours of ['1', '4', '12']) {
     await page.reload();
     await page.getByRole('combobox', { name: 'Departure' }).selectOption(hours);
     await button(page, 'Find routes').click();
     const isLate = button(page, 'Update routes').or(page.getByRole('alert'));
     await expect(button(page, 'Review and reserve').or(isLate)).toBeVisible();
-    if (await button(page, 'Review and reserve').click({ timeout: 6000 }).then(() => true, () => false)) {
+    const isReviewing = await button(page, 'Review and reserve').click({ timeout: 6000 })
+      .then(() => true, () => false);
+    if (isReviewing) {
       shown = await terms(dialog(page));
       await button(page, 'Reserve 1 stop').click();
       await expect(next(page).or(page.getByRole('alert'))).toBeVisible();
@@ -331,9 +342,10 @@ test('a driver sees every fee, reserves, starts and stops', async ({
     await expect(heading(page, 'Plug in your car')).toBeVisible({ timeout: 5000 });
   }).toPass();
   const cables = company.data.replace(/[^/]+\/node$/, 'cables');
-  const plugged = tomada('car', 'plug', evse, '--kwh', '150', '--data', company.data, '--cables', cables);
+  const plugged =
+    tomada('car', 'plug', evse, '--kwh', '150', '--data', company.data, '--cables', cables);
   await expect(heading(page, 'Charging')).toBeVisible();
-  await expect(fact(page.getByRole('main'), 'Power')).toHaveText(/^\d+ kW$/);
+  await expect(fact(page.getByRole('main'), 'Power')).toHaveText(/^[1-9][\d.]* kW$/);
   await glance(page, 'a trip while charging');
   await button(page, 'Stop charging').click();
   await button(page, 'Stop now').click();

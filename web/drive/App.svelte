@@ -44,7 +44,9 @@
     return isElsewhere ? 'charging' : active ? 'trip' : 'map';
   });
 
-  const pages = ['map', 'location', 'charge', 'scan', 'plan', 'activity', 'receipts', 'account'] as const;
+  const pages = [
+    'map', 'location', 'charge', 'scan', 'plan', 'activity', 'receipts', 'account',
+  ] as const;
   const page = $derived.by(() => {
     if (view === 'trips') {
       return id === '' ? 'activity' : 'trips';
@@ -65,7 +67,9 @@
   });
   const fill = $derived(isSignedIn && ['map', 'plan', 'trip', 'trips'].includes(page));
 
-  const icons = { trip: Car, charging: Zap, map: MapIcon, plan: Route, activity: History, account: User };
+  const icons = {
+    trip: Car, charging: Zap, map: MapIcon, plan: Route, activity: History, account: User,
+  };
   const nav = $derived(isSignedIn
     ? [...new Set([home, 'map', 'plan', 'activity', 'account'] as const)].map((name) => ({
       href: name === home && name !== 'map' ? '#/' : `#/${name}`,

@@ -39,7 +39,8 @@ class Driver {
   start(): void {
     addEventListener('online', this.wake);
     document.addEventListener('visibilitychange', () => this.followVisibility());
-    addEventListener('storage', ({ key }) => key === `${prefix}credential` && this.use(recall('credential')));
+    addEventListener('storage', ({ key }) =>
+      key === `${prefix}credential` && this.use(recall('credential')));
     this.connect();
   }
 

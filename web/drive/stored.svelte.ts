@@ -57,7 +57,10 @@ export class Stored<T extends { id: string }> {
     }
     const id = key.slice(this.start.length);
     const isNew = !this.get(id);
-    attempt(() => this.set(id, (JSON.parse(localStorage.getItem(key) ?? 'null') as T | null) ?? undefined));
+    attempt(() => {
+      const text = localStorage.getItem(key);
+      this.set(id, text === null ? undefined : JSON.parse(text) as T);
+    });
     return isNew ? this.get(id) : undefined;
   }
 }

@@ -56,7 +56,8 @@
   const lengthM = ({ drives }: Plan) =>
     drives.flatMap((each) => each.edges).reduce((sum, each) => sum + each.lengthM, 0);
 
-  const townOf = (stop: Stop) => visible(network.location(stop.location)?.city ?? spotOf(stop).name);
+  const townOf = (stop: Stop) =>
+    visible(network.location(stop.location)?.city ?? spotOf(stop).name);
 
   function swap(stop: number, choice: number) {
     planner.results = results && {
@@ -70,7 +71,9 @@
   {#snippet first()}
     <PageHeader title={results ? routeName(results.places) : $t('title')}>
       {#if results}
-        <button type="button" class="button" onclick={() => planner.show(null)}>{$t('edit')}</button>
+        <button type="button" class="button" onclick={() => planner.show(null)}>
+          {$t('edit')}
+        </button>
       {/if}
     </PageHeader>
     {#if results}

@@ -39,7 +39,9 @@
         <select aria-label={$t('via.stay', { n: i + 1 })} bind:value={via.stayMinutes}>
           {#each [0, 15, 30, 60, 120, 240, 720] as minutes (minutes)}
             <option value={minutes}>
-              {minutes === 0 ? $t('via.pass') : $t('via.stayFor', { time: duration(minutes * 60_000) })}
+              {minutes === 0
+                ? $t('via.pass')
+                : $t('via.stayFor', { time: duration(minutes * 60_000) })}
             </option>
           {/each}
         </select>
@@ -77,7 +79,11 @@
       max={100}
       bind:permille={() => driver.socPermille, (value) => driver.setBattery(value)}
     />
-    <BatterySlider label={$t('battery.end')} max={90} bind:permille={planner.draft.arrivalSocPermille} />
+    <BatterySlider
+      label={$t('battery.end')}
+      max={90}
+      bind:permille={planner.draft.arrivalSocPermille}
+    />
     <div class="pair">
       <label class="field">
         <span>{$t('objective')}</span>

@@ -66,7 +66,9 @@
     {@render drive(i)}
     <li class="stop">
       <span class="mark" aria-hidden="true">{i + 1}</span>
-      <p class="line"><strong>{spotOf(stop).name}</strong><span>{$when(stop.arrival, 'hour')}</span></p>
+      <p class="line">
+        <strong>{spotOf(stop).name}</strong><span>{$when(stop.arrival, 'hour')}</span>
+      </p>
       <Charger evse={stop.evse} />
       <p class="line">
         <span class="battery">
@@ -75,7 +77,9 @@
         </span>
         <span>{$t('about', { price: money(stop.price, $language) })}</span>
       </p>
-      <p>{$t('charge', { time: duration(chargeMs(stop)), energy: energy(stop.energyWh, $language) })}</p>
+      <p>
+        {$t('charge', { time: duration(chargeMs(stop)), energy: energy(stop.energyWh, $language) })}
+      </p>
       {#if stop.waitMs && stop.waitMs >= minuteMs}
         <p class="doubt">{$t('wait', { time: duration(stop.waitMs) })}</p>
       {/if}

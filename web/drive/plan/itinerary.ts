@@ -42,7 +42,8 @@ export function swapped(plan: Plan, at: number, choice: number): Plan {
   const later = (time: string) => new Date(Date.parse(time) + laterMs).toISOString();
   const { evse, location, window, energyWh, price } = stop;
   // An alternative names no connector, so a stop with its own connector price cannot become one.
-  const back = stop.connector === undefined ? [{ evse, location, window, energyWh, price, laterMs: 0 }] : [];
+  const back =
+    stop.connector === undefined ? [{ evse, location, window, energyWh, price, laterMs: 0 }] : [];
   const others = [...back, ...(stop.others ?? []).filter((each) => each !== other)]
     .map((each) => ({ ...each, laterMs: each.laterMs - laterMs }));
   return {

@@ -47,7 +47,8 @@ class Planner {
 
   constructor() {
     driver.on('signOut', () => {
-      [this.draft, this.results, this.failure, this.isSearching] = [emptyDraft(), null, null, false];
+      [this.draft, this.isSearching] = [emptyDraft(), false];
+      this.show(null);
     });
   }
 
@@ -63,7 +64,8 @@ class Planner {
       return;
     }
     remember('draft', draft);
-    const vias = draft.vias.flatMap(({ place, stayMinutes }) => place ? { place, stayMinutes } : []);
+    const vias = draft.vias
+      .flatMap(({ place, stayMinutes }) => place ? { place, stayMinutes } : []);
     const leaveMs = leave === 'date'
       ? Date.parse(draft.date)
       : driver.now(Date.now()) + leave * 60 * minuteMs;

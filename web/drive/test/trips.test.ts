@@ -49,7 +49,8 @@ describe('a stop', () => {
 });
 
 describe('a trip', () => {
-  const broken = trip('a', [stop('a/1', 10, { state: 'BROKEN', alternatives: [] }), stop('a/2', 12)]);
+  const broken =
+    trip('a', [stop('a/1', 10, { state: 'BROKEN', alternatives: [] }), stop('a/2', 12)]);
   const replacement = trip('b', [stop('b/1', 11)], { within: { trip: 'a', leg: 1 } });
   const shown = (...all: Trip[]) =>
     journeysOf(all, at(9)).map(({ status, stops }) => [status, ...stops.map((each) => each.leg)]);
@@ -70,9 +71,12 @@ describe('a trip', () => {
   });
 
   test('loses its code and alarm, but not its price, with the node\'s next reply', () => {
-    const known = trip('a', [stop('a/1', 10, { plugCode: 'X', alternatives: [], price: brl(7), chargedWh: 3 })]);
+    const known = trip('a', [
+      stop('a/1', 10, { plugCode: 'X', alternatives: [], price: brl(7), chargedWh: 3 }),
+    ]);
     const legs = [stop('a/1', 10, { state: 'FULFILLED' })];
-    const merged = merge(known, { trip: 'a', state: 'COMPLETED', request: 'r', legs, itinerary: {} });
+    const merged =
+      merge(known, { trip: 'a', state: 'COMPLETED', request: 'r', legs, itinerary: {} });
     expect(merged.legs).toEqual([{ ...legs[0], price: brl(7), chargedWh: 3 }]);
     expect(merged.itinerary).toBeUndefined();
   });
@@ -109,7 +113,8 @@ describe('a plan', () => {
 
   test('gets the price and arrival of another charger, and can switch back', () => {
     const changed = swapped(plan, 0, 0);
-    expect(changed).toMatchObject({ price: brl(2500), arrival: iso(14), stops: [{ evse: other.evse }] });
+    expect(changed)
+      .toMatchObject({ price: brl(2500), arrival: iso(14), stops: [{ evse: other.evse }] });
     expect(swapped(changed, 0, 0)).toEqual(plan);
   });
 
@@ -131,13 +136,15 @@ test('a rejection is translated by its reason, or else by its code', () => {
   language.set('pt-BR');
   const text = get(rejectionText);
   language.set('en');
-  expect(text({ code: 'CONFLICT', reason: 'PRICE_CHANGED' })).toMatch(/^A operadora alterou o preço/);
+  expect(text({ code: 'CONFLICT', reason: 'PRICE_CHANGED' }))
+    .toMatch(/^A operadora alterou o preço/);
   expect(text({ code: 'BUSY', reason: 'NEWER' })).toMatch(/^O serviço está ocupado/);
   expect(text({ code: 'NEWER' })).toMatch(/^Algo deu errado/);
 });
 
 test('two tabs keep each other\'s items, and those of an earlier version', () => {
-  const items: Record<string, string> = { 'tomada.drive.trips': '[{"id":"old"}]', 'tomada.drive.trip.x': '{' };
+  const items: Record<string, string> =
+    { 'tomada.drive.trips': '[{"id":"old"}]', 'tomada.drive.trip.x': '{' };
   vi.stubGlobal('localStorage', Object.setPrototypeOf(items, {
     getItem: (key: string) => items[key] ?? null,
     setItem: (key: string, value: string) => (items[key] = value),

@@ -32,7 +32,8 @@
 
   let chosen = $state(0);
   const choice = $derived(choices[chosen]);
-  const terms = $derived(offered.data && 'terms' in offered.data ? offered.data.terms[chosen] : undefined);
+  const terms = $derived(
+    offered.data && 'terms' in offered.data ? offered.data.terms[chosen] : undefined);
 
   function act() {
     if (terms && choice) {
@@ -63,7 +64,8 @@
   <Previewed data={offered.data} error={offered.error} />
   {#if terms}<Offer {terms} estimate={choice?.price} />{/if}
   {#if stop.state === 'CONFIRMED'}
-    {@const fee = $cancellationText(stop.costs?.notCome, stop.costs?.freeUntil, driver.now($wallMs))}
+    {@const { notCome, freeUntil } = stop.costs ?? {}}
+    {@const fee = $cancellationText(notCome, freeUntil, driver.now($wallMs))}
     <p class="note small">{$t('replace.old', { fee })}</p>
   {/if}
 </Dialog>

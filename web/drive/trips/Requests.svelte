@@ -43,7 +43,10 @@
     if (offer && journey && itinerary?.route) {
       const { plan, replans, missed } = offer;
       planner.show({
-        journey: { ...journey, replans, missed }, places: itinerary.route, plans: [plan], snapped: [],
+        journey: { ...journey, replans, missed },
+        places: itinerary.route,
+        plans: [plan],
+        snapped: [],
       });
     } else {
       void planner.search();

@@ -41,7 +41,8 @@
   const problems = $derived(stops.filter((each) => statusOf(each, now) === 'problem'));
   const isBusy = $derived(trips.orders.some((order) =>
     stops.some((stop) => tripOf(stop) === targetOf(order))));
-  const changed = $derived(stops.find((each) => dialog !== 'cancelAll' && each.leg === dialog?.leg));
+  const changed = $derived(
+    stops.find((each) => dialog !== 'cancelAll' && each.leg === dialog?.leg));
   const scene = $derived(sceneOf(
     route ? [route.from, ...route.vias, route.to] : [],
     stops.map(spotOf),
@@ -73,7 +74,9 @@
     <PageHeader
       title={journeyName(journey)}
       subtitle={route && status !== 'canceled' && status !== 'unused'
-        ? $t('arrival', { time: $moment(route.arrival), battery: percent(route.arrivalSocPermille) })
+        ? $t('arrival', {
+          time: $moment(route.arrival), battery: percent(route.arrivalSocPermille),
+        })
         : undefined}
     >
       <Badge text={$t(`status.${status}`)} tone={tones[status]} />
@@ -82,7 +85,9 @@
     {#each problems as stop (stop.leg)}
       <div class="note bad stack" role="alert">
         <strong>
-          {$t(stop.state === 'BROKEN' ? 'problem.failed' : 'problem.down', { place: spotOf(stop).name })}
+          {$t(stop.state === 'BROKEN' ? 'problem.failed' : 'problem.down', {
+            place: spotOf(stop).name,
+          })}
         </strong>
         {#if replacementsOf(stop, now).length === 0}
           <p>{$t('problem.none')} <a href="#/plan">{$t('plan')}</a></p>
@@ -117,13 +122,16 @@
             {#key next.leg}<StartButton evse={next.evse} leg={next.leg} />{/key}
           {/if}
           <Navigate place={spot} isPrimary={!isDue} />
-          {#if !isDue}<p class="soft small">{$t('notDue', { time: $moment(next.window.from) })}</p>{/if}
+          {#if !isDue}
+            <p class="soft small">{$t('notDue', { time: $moment(next.window.from) })}</p>
+          {/if}
         {/if}
         <StopFacts stop={next} />
         <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
       </section>
     {:else if route && status === 'completed' && now < Date.parse(route.arrival)}
-      <Navigate place={route.to} label={$t('navigate.end', { place: visible(route.to.name) })} isPrimary />
+      {@const label = $t('navigate.end', { place: visible(route.to.name) })}
+      <Navigate place={route.to} {label} isPrimary />
     {/if}
   {/snippet}
 

@@ -92,7 +92,8 @@ export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
     const stop = { ...leg, planned: trip.itinerary?.stops[i] };
     const replacement = trips.find((each) => isListed(each.state)
       && each.within?.trip === trip.id && each.within.leg === numberOf(leg));
-    const wasUsed = leg.state === 'CHARGING' || leg.state === 'FULFILLED' || (leg.fee?.amount ?? 0) > 0;
+    const wasUsed = leg.state === 'CHARGING' || leg.state === 'FULFILLED'
+      || (leg.fee?.amount ?? 0) > 0;
     return replacement ? [...(wasUsed ? [stop] : []), ...stopsOf(replacement, trips)] : [stop];
   });
 }
@@ -105,7 +106,8 @@ export function rootOf(id: string, trips: readonly Trip[]): Trip | undefined {
 
 /** The first status that any stop has is also the status of the trip. */
 const statuses = [
-  'problem', 'charging', 'reserved', 'waiting', 'completed', 'failed', 'unused', 'canceled', 'ended',
+  'problem', 'charging', 'reserved', 'waiting',
+  'completed', 'failed', 'unused', 'canceled', 'ended',
 ] as const;
 export type Status = (typeof statuses)[number];
 
@@ -194,7 +196,8 @@ export interface TripReply extends Pick<Trip, 'state' | 'legs' | 'snoozedUntil'>
 /** Applies the node's reply. It has no legs once the trip has left the ledger's state. */
 export function merge(known: Trip | undefined, reply: TripReply): Trip {
   // Another client of the same car may store any object.
-  const itinerary = Array.isArray(reply.itinerary?.stops) ? reply.itinerary as Itinerary : undefined;
+  const itinerary =
+    Array.isArray(reply.itinerary?.stops) ? reply.itinerary as Itinerary : undefined;
   const legs = reply.legs.map((leg, i) => {
     const { chargedWh, price, fee } = known?.legs[i] ?? {};
     return { ...(price && { price, chargedWh: chargedWh ?? 0 }), ...(fee && { fee }), ...leg };
@@ -210,7 +213,8 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
   };
 }
 
-export interface PublicLeg extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
+export interface PublicLeg
+  extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
   cdr?: { total: Money; energyWh: number };
 }
 

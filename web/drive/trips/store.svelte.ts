@@ -28,10 +28,12 @@ export interface Result {
 
 const operations = new Set(['reserve', 'replace', 'charge', 'cancel', 'extend', 'snooze']);
 
-const isReserving = ({ operation }: TripOrder) => ['reserve', 'replace', 'charge'].includes(operation);
+const isReserving = ({ operation }: TripOrder) =>
+  ['reserve', 'replace', 'charge'].includes(operation);
 
 /** Returns the trip that an order changes, or '' for a new trip. */
-export const targetOf = ({ body }: TripOrder) => body.trip ?? tripOf({ leg: String(body.leg ?? '') });
+export const targetOf = ({ body }: TripOrder) =>
+  body.trip ?? tripOf({ leg: String(body.leg ?? '') });
 
 const lacksRecord = ({ legs }: Trip) =>
   legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && !each.price);
@@ -122,7 +124,8 @@ class Trips {
 
   /** Catches up with what happened while offline, or on the driver's other devices. */
   private async sync(): Promise<void> {
-    const reply = await driver.ask<{ trips: Reservation[] }>('history', { limit: Limits.historyMax });
+    const reply =
+      await driver.ask<{ trips: Reservation[] }>('history', { limit: Limits.historyMax });
     const listed = (reply.body?.trips ?? []).filter((each) => isListed(each.state));
     const isOpen = ({ state }: Reservation) => state === 'CONFIRMED' || state === 'WAITING';
     const changed = listed.filter((each, i) => {

@@ -78,7 +78,10 @@ export const t = texts({
 
   cancel: ['Cancel stop', 'Cancelar parada'],
   'cancel.trip': ['Cancel trip', 'Cancelar viagem'],
-  'cancel.title': ['Cancel {n|this reservation|# reservations}?', 'Cancelar {n|esta reserva|# reservas}?'],
+  'cancel.title': [
+    'Cancel {n|this reservation|# reservations}?',
+    'Cancelar {n|esta reserva|# reservas}?',
+  ],
   'cancel.confirm': ['Cancel {n|reservation|reservations}', 'Cancelar {n|reserva|reservas}'],
   'cancel.keep': ['Keep {n|reservation|reservations}', 'Manter {n|reserva|reservas}'],
   extend: ['Add time or energy', 'Mais tempo ou energia'],
