@@ -108,7 +108,7 @@ class Driver {
     if (!this.link) {
       return signedOut;
     }
-    const reply = await this.link.ask(order.operation, order.body, order.id);
+    const reply = await this.link.ask(order.operation, order.body, order.id, true);
     // The handlers store the result before the order is dropped.
     this.emit('order', { order, reply });
     this.stored.drop(order.id);

@@ -4,7 +4,7 @@ export const Limits = {
   /** The pause between attempts to connect doubles from the first value to the second. */
   retryMinMs: 500,
   retryMaxMs: 15_000,
-  /** Retries of a request while the node is busy. After that, it counts as rejected. */
+  /** Retries of an unstored request while the node is busy. After that, it counts as rejected. */
   busyRetriesMax: 10,
   /** A tab disconnects after this long in the background. */
   hiddenMs: 30_000,

@@ -25,7 +25,7 @@ interface Asked {
   topic: string;
   payload: string;
   end: (reply: Reply) => void;
-  retries: number;
+  retriesLeft: number;
 }
 
 const firmware = 'drive 1';
@@ -78,9 +78,9 @@ export class DeviceLink {
 
   /**
    * Sends a request and waits for its final reply, over any number of lost connections.
-   * @param id The id of a request that was stored before a reload, or by another tab.
+   * @param isStored Retries for as long as the node is busy, because it may still carry it out.
    */
-  ask(operation: string, body: unknown, id = newId()): Promise<Reply> {
+  ask(operation: string, body: unknown, id = newId(), isStored = false): Promise<Reply> {
     if (this.state === 'asleep') {
       this.wake();
     }
@@ -89,7 +89,7 @@ export class DeviceLink {
         topic: `${this.up}request/${operation}`,
         payload: this.encode(body, id),
         end,
-        retries: 0,
+        retriesLeft: isStored ? Infinity : Limits.busyRetriesMax,
       };
       this.asked.set(id, asked);
       this.send(asked);
@@ -228,9 +228,9 @@ export class DeviceLink {
     if (
       reply.code === 'BUSY' &&
       reply.retryAfterMs !== undefined &&
-      asked.retries < Limits.busyRetriesMax
+      asked.retriesLeft > 0
     ) {
-      asked.retries++;
+      asked.retriesLeft--;
       setTimeout(() => this.asked.has(reply.re) && this.send(asked), reply.retryAfterMs);
     } else {
       this.asked.delete(reply.re);

@@ -99,6 +99,23 @@ describe('a request', () => {
     expect(company.asked('reserve').map((each) => each.id)).toEqual([id]);
   });
 
+  test('that is stored outlasts a busy node, and another one does not', async () => {
+    const company = new Company();
+    const { link } = open(company);
+    await settled();
+    const ended: string[] = [];
+    void link.ask('cancel', {}, newId(), true).then(() => ended.push('cancel'));
+    void link.ask('plan', {}).then(() => ended.push('plan'));
+    for (let i = 0; i < 20; i++) {
+      for (const operation of ['cancel', 'plan']) {
+        const re = company.asked(operation)[0]!.id;
+        company.say(`reply/${operation}`, { re, ok: false, code: 'BUSY', retryAfterMs: 1 });
+      }
+      await vi.advanceTimersByTimeAsync(1);
+    }
+    expect(ended).toEqual(['plan']);
+  });
+
   test('that finds its company busy comes again when it was told to', async () => {
     const company = new Company();
     const { link } = open(company);
