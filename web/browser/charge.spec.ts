@@ -21,7 +21,10 @@ async function holdUpQrCode(page: Page, text: string): Promise<void> {
     Reflect.deleteProperty(window, 'BarcodeDetector');
     navigator.mediaDevices.getUserMedia = () => {
       const canvas = Object.assign(document.createElement('canvas'), { width: 600, height: 600 });
-      const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+      const context = canvas.getContext('2d');
+      if (!context) {
+        throw new Error('The browser has no 2D canvas.');
+      }
       const [size, edge] = [6, 300 - 3 * rows.length];
       setInterval(() => {
         context.fillStyle = '#fff';

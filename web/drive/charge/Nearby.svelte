@@ -101,6 +101,10 @@
     }
   }
 
+  function moved(to: typeof lastView) {
+    view = lastView = to;
+  }
+
   function select(id: string) {
     selected = id;
     sheet.scrollTo(0, 0);
@@ -183,7 +187,7 @@
             me={position.at}
             label={$t('title')}
             choose={select}
-            moved={(moved) => (view = lastView = moved)}
+            {moved}
           />
         {/snippet}
       </Lazy>

@@ -6,6 +6,7 @@ import { readStatuses } from '../node';
 import { ChargeLimits } from './limits';
 
 /** The statuses with the wall time at which each expires. */
+// eslint-disable-next-line svelte/prefer-svelte-reactivity -- only `statuses` is reactive
 const known = new Map<string, { status: string; untilMs: number }>();
 let statuses = $state.raw<ReadonlyMap<string, string>>(new Map());
 
