@@ -38,7 +38,7 @@ async function showLocations(page: Page, positions: (readonly [number, number])[
   const items = positions.map(([latitude, longitude], i) => ({
     id: `br-aaa/l${i}`, company: 'br-aaa', name: `Posto ${i}`, address: 'Rua A', city: 'Salvador',
     coordinates: { latitude: latitude.toFixed(6), longitude: longitude.toFixed(6) },
-    timeZone: 'America/Bahia', evses: [],
+    evses: [{ id: `br-aaa/e${i}`, status: 'AVAILABLE', connectors: [{ id: 1, standard: 'IEC_62196_T2' }] }],
   }));
   await page.route('**/v1/locations', (route) =>
     route.fulfill({ json: { items, next: null, treeSize: 1 } }));
@@ -95,6 +95,36 @@ test('10,000 locations are clustered, and those at one spot can be chosen', asyn
   await page.getByRole('dialog', { name: 'Locations at this spot' })
     .getByRole('button', { name: /^Posto 1\b/ }).click();
   await expect(page).toHaveURL(/l1$/);
+});
+
+test('a driver plans from their position, and learns why a trip is impossible', async ({
+  page, context, companies: [{ address, data }],
+}) => {
+  await context.grantPermissions(['geolocation']);
+  await context.setGeolocation({ latitude: -12.99, longitude: -38.5 });
+  const link = await tomada('car', 'link', 'car/map-1', '--data', data, '--page', address);
+  await page.goto(/http\S+/.exec(link)?.[0] ?? '');
+  await page.getByRole('link', { name: 'Plan', exact: true }).click();
+  const field = (name: string) => page.getByRole('combobox', { name, exact: true });
+  const planTo = async (text: string, name: RegExp) => {
+    await field('To').fill(text);
+    await expect(page.getByRole('option', { name, selected: true })).toBeVisible();
+    await field('To').press('Enter');
+    await page.getByRole('button', { name: 'Find routes' }).click();
+  };
+  await field('From').click();
+  await page.getByRole('option', { name: 'My location' }).click();
+  await expect(field('From')).toHaveValue('My location');
+  await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
+
+  await planTo('sao paulo', /^São Paulo SP/);
+  await expect(page.getByRole('alert')).toContainText('Your destination is outside the area');
+
+  await planTo('-10,91 -37,07', /Coordinates/);
+  await expect(page.getByText(/^Your starting point is 2\.2\skm from Salvador/)).toBeVisible();
+  // A straight line has one segment.
+  await expect(page.locator('.tomada-map path.route.accent').first())
+    .toHaveAttribute('d', /(L[^L]+){2}/);
 });
 
 const town = `<osm version="0.6">

@@ -33,6 +33,7 @@
     padding: 1px 8px;
     border-top-left-radius: 6px;
     background: var(--card);
+    line-height: 1.35;
     color: var(--soft);
     font-size: 10px;
   }

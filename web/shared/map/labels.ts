@@ -20,6 +20,7 @@ const roadNumber = /^[A-Z]{1,4}[- ]?\d{1,4}$/;
 const namedFrom = { highway: 7, primary: 10, secondary: 13, ferry: 13, street: 14.5 };
 
 export class Labels {
+  private readonly markers: Spot[];
   private readonly taken: Box[];
 
   constructor(
@@ -28,8 +29,8 @@ export class Labels {
     private readonly colors: Palette,
     markers: Spot[],
   ) {
-    this.taken = markers.map((spot) =>
-      ({ ...pixelOf(spot, frame), dx: markerRadius, dy: markerRadius }));
+    this.markers = markers.map((spot) => pixelOf(spot, frame));
+    this.taken = this.markers.map((at) => ({ ...at, dx: markerRadius, dy: markerRadius }));
     [context.textAlign, context.textBaseline] = ['center', 'middle'];
   }
 
@@ -62,7 +63,11 @@ export class Labels {
     context.font = isLarge ? `600 13.5px ${font}` : `500 11.5px ${font}`;
     const [dx, dy] = [context.measureText(text).width / 2 + 7, 10];
     const [far, side] = [markerRadius + dy + 1, markerRadius + dx + 1];
-    const offsets = [[0, -dy], [0, dy], [0, -far], [0, far], [side, 0], [-side, 0]] as const;
+    // A name moves away from its town only to clear a marker that stands on it.
+    const isCovered = this.markers.some((at) => Math.hypot(at.x - x, at.y - y) < markerRadius);
+    const offsets = isCovered
+      ? [[0, -far], [0, far], [side, 0], [-side, 0]] as const
+      : [[0, -dy], [0, dy], [dx, 0], [-dx, 0]] as const;
     const box = offsets.map(([right, down]) => ({ x: x + right, y: y + down, dx, dy }))
       .find((each) => this.take(each));
     if (!box) {

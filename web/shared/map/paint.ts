@@ -6,12 +6,12 @@ import type { Road, RoadKind } from './tiles';
 export const light = {
   sea: '#c3dceb', land: '#f1f0ea', coast: '#aecbdc', country: '#a9a6b4', state: '#cfccd4',
   highway: '#fbd88f', highwayEdge: '#dfb465', road: '#ffffff', roadEdge: '#d5d2c8',
-  ferry: '#7fa9c6', town: '#2f3835', village: '#5a635f', street: '#666c68',
+  primary: '#fdf0c9', ferry: '#7fa9c6', town: '#2f3835', village: '#5a635f', street: '#666c68',
 };
 export const dark: Palette = {
   sea: '#0e1b26', land: '#222a28', coast: '#2a3a42', country: '#5d6866', state: '#3a4442',
   highway: '#7d7150', highwayEdge: '#191f1d', road: '#424d4a', roadEdge: '#1c2321',
-  ferry: '#3c5c75', town: '#dde5e1', village: '#aab4af', street: '#a4aea9',
+  primary: '#5d5d4c', ferry: '#3c5c75', town: '#dde5e1', village: '#aab4af', street: '#a4aea9',
 };
 export type Palette = typeof light;
 
@@ -70,7 +70,7 @@ export function paintRoads(
     context.stroke(path);
   }
   for (const { kind, path, width } of layers) {
-    context.strokeStyle = kind === 'highway' || kind === 'ferry' ? colors[kind] : colors.road;
+    context.strokeStyle = kind === 'street' || kind === 'secondary' ? colors.road : colors[kind];
     context.lineWidth = width;
     context.setLineDash(kind === 'ferry' ? [5, 5] : []);
     context.stroke(path);
