@@ -83,7 +83,8 @@ test('10,000 locations are clustered, and those at one spot can be chosen', asyn
   expect(counts.reduce((sum, count) => sum + count)).toBe(10_000);
   expect(counts.length).toBeLessThan(200);
 
-  const zoomMs = await page.getByRole('button', { name: 'Zoom in' }).evaluate(async (button) => {
+  const zoomIn = page.getByRole('button', { name: 'Zoom in', exact: true });
+  const zoomMs = await zoomIn.evaluate(async (button) => {
     const start = performance.now();
     (button as HTMLElement).click();
     await new Promise(requestAnimationFrame);
@@ -168,7 +169,12 @@ test('an operator adds imported roads, a PMTiles file or a tile server', async (
     await expect(page.getByRole('link', { name: 'Protomaps' })).toBeVisible();
     const lightWater = [128, 222, 234, 255];
     await expect.poll(() => page.locator('canvas.leaflet-tile-loaded').first().evaluate(
-      (tile: HTMLCanvasElement) => [...tile.getContext('2d')?.getImageData(9, 9, 1, 1).data ?? []],
+      (tile: HTMLCanvasElement) => {
+        // Chromium warns when the same canvas is read repeatedly.
+        const copy = new OffscreenCanvas(16, 16).getContext('2d');
+        copy?.drawImage(tile, 0, 0);
+        return [...copy?.getImageData(9, 9, 1, 1).data ?? []];
+      },
     )).toEqual(lightWater);
     // The staff app reads the map from the control listener.
     expect(await (await fetch(`${control}/v1/map/search?text=curva`)).json()).toMatchObject({

@@ -1,4 +1,4 @@
-// Writes the smallest useful PMTiles file (version 3): one vector tile, all water.
+// Writes the smallest useful PMTiles file (version 3): a world of water.
 
 function varint(value: number): number[] {
   return value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)];
@@ -16,8 +16,8 @@ const tile = nested(3, [
 ]);
 
 export function waterArchive(): Buffer {
-  // One entry: tile id 0, a run of one, its length, and its offset plus one.
-  const directory = Buffer.from([1, 0, 1, ...varint(tile.length), 1]);
+  // One entry: tile id 0, a run of five tiles, its length, and its offset plus one.
+  const directory = Buffer.from([1, 0, 5, ...varint(tile.length), 1]);
   const sections = [directory, Buffer.from('{}'), Buffer.alloc(0), Buffer.from(tile)];
   const header = Buffer.alloc(127);
   header.write('PMTiles\u0003');
@@ -27,8 +27,8 @@ export function waterArchive(): Buffer {
     header.writeUInt32LE(length, 16 + 16 * i);
     offset += length;
   });
-  // Clustered, no compression of directories or tiles, vector tiles, zoom levels 0 to 0.
-  header.set([1, 1, 1, 1, 0, 0], 96);
+  // Clustered, no compression of directories or tiles, vector tiles, zoom levels 0 to 1.
+  header.set([1, 1, 1, 1, 0, 1], 96);
   [-180, -85, 180, 85].forEach((degrees, i) => header.writeInt32LE(degrees * 1e7, 102 + 4 * i));
   return Buffer.concat([header, ...sections]);
 }
