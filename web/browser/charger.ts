@@ -8,6 +8,8 @@ const [call, result] = [2, 3];
 export class Charger {
   private readonly waiting = new Map<string, (frame: Frame) => void>();
   private sent = 0;
+  /** The gateway's requests so far, as "Action payload". */
+  readonly received: string[] = [];
 
   private constructor(private readonly socket: WebSocket) {
     socket.on('message', (data: Buffer) => {
@@ -16,6 +18,7 @@ export class Charger {
       if (type === call) {
         const answer =
           action === 'GetConfiguration' ? { configurationKey: [] } : { status: 'Accepted' };
+        this.received.push(`${String(action)} ${JSON.stringify(frame[3])}`);
         socket.send(JSON.stringify([result, id, answer]));
       } else {
         this.waiting.get(id)?.(frame);

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { ask, tomada } from './control';
 import { annotate, scriptBytes } from './measure';
 import type { Company } from './network';
-import { evse, startOperator } from './operator';
+import { startOperator } from './operator';
 import { expect, glance, hasNoViolation, isLong, looksWell, test } from './test';
 
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
@@ -66,10 +66,11 @@ test('staff that may only look changes nothing, and a link works once', async ({
 });
 
 const operatorTest = test.extend<{ operator: Awaited<ReturnType<typeof startOperator>> }>({
-  // eslint-disable-next-line no-empty-pattern
-  operator: async ({}, use) => {
+  operator: async ({ page }, use) => {
     const operator = await startOperator();
     await use(operator);
+    // An open page would log failed requests once its node is gone.
+    await page.goto('about:blank');
     await operator.end();
   },
 });
@@ -82,9 +83,6 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   const dialog = page.getByRole('dialog');
   const reservations = page.getByRole('region', { name: 'Reservations' }).getByRole('listitem');
   const history = page.getByRole('region', { name: 'Status history' }).getByRole('listitem');
-  const connector = async () => (await ask(operator.cpo, '/evses/praia-1') as {
-    charger: { connectors: { evse: string | null; status: string }[] };
-  }).charger.connectors.find((each) => each.evse === evse)?.status;
 
   await page.goto(`${origin}/company#/chargers/CP-1`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('7190*1');
@@ -92,7 +90,7 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   await button(page, 'Put into service').click();
   await confirm(page, 'Put into service');
   await expect(history.first()).toContainText('Available');
-  await expect(page.getByRole('region', { name: 'Details' })).toContainText('Tomada simulated');
+  await expect(page.getByRole('region', { name: 'Details' })).toContainText('Acme DC60');
 
   // The lead time of the first reservation has begun. The second is tomorrow.
   await operator.reserve(4 * 60_000);
@@ -105,6 +103,7 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   await expect(dialog).toContainText('2 reservations are at risk. Penalties: up to R$16.00.');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
+  const beforePause = operator.received().length;
   await button(page, 'Stop taking reservations').click();
   await expect(dialog).toContainText('2 existing reservations stand. You owe no penalty.');
   await confirm(page, 'Stop taking reservations');
@@ -112,7 +111,7 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   await expect(operator.reserve(48 * 3_600_000)).rejects.toThrow('not available for reservation');
   await glance(page, 'a charge point');
   await expect(history.first()).toContainText('Reserved');
-  expect(await connector()).not.toBe('Unavailable');
+  expect(operator.received().slice(beforePause)).not.toContain('Inoperative');
 
   await button(page, 'Take out of service').click();
   await expect(dialog.getByRole('listitem')).toHaveText(
@@ -120,6 +119,7 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   await hasNoViolation(page, 'reservations at risk');
   await confirm(page, 'Take out of service');
   await expect(reservations).toHaveCount(1);
+  expect(operator.received().slice(beforePause)).toContain('Inoperative');
   expect(await ask(operator.cpo, '/money')).toMatchObject({
     positions: expect.arrayContaining([
       expect.objectContaining({ company: 'br-aaa', net: { amount: -800, currency: 'BRL' } }),
@@ -128,16 +128,17 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
 
   await button(page, 'Put into service').click();
   await confirm(page, 'Put into service');
-  await expect.poll(connector).toBe('Available');
-  await button(page, 'Unlock connector').click();
-  await confirm(page, 'Unlock connector');
+  await expect(history.first()).toContainText('Available');
+  await button(page, 'Restart').click();
+  await confirm(page, 'Restart');
+  expect(operator.received()).toContain('Reset {');
   await link(page, 'Log').click();
   await expect(page.getByRole('table')).toContainText('status: INOPERATIVE');
 
-  await operator.cutPower();
+  await operator.report('Faulted');
   await link(page, 'Dashboard').click();
   await expect(page.getByRole('region', { name: 'Needs attention' }))
-    .toContainText(/Offline: 7190\*1.*Since \d.*1 reservation at risk/s);
+    .toContainText(/Faulted: 7190\*1.*Since \d.*1 reservation at risk/s);
   // The browser logs the rejected confirmation.
   expect(complaints.splice(0).filter((each) => !each.includes('status of 422'))).toEqual([]);
 });

@@ -1,22 +1,22 @@
 // Two companies in real time, for tests that switch a charger off. The first has one location with
 // a simulated OCPP charging station, and the second reserves it.
-import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
+import { Charger } from './charger';
 import { ask, tomada } from './control';
-import { environment, program, type Company } from './network';
+import type { Company } from './network';
 import { initNode } from './trio';
 
-export const evse = 'br-aaa/praia-1';
-export const location = 'br-aaa/praia';
+const evse = 'br-aaa/praia-1';
+const location = 'br-aaa/praia';
 const tariff = 'br-aaa/dc';
 const gridMs = 5 * 60_000;
 
-export const submit = (company: Company, kind: string, body: object): Promise<unknown> =>
+const submit = (company: Company, kind: string, body: object): Promise<unknown> =>
   ask(company, '/transactions', { kind, body });
 
 async function freePort(): Promise<number> {
@@ -41,8 +41,6 @@ async function publish(cpo: Company): Promise<void> {
     evse, location, tariff, label: '7190*1', stationKey: key.trim(),
     connectors: [{ number: 1, standard: 'IEC_62196_T2_COMBO', powerType: 'DC', maxPowerW: 150_000 }],
   });
-  await expect(() => ask(cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse], noPassword: true }))
-    .toPass();
 }
 
 /** Reserves 20 kWh at R$2.00 for half an hour. Throws if the ledger rejects it. */
@@ -72,32 +70,30 @@ export async function startOperator() {
   const config = JSON.parse(await readFile(file, 'utf8')) as object;
   await writeFile(
     file, JSON.stringify({ ...config, ocpp: { listen: `127.0.0.1:${await freePort()}` } }));
-  let charger: ChildProcess | undefined;
-
-  async function cutPower() {
-    if (charger?.exitCode === null && charger.signalCode === null) {
-      const gone = once(charger, 'exit');
-      charger.kill('SIGKILL');
-      await gone;
-    }
-  }
+  let charger: Charger | undefined;
 
   return {
     cpo,
     emsp: second.company,
     reserve: (aheadMs: number) => reserve(second.company, aheadMs),
-    cutPower,
+    /** The gateway's requests to the charging station. */
+    received: () => charger?.received.join('\n') ?? '',
+    report: async (status: string) => charger?.report(status),
     async start() {
       first.start();
       second.start();
       await publish(cpo);
-      charger = spawn('dotnet', [
-        program, 'ocpp', 'simulate', '--config', join(cpo.data, 'ocpp/gateway.json'),
-        '--cables', join(folder, 'cables'),
-      ], { env: environment, stdio: 'ignore' });
+      await expect(() => ask(cpo, '/evses')).toPass();
+      const { address, name, password } = await ask(
+        cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse] },
+      ) as { address: string; name: string; password: string };
+      await expect(async () => {
+        charger = await Charger.connect(address, name, password);
+      }).toPass();
     },
     async end() {
-      await Promise.all([cutPower(), first.kill(), second.kill()]);
+      charger?.close();
+      await Promise.all([first.kill(), second.kill()]);
       await rm(folder, { recursive: true });
     },
   };

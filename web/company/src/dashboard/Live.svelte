@@ -37,8 +37,8 @@
       {#each counts as { status, count } (status)}
         <a class="quiet" href={link(['chargers'], { status })}>
           <Swatch {status} />
-          <strong>{integer(count, $language)}</strong>
           {$statusText(status)}
+          <strong>{integer(count, $language)}</strong>
         </a>
       {/each}
     </div>

@@ -29,7 +29,7 @@
 </script>
 
 <section class="card stack" aria-label={$t('details')}>
-  <h2>{$t('details')}</h2>
+  <div><h2>{$t('details')}</h2></div>
   <dl class="facts">
     <dt>{$t('id')}</dt>
     <dd>{visible(evse.id)} <Copy value={evse.id} what={$t('id')} /></dd>

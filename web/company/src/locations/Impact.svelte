@@ -11,8 +11,8 @@
   const atRisk = $derived(reservations.flatMap(
     (each) => (each.penalty === null ? [] : [{ ...each, penalty: each.penalty }])));
   const charging = $derived(evses.filter((evse) => evse.status === 'CHARGING').length);
-  const amount = $derived(
-    sumsOf(atRisk.map((each) => each.penalty)).map((sum) => $cash(sum)).join(' + '));
+  const amount = $derived(sumsOf(atRisk.map((each) => each.penalty))
+    .filter((sum) => sum.amount > 0).map((sum) => $cash(sum)).join(' + '));
   const names = $derived(new Map(evses.map((evse) => [evse.id, nameOf(evse)])));
 </script>
 
@@ -21,7 +21,10 @@
   <p class="note good">{$t('unaffected')}</p>
 {:else}
   <p class="note bad" role="status">
-    <strong>{$t('off.risk', { n: atRisk.length, amount })}</strong>
+    <strong>
+      {$t('off.risk', { n: atRisk.length })}
+      {amount === '' ? $t('off.free') : $t('off.penalties', { amount })}
+    </strong>
     {$t('off.explained')}
   </p>
   <ul class="rows" aria-label={$t('affected')}>

@@ -41,14 +41,16 @@ export const t = texts({
       + 'sessão até que você {n|o|os} coloque em serviço novamente.',
   ],
   'off.risk': [
-    '{n|# reservation is|# reservations are} at risk. Penalties: up to {amount}.',
-    '{n|# reserva está|# reservas estão} em risco. Multas: até {amount}.',
+    '{n|# reservation is|# reservations are} at risk.',
+    '{n|# reserva está|# reservas estão} em risco.',
   ],
+  'off.penalties': ['Penalties: up to {amount}.', 'Multas: até {amount}.'],
+  'off.free': ['You owe no penalty.', 'Não há multa.'],
   'off.explained': [
     'The drivers are notified now. A reservation is canceled if the charge point is still off at '
-      + 'the time shown, and you then owe its penalty to the driver’s company.',
+      + 'the time shown. Any penalty then goes to the driver’s company.',
     'Os motoristas são avisados agora. A reserva é cancelada se o ponto de recarga ainda estiver '
-      + 'desligado no horário indicado, e você paga a multa à empresa do motorista.',
+      + 'desligado no horário indicado. A multa, se houver, vai para a empresa do motorista.',
   ],
   'off.alternative': [
     'To honor these reservations, choose “Stop taking reservations” instead.',
