@@ -13,6 +13,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import FaultReports from '../reports/FaultReports.svelte';
+  import SessionList from '../sessions/SessionList.svelte';
   import { language, may, when } from '../world';
   import { readEvse, refreshMs } from './api';
   import { t } from './charger.texts';
@@ -32,7 +33,7 @@
 
   const page = resource((signal) => readEvse(id, signal), refreshMs);
   const views = $derived([
-    'overview', 'reports',
+    'overview', 'sessions', 'reports',
     ...($may('operate') ? ['log'] as const : []),
     ...($may('operate') && page.data?.charger ? ['settings'] as const : []),
   ] as const);
@@ -65,7 +66,8 @@
         </p>
       {/if}
       <Navigation label={$t('views')} items={tabs} />
-      {#if current === 'reports'}<FaultReports evse={id} />
+      {#if current === 'sessions'}<SessionList evse={id} />
+      {:else if current === 'reports'}<FaultReports evse={id} />
       {:else if current === 'log'}<Log {id} />
       {:else if current === 'settings' && charger}<OcppSettings charger={charger.charger} />
       {:else}

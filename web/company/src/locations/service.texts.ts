@@ -47,9 +47,9 @@ export const t = texts({
   'off.penalties': ['Penalties: up to {amount}.', 'Multas: até {amount}.'],
   'off.free': ['You owe no penalty.', 'Não há multa.'],
   'off.explained': [
-    'The drivers are notified now. A reservation is canceled if the charge point is still off at '
-      + 'the time shown. Any penalty then goes to the driver’s company.',
-    'Os motoristas são avisados agora. A reserva é cancelada se o ponto de recarga ainda estiver '
+    'The drivers get a warning in their app. A reservation is canceled if the charge point is '
+      + 'still off at the time shown. Any penalty then goes to the driver’s company.',
+    'Os motoristas recebem um aviso no app. A reserva é cancelada se o ponto ainda estiver '
       + 'desligado no horário indicado. A multa, se houver, vai para a empresa do motorista.',
   ],
   'off.alternative': [
