@@ -2524,6 +2524,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-reserve:
       type: "object"
@@ -2551,6 +2610,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-release:
       type: "object"
@@ -2578,6 +2696,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-resend:
       type: "object"
@@ -2605,6 +2782,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-start:
       type: "object"
@@ -2632,6 +2868,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-stop:
       type: "object"
@@ -2659,6 +2954,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     ack-availability:
       type: "object"
@@ -2686,6 +3040,65 @@ components:
           type: "object"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-boot:
       type: "object"
@@ -2769,6 +3182,65 @@ components:
           required: ["heartbeatMs","node"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-enroll:
       type: "object"
@@ -2816,6 +3288,65 @@ components:
               maxLength: 8000
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-plan:
       type: "object"
@@ -3008,6 +3539,8 @@ components:
                               fallM:
                                 type: ["integer","null"]
                             required: ["to","highway","lengthM","speedKmh"]
+                        path:
+                          type: ["string","null"]
                       required: ["from","to","edges"]
                   stops:
                     type: "array"
@@ -3148,9 +3681,84 @@ components:
                 required: ["departure","arrival","arrivalSocPermille","price","drives","stops"]
               minItems: 1
               maxItems: 5
+            snapped:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  field:
+                    type: "string"
+                  place:
+                    type: "string"
+                  name:
+                    type: "string"
+                  distanceM:
+                    type: "integer"
+                  index:
+                    type: ["integer","null"]
+                required: ["field","place","name","distanceM"]
           required: ["plans"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-reserve:
       type: "object"
@@ -3552,6 +4160,8 @@ components:
                                 fallM:
                                   type: ["integer","null"]
                               required: ["to","highway","lengthM","speedKmh"]
+                          path:
+                            type: ["string","null"]
                         required: ["from","to","edges"]
                     stops:
                       type: "array"
@@ -3717,6 +4327,65 @@ components:
               required: ["plan","replans","missed"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-cancel:
       type: "object"
@@ -3775,6 +4444,65 @@ components:
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-replace:
       type: "object"
@@ -4184,6 +4912,8 @@ components:
                                 fallM:
                                   type: ["integer","null"]
                               required: ["to","highway","lengthM","speedKmh"]
+                          path:
+                            type: ["string","null"]
                         required: ["from","to","edges"]
                     stops:
                       type: "array"
@@ -4349,6 +5079,65 @@ components:
               required: ["plan","replans","missed"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-snooze:
       type: "object"
@@ -4407,6 +5196,65 @@ components:
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-extend:
       type: "object"
@@ -4483,6 +5331,65 @@ components:
           required: ["leg","window","energyWh","priceCap"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-costs:
       type: "object"
@@ -4608,6 +5515,65 @@ components:
           required: ["trip","legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-preview:
       type: "object"
@@ -4715,6 +5681,65 @@ components:
           required: ["legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-trip:
       type: "object"
@@ -4960,6 +5985,65 @@ components:
           required: ["trip","state","request","legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-history:
       type: "object"
@@ -5019,6 +6103,65 @@ components:
           required: ["trips"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-receipt:
       type: "object"
@@ -5064,6 +6207,65 @@ components:
           required: ["trip","receipt"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-charge:
       type: "object"
@@ -5240,6 +6442,8 @@ components:
                                 fallM:
                                   type: ["integer","null"]
                               required: ["to","highway","lengthM","speedKmh"]
+                          path:
+                            type: ["string","null"]
                         required: ["from","to","edges"]
                     stops:
                       type: "array"
@@ -5405,6 +6609,65 @@ components:
               required: ["plan","replans","missed"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-quote:
       type: "object"
@@ -5496,6 +6759,65 @@ components:
           required: ["quote","estimate","durationMs","canStart"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-start:
       type: "object"
@@ -5581,6 +6903,65 @@ components:
               description: "trip/number"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-stop:
       type: "object"
@@ -5638,6 +7019,65 @@ components:
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-sessions:
       type: "object"
@@ -5770,6 +7210,65 @@ components:
           required: ["sessions"]
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-authorize:
       type: "object"
@@ -5830,6 +7329,65 @@ components:
               description: "32 bytes in lower-case hexadecimal"
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     request-report:
       type: "object"
@@ -5949,6 +7507,65 @@ components:
               maxLength: 200
         reason:
           type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
       required: ["re","ok","code"]
     command-hold:
       type: "object"

@@ -4,23 +4,23 @@ export const t = texts({
   from: ['Your starting point', 'Seu ponto de partida'],
   to: ['Your destination', 'Seu destino'],
   via: ['One of your via points', 'Um dos pontos de passagem'],
-  OFF_MAP: [
+  'reason.OFF_MAP': [
     '{field} is outside the area that the trip planner covers.',
     '{field} fica fora da área coberta pelo planejador de viagens.',
   ],
-  SAME_PLACE: [
+  'reason.SAME_PLACE': [
     'Two points of your trip are too close together. Change or remove one of them.',
     'Dois pontos da viagem estão próximos demais. Altere ou remova um deles.',
   ],
-  NO_ROAD: [
+  'reason.NO_ROAD': [
     'The map has no road from {from} to {to}.',
     'O mapa não tem estrada de {from} até {to}.',
   ],
-  OUT_OF_RANGE: [
+  'reason.OUT_OF_RANGE': [
     'Your car cannot get from {from} to {to} with the chargers that are available.',
     'Seu carro não consegue ir de {from} até {to} com os carregadores disponíveis.',
   ],
-  TOO_COMPLEX: [
+  'reason.TOO_COMPLEX': [
     'This trip is too long to plan at once. Split it into shorter trips.',
     'Esta viagem é longa demais para planejar de uma vez. Divida-a em trechos menores.',
   ],

@@ -53,7 +53,8 @@ export function noPlanText(why: NoPlan, language: Language): { text: string; tip
   const values = {
     field: text(why.field ?? 'to'), from: visible(why.from ?? ''), to: visible(why.to ?? ''),
   };
-  return { text: text(t.has(why.reason) ? why.reason : 'unknown', values), tips };
+  const key = `reason.${why.reason}`;
+  return { text: text(t.has(key) ? key : 'unknown', values), tips };
 }
 
 /** Returns a warning that the plan starts, passes or ends some distance from a position. */
