@@ -2,7 +2,6 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage.History;
-using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Trips;
 
