@@ -123,7 +123,7 @@ test('everybody sees a proposal with its votes, and the rules', async ({ page, c
   await expect(proposal).toContainText(`proposed suspending ${companies[2].name}`);
   await expect(proposal).toContainText('1 of 2 needed');
   await expect(page.getByRole('region', { name: /^Current rules/ }))
-    .toContainText(/Speed of the clock\s*600/);
+    .toContainText(/Clock speed\s*600/);
 });
 
 test('who looks for a free plug finds its site on the map and in the list', async ({ page, companies }) => {
