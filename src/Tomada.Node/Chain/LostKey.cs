@@ -62,7 +62,7 @@ internal sealed partial class LostKey
             return votes;
         }
 
-        // The lost blocks may have made a newer key valid, so no key in keys/ is known to be unused.
+        // The lost blocks may have made a newer key valid, so any key in keys/ may have voted.
         _keys.DiscardNextVotingKey();
         _store.Write(new StoreBatch
         {
