@@ -131,6 +131,7 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');
   await phone.close();
   await follow(page, 'Ana Conceição');
+  await expect(page.getByRole('table')).toContainText('R$1.70');
   await button(page, 'Block driver').click();
   await confirm(page, 'Block driver');
   await expect(page.getByText('No access')).toBeVisible();

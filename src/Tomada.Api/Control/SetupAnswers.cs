@@ -33,10 +33,10 @@ public sealed record OwnTariffAnswer(Body Published, int Evses, string? Zone);
 public sealed record GatewayAnswer(string Mode, string? Listen, bool IsListening);
 
 /// <summary>Starts, moves or stops the OCPP gateway in the node.</summary>
-/// <param name="Listen">An IPv4 address and a port from 1024, such as 0.0.0.0:9000. Null stops the
-/// gateway.</param>
+/// <param name="Listen">An IPv4 address and a port from 1024, such as 0.0.0.0:9000. `off` stops
+/// the gateway.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record GatewayRequest([property: JsonRequired] string? Listen = null);
+public sealed record GatewayRequest(string Listen);
 
 /// <summary>An OCPP charging station whose EVSEs are about to be published.</summary>
 /// <param name="Charger">The identity that it sends when it connects.</param>

@@ -169,7 +169,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /setup");
         await _node.CallAsync("GET /tariffs");
         await _node.CallAsync("GET /ocpp/gateway");
-        await _node.CallAsync("POST /ocpp/gateway", """{"listen":null}""");
+        await _node.CallAsync("POST /ocpp/gateway", """{"listen":"off"}""");
         await _node.CallAsync("POST /ocpp/keys", """{"charger":"B"}""");
         JsonElement driver = await _node.CallAsync("POST /drivers", """{"name":"Caio"}""");
         await _node.CallAsync("POST /drivers/links", $$"""{"id":"{{driver.GetProperty("id")}}"}""");

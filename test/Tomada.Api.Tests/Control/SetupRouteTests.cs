@@ -125,7 +125,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
 
         Assert.Equal("NODE", (await _setup.SetGatewayAsync(new(listen), Stop)).Mode);
         await UntilAsync(() => _setup.GatewayAsync(Stop), each => each.IsListening);
-        await _setup.SetGatewayAsync(new(null), Stop);
+        await _setup.SetGatewayAsync(new("off"), Stop);
         await UntilAsync(() => Task.FromResult(IsFree(IPEndPoint.Parse(listen))), each => each);
     }
 

@@ -3352,8 +3352,8 @@ export interface components {
         };
         /** @description Starts, moves or stops the OCPP gateway in the node. */
         GatewayRequest: {
-            /** @description An IPv4 address and a port from 1024, such as 0.0.0.0:9000. Null stops the gateway. */
-            listen?: string;
+            /** @description An IPv4 address and a port from 1024, such as 0.0.0.0:9000. `off` stops the gateway. */
+            listen: string;
         };
         /** @description The results of the node's health checks. */
         Health: {

@@ -27,7 +27,7 @@ internal static class GatewayEndpoints
                 "Start, move or stop the OCPP gateway in the node, without a restart."),
             (GatewayRequest request, HttpContext context) => ChargerEndpoints.RunAsync(async () =>
             {
-                IPEndPoint? listen = request.Listen is { } text ? Parse(text) : null;
+                IPEndPoint? listen = request.Listen == "off" ? null : Parse(request.Listen);
                 StaffGuard.SetLogSubject(context, listen?.ToString() ?? "off");
                 RequireUsable(listen, dataDirectory, config);
                 await chargers.SetListenAsync(listen, context.RequestAborted);
