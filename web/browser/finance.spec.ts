@@ -14,7 +14,7 @@ interface Row {
 async function open(page: Page, company: Company, path: string): Promise<void> {
   const { address } = await ask(company, '/links', { roles: [] }) as { address: string };
   await page.goto(address);
-  await expect(page.getByRole('navigation')).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Main navigation' })).toBeVisible();
   await page.goto(`${new URL(address).origin}/company#/${path}`);
 }
 
@@ -135,6 +135,11 @@ test('a session names the driver, and a third company decides its dispute on the
   const line = found(lines.find((each) => each.includes(row.id)));
   expect(line).toContain(`,${row.driver ?? ''},`);
   expect(line).toContain(`,1.50,${((row.amount?.amount ?? 0) / 100).toFixed(2)},BRL,`);
+
+  await page.goto(`${cpo.address}/#/bills/${encodeURIComponent(row.id)}`);
+  await expect(dispute).toContainText('Your browser verified this dispute');
+  await expect(dispute).toContainText('R$1.50');
+  await glance(page, 'a disputed CDR in the explorer');
 });
 
 test('staff dispute a penalty, and read a rejection in Portuguese', async ({
@@ -173,11 +178,11 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   }
   const nodes = await byId(companies);
   const accounts = async () => await ask(companies[0], '/money') as Accounts;
-  await expect.poll(async () => (await accounts()).payments, 'a debt').not.toEqual([]);
   await open(page, companies[0], 'finance');
+  await expect.poll(async () => (await accounts()).payments, 'a debt').not.toEqual([]);
   await expect(page.getByRole('table')).toContainText('R$');
   await glance(page, 'the balances');
-  await act(page, 'Close period', (dialog) => expect(dialog).toContainText(/ pays .*R\$/s));
+  await act(page, 'Close period', (dialog) => expect(dialog).toContainText(/becomes? due/));
   const { period, reference, payment } =
     await eventually('a payment', async () => (await accounts()).open[0]);
   const card = page.getByRole('article', { name: reference });
@@ -189,8 +194,9 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await act(page, 'Confirm payment', undefined, card);
   await expect(card).toHaveCount(0);
   // An overdue company gets no reservations, and other tests need them.
-  for (const { referenceHash, payment: { from, to, number } } of (await accounts()).open) {
-    const body = { period, number, referenceHash };
+  for (const each of (await accounts()).open) {
+    const { from, to, number } = each.payment;
+    const body = { period: each.period, number, referenceHash: each.referenceHash };
     await ask(found(nodes.get(from)), '/transactions', { kind: 'ReportPayment', body });
     await ask(found(nodes.get(to)), '/transactions', { kind: 'ConfirmPayment', body });
   }
@@ -202,6 +208,10 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await act(page, 'Set limit', (dialog) => dialog.getByLabel('Amount').fill('900000'));
   await expect(page.getByRole('region', { name: 'Credit you grant' }))
     .toContainText('of R$900,000.00');
+
+  await page.goto(`${companies[0].address}/#/settlements/${period}`);
+  await expect(page.getByText('Your browser verified the balances and payments')).toBeVisible();
+  await expect(page.getByText('These debts add up to the balances.')).toBeVisible();
 });
 
 test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {

@@ -51,7 +51,7 @@
           needs="money"
           primary={isHeld}
           ready={energyWh !== null}
-          act={() => decide('bill', { energyWh })}
+          act={() => decide('bill', { energyWh, end: session.lastAt })}
         >
           <label class="field">
             <span>{$t('bill.energy')}</span>
