@@ -86,7 +86,9 @@ internal static class ImportEndpoints
                 ImportPreview preview = await ReadAsync(context, ledger);
                 Volatile.Write(ref latest, preview);
                 await context.Response.WriteAsJsonAsync(
-                    preview.Describe(ledger.State), ControlJson.Default.ImportPreviewAnswer);
+                    preview.Describe(ledger.State),
+                    ControlJson.Default.ImportPreviewAnswer,
+                    cancellationToken: context.RequestAborted);
             }
             finally
             {
