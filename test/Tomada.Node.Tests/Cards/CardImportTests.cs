@@ -57,7 +57,7 @@ public sealed class CardImportTests : IAsyncDisposable
     [InlineData("id\n", "The file has no cards")]
     public void An_invalid_file_adds_nothing_and_its_error_has_no_ID(string csv, string error)
     {
-        string message = Assert.Throws<FormatException>(() => Import(A, csv)).Message;
+        string message = Assert.Throws<FormatException>(() => ImportCsv(A, csv)).Message;
         Assert.Contains(error, message, StringComparison.Ordinal);
         Assert.DoesNotContain("CAFE", message, StringComparison.Ordinal);
         Assert.Empty(All);
@@ -66,7 +66,7 @@ public sealed class CardImportTests : IAsyncDisposable
     [Fact]
     public void An_ID_that_only_resembles_a_number_is_kept()
     {
-        ImportCardsAnswer result = Import(A, "12E45678\n1234567");
+        ImportCardsAnswer result = ImportCsv(A, "12E45678\n1234567");
         Assert.Equal(["1234567", "12E45678"], All.Select(card => card.Id));
         Assert.StartsWith("1 ID has 7 or 13", result.Warnings.Single(), StringComparison.Ordinal);
     }
@@ -78,17 +78,17 @@ public sealed class CardImportTests : IAsyncDisposable
         List<long> raised = [];
         A.Cards.Blocked += raised.Add;
         CardService cpo = _world.B;
-        Import(A, "id,blocked\nCAFE01,no\nCAFE02,yes\nCAFE03,");
+        ImportCsv(A, "id,blocked\nCAFE01,no\nCAFE02,yes\nCAFE03,");
         await SendAsync(A, cpo);
         Assert.Contains(
             "Line 4: this ID is card 3.",
-            Assert.Throws<FormatException>(() => Import(A, Changed)).Message,
+            Assert.Throws<FormatException>(() => ImportCsv(A, Changed)).Message,
             StringComparison.Ordinal);
         Assert.Equal(3, A.Own.Count);
 
-        ImportCardsAnswer result = Import(A, Changed, new(Replace: true));
+        ImportCardsAnswer result = ImportCsv(A, Changed, new(Replace: true));
         Assert.Equal((1, 2, 1), (result.Added, result.Changed, result.Unchanged));
-        Assert.Equal(4, Import(A, Changed).Unchanged);
+        Assert.Equal(4, ImportCsv(A, Changed).Unchanged);
         Assert.Equal(["BLOCKED", "BLOCKED", "VALID", "VALID"], All.Select(card => card.Status));
         Assert.Equal([1], raised);
         await SendAsync(A, cpo);
@@ -100,8 +100,8 @@ public sealed class CardImportTests : IAsyncDisposable
     public async Task A_company_cannot_exceed_its_limit()
     {
         await _world.RestartAsync(A, cardsMax: 2);
-        Assert.Throws<FormatException>(() => Import(A, "A1\nA2\nA3"));
-        Import(A, "A1\nA2");
+        Assert.Throws<FormatException>(() => ImportCsv(A, "A1\nA2\nA3"));
+        ImportCsv(A, "A1\nA2");
         Assert.Throws<FormatException>(() => A.Add(new("A3")));
         A.Own.Remove(CardFilter.OfId("A1"));
         Assert.Equal(3, A.Add(new("A3")).Number);

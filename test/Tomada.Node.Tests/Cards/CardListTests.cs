@@ -85,7 +85,7 @@ public sealed class CardListTests : IAsyncDisposable
     {
         A.Add(new(Ana));
         await SendAsync(A, B);
-        Import(A, Many(2 * CardLimits.PageCardsMax + 1));
+        ImportCsv(A, Many(2 * CardLimits.PageCardsMax + 1));
         A.Own.Block(CardFilter.OfId(Ana));
         _world.Calls.LosesReply = (_, _, _) => true;
         Assert.Equal(SendResult.NoResponse, await StepAsync(A, B));
@@ -115,7 +115,7 @@ public sealed class CardListTests : IAsyncDisposable
         await _world.RestoreAsync(A);
         _world.Wall.Advance(TimeSpan.FromSeconds(1));
         A.Add(new(Caio));
-        Import(A, Many(CardLimits.PageCardsMax));
+        ImportCsv(A, Many(CardLimits.PageCardsMax));
         Assert.Null(A.Cards.Resolve(B.Self, forgotten));
         await SendAsync(A, B, () => Assert.True(B.Cards.Find(Ana) is { IsListFresh: true }));
 
@@ -129,7 +129,7 @@ public sealed class CardListTests : IAsyncDisposable
     [InlineData(false)]
     public async Task A_CPO_that_lost_changes_gets_the_list_again(bool hasBackup)
     {
-        Import(A, $"{Ana}\n{Bia}");
+        ImportCsv(A, $"{Ana}\n{Bia}");
         await SendAsync(A, B);
         await _world.BackUpAsync(B);
         A.Own.Remove(CardFilter.OfId(Bia));
@@ -145,7 +145,7 @@ public sealed class CardListTests : IAsyncDisposable
     [Fact]
     public async Task An_eMSP_that_lost_its_database_sends_what_it_has_now()
     {
-        Import(A, $"{Ana}\n{Bia}");
+        ImportCsv(A, $"{Ana}\n{Bia}");
         await SendAsync(A, B);
         await _world.RestartAsync(A, File.Delete);
         A.Add(new(Ana));
@@ -196,7 +196,7 @@ public sealed class CardListTests : IAsyncDisposable
     [Fact]
     public async Task A_removed_ID_is_kept_until_every_CPO_has_erased_it_or_for_a_day()
     {
-        Import(A, $"{Ana}\n{Bia}");
+        ImportCsv(A, $"{Ana}\n{Bia}");
         A.Own.Block(CardFilter.OfId(Ana));
         await SendAsync(A, B);
         await SendAsync(A, C);
@@ -251,7 +251,7 @@ public sealed class CardListTests : IAsyncDisposable
         await _world.RestartAsync(B, cardsMax: 2);
         A.Add(new(Ana));
         await SendAsync(A, B);
-        Import(A, $"{Bia}\n{Caio}");
+        ImportCsv(A, $"{Bia}\n{Caio}");
         A.Own.Block(CardFilter.OfId(Ana));
         await SendAsync(A, B);
         Assert.Equal([Ana], KnownAt(B));

@@ -33,7 +33,7 @@ internal sealed class CardWorld : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static ImportCardsAnswer Import(
+    public static ImportCardsAnswer ImportCsv(
         CardService service, string csv, CardImportOptions? options = null)
     {
         using MemoryStream file = new(Encoding.UTF8.GetBytes(csv));
