@@ -82,7 +82,7 @@ public sealed class ShippingTests : IAsyncDisposable
         EventShipper shipper = new(_node.Target, () => shipment, _node.Wall, NullLogger.Instance);
         shipper.ShipOnce(shipment);
         Directory.Move(_node.Target, _node.Target + "-away");
-        CardWorld.Import(_node.Cards, "id\n" + string.Join(
+        CardWorld.ImportCsv(_node.Cards, "id\n" + string.Join(
             '\n', Enumerable.Range(0, 10 * ChangesMax).Select(number => $"04AA{number:X8}")));
         shipper.ShipOnce(shipment);
         Assert.Empty(shipper.Check());
@@ -298,7 +298,7 @@ public sealed class ShippingTests : IAsyncDisposable
             () => _node.Registry.Erase(name, _ => false),
             () => _node.Devices.PutReservation(
                 $"car/{name}", MessageId.Parse($"{Guid.CreateVersion7()}"), [1, 2]),
-            () => CardWorld.Import(_node.Cards, $"id\n{card}"),
+            () => CardWorld.ImportCsv(_node.Cards, $"id\n{card}"),
             () => _node.Cards.Own.Block(CardFilter.OfId(card)),
             () => _node.Cards.Own.Remove(CardFilter.OfId(card)),
             () => _node.Cards.Sent.EraseRemovedIds(),
