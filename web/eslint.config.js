@@ -39,20 +39,21 @@ export default defineConfig(
     },
   },
   {
-    // What a snippet is given has no type here. svelte-check knows it, and runs too.
+    // ESLint cannot see the types of a component's props and snippets. svelte-check checks them.
     files: ['**/*.svelte'],
     rules: {
       '@typescript-eslint/no-unsafe-argument': 'off',
       '@typescript-eslint/no-unsafe-assignment': 'off',
       '@typescript-eslint/no-unsafe-call': 'off',
       '@typescript-eslint/no-unsafe-member-access': 'off',
+      '@typescript-eslint/no-unsafe-return': 'off',
       // Svelte drops a space at the edge of a block unless it stands as {' '}.
       'svelte/no-useless-mustaches': 'off',
     },
   },
   {
-    // What is missing fails the test right there.
-    files: ['**/test/**/*.ts', '**/*.test.ts'],
+    // In a test, a missing value fails at once.
+    files: ['**/test/**/*.ts', '**/*.{test,spec}.ts'],
     rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
   { files: ['**/*.svelte', '**/*.ts'], languageOptions: { globals: globals.browser } },

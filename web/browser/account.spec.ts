@@ -135,7 +135,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
       dispatchEvent(Object.assign(event, { waitUntil() {} }));
     })`);
     expect(shown).toEqual([push?.title, push?.address]);
-    await page.goto(`${company.address}/drive${push?.address}`);
+    await page.goto(`${company.address}/drive${push!.address}`);
   });
 
   await test.step('the receipt and the month', async () => {
@@ -187,7 +187,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     await other.request('cancel', { trip: first.body.trip }, () => false);
     const served = await service.next('Você conseguiu uma vaga');
 
-    const trip = served?.address.replace('#/trips/', '');
+    const trip = served!.address.replace('#/trips/', '');
     const { now: at } = await ask(cpo, '/status') as { now: string };
     await ask(cpo, '/transactions', {
       kind: 'BreakLeg', body: { break: { leg: `${trip}/1`, evse, reason: 'FAULTED', at } },

@@ -30,7 +30,8 @@ test('staff sees energy, revenue and every charge point', async ({ page, compani
   const { evses: [first] } = await ask(companies[1], '/evses') as {
     evses: [{ id: string; location: string }];
   };
-  const [charger, place] = [first.id, first.location].map(encodeURIComponent);
+  const charger = encodeURIComponent(first.id);
+  const place = encodeURIComponent(first.location);
   const pages = isLong
     ? [`locations/${place}`, `locations/${place}/labels`, 'chargers', `chargers/${charger}/sessions`]
     : [];

@@ -57,7 +57,7 @@ interface PublicLeg { leg: string; evse: string; state: string }
 
 async function legsOf(page: Page, { address }: Company): Promise<PublicLeg[]> {
   const record = await page.getByRole('link', { name: 'Public record' }).getAttribute('href');
-  const id = record?.slice(-64);
+  const id = record!.slice(-64);
   const { legs } = await (await fetch(`${address}/v1/trips/${id}`)).json() as { legs: PublicLeg[] };
   return legs.map((each, i) => ({ ...each, leg: `${id}/${i + 1}` }));
 }

@@ -51,7 +51,7 @@ export function textOf(body: unknown, name: string): string {
 
 /** Returns a successful response. Throws HttpError, or the reason of an aborted `signal`. */
 export async function send(url: string, options: RequestOptions = {}): Promise<Response> {
-  const { body, signal, fetch = (input, init) => globalThis.fetch(input, init) } = options;
+  const { body, signal, fetch = globalThis.fetch } = options;
   const method = options.method ?? (body === undefined ? 'GET' : 'POST');
   const timeoutMs = options.timeoutMs ?? (method === 'GET' ? readTimeoutMs : writeTimeoutMs);
   const response = await orUnreachable(signal, () => fetch(url, {

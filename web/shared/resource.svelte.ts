@@ -19,7 +19,9 @@ export function resource<T>(
   let data = $state.raw<T>();
   let error = $state.raw<unknown>(null);
   let round = $state(0);
-  const refresh = () => untrack(() => void round++);
+  const refresh = () => {
+    untrack(() => round++);
+  };
 
   $effect(() => {
     const started = round;

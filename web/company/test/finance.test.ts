@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { parseAmount } from '../src/finance/amounts';
-import { entryOf, fields, valueOf, type Field } from '../src/network/ruleFields';
+import { entryOf, fields, valueOf } from '../src/network/ruleFields';
 import { boundsOf, directionOf, loadPages, totalOf, type Row } from '../src/sessions/history';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
 const row = (values: Partial<Row>) =>
   ({ id: '1', kind: 'RESERVED', state: 'ACCEPTED', emsp: 'a', cpo: 'b', ...values }) as Row;
-const field = (name: string) => fields.find((each) => each.name === name) as Field;
+const field = (name: string) => fields.find((each) => each.name === name)!;
 
 test('an amount with a thousands separator is rejected instead of misread', () => {
   expect(['10,5', '10.50', '0', '1.000', '1,000.00', '-1', ''].map((x) => parseAmount(x, 'BRL')))

@@ -31,7 +31,7 @@
     <Options label={$t('extend')} items={offers} bind:chosen>
       {#snippet children({ until, energyWh, atMost })}
         {@const values = { time: $when(until, 'hour'), energy: energy(energyWh, $language) }}
-        {@const cap = { ...atMost, amount: stop.priceCap.amount + atMost.amount }}
+        {@const cap = { ...atMost, amount: stop.priceCap.amount + Number(atMost.amount) }}
         <strong>{$t(until === stop.window.until ? 'extend.energy' : 'extend.time', values)}</strong>
         <span class="soft">{$t('extend.max', { price: money(cap, $language) })}</span>
       {/snippet}

@@ -7,6 +7,7 @@
   import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { language } from '../reader';
+  import { track } from '../track';
   import { backgroundOf, readSources, type Sources } from './background';
   import { BaseMap } from './baseMap';
   import { zoomMax } from './clusters';
@@ -72,7 +73,7 @@
 
   const layout = $derived(keyOf(points.map(({ at }) => at)));
   const routes = $derived(lines.map((line) => keyOf(line.points)).join(' '));
-  const focusKey = $derived(focus && `${keyOf([focus.center])} ${focus.zoom}`);
+  const focusKey = $derived(focus && `${keyOf([focus.center])} ${focus.zoom ?? ''}`);
 
   function fit(on: L.Map) {
     const all = [...points.map(({ at }) => at), ...lines.flatMap((line) => line.points)];
@@ -169,7 +170,7 @@
 
   let fittedRoutes = '';
   $effect(() => {
-    void [layout, routes, sources, map];
+    track(layout, routes, sources, map);
     untrack(() => {
       const isNewRoute = routes !== '' && routes !== fittedRoutes;
       const bounds = view?.bounds;
@@ -184,7 +185,7 @@
   });
 
   $effect(() => {
-    void [focusKey, map];
+    track(focusKey, map);
     untrack(() => {
       if (map && focus) {
         isFitted = false;

@@ -4,6 +4,7 @@
   import type L from 'leaflet';
   import { untrack } from 'svelte';
   import { visible } from '../format';
+  import { track } from '../track';
   import { clusterIndex, zoomMax, type Cluster, type FindClusters } from './clusters';
   import { contains, type Bounds, type Position } from './geo';
   import { t } from './map.texts';
@@ -36,7 +37,7 @@
 
   const isClustered = $derived(gather || points.length > looseMax);
   const find = $derived.by((): FindClusters => {
-    void layout;
+    track(layout);
     const positions = untrack(() => points.map((point) => point.at));
     return isClustered ? clusterIndex(positions, clusterRadius) : (bounds) => positions
       .map((at, member) => ({ at, members: [member], splitZoom: 0 }))
@@ -51,7 +52,7 @@
       .flatMap(({ members }) => members.find(({ id }) => id === selected) ?? []);
     all.push(...hidden.map((each) => ({ at: each.at, members: [each], splitZoom: 0 })));
     return [...new Map(all.map((each) =>
-      [`${each.members.length} ${each.members[0]?.id}`, each]))];
+      [`${each.members.length} ${each.members[0]?.id ?? ''}`, each]))];
   });
 
   $effect(() => shown(clusters.map(({ at }) => at)));

@@ -143,7 +143,7 @@
   <div class="anchor">
     <div id="{uid}-list" role="listbox" aria-label={$t('suggestions')} hidden={!isExpanded}>
       {#each isExpanded ? options : [] as option, i (i)}
-        {@const Icon = option === 'me' ? Locate : icons[option.kind] ?? Pin}
+        {@const Icon = option === 'me' ? Locate : icons[option.kind]}
         <!-- The input handles the keys, and must keep the focus until the click. -->
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <div

@@ -58,7 +58,11 @@ export class BaseMap {
       zoomstart: () => (this.isZooming = true),
       zoomend: () => (this.isZooming = false),
       moveend: this.redraw,
-      move: () => this.drawn?.contains(map.getPixelBounds()) || this.redraw(),
+      move: () => {
+        if (!this.drawn?.contains(map.getPixelBounds())) {
+          this.redraw();
+        }
+      },
       unload: () => (this.isRemoved = true),
     });
     // Without land, the map still shows its roads and markers.

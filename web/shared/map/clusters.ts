@@ -30,7 +30,7 @@ export function clusterIndex(positions: readonly Position[], radius: number): Fi
       if (!('cluster' in found.properties)) {
         return { at, members: [found.properties.member], splitZoom: 0 };
       }
-      const id = found.properties.cluster_id as number;
+      const id = found.properties.cluster_id;
       const members = index.getLeaves(id, Infinity).map((leaf) => leaf.properties.member);
       members.sort((a, b) => a - b);
       return { at, members, splitZoom: index.getClusterExpansionZoom(id) };

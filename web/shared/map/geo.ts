@@ -92,7 +92,7 @@ export function parseCoordinates(text: string): Position | null {
 /** Returns a link that opens directions in the device's own navigation app. */
 export function navigateUrl(at: Position, name: string, agent = navigator.userAgent): string {
   const to = formatCoordinates(at);
-  if (/Android/.test(agent)) {
+  if (agent.includes('Android')) {
     // Parentheses delimit the label.
     return `geo:${to}?q=${to}(${encodeURIComponent(name.replace(/[()]/g, ' ').trim())})`;
   }

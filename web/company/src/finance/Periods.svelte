@@ -55,6 +55,7 @@
         <tbody>
           {#each found as { number, period } (number)}
             {@const positions = number === open ? accounts.positions : period?.positions ?? []}
+            {@const own = positions.filter((each) => each.company === self)}
             <tr>
               <td data-name={$t('periodColumn')}>
                 <strong>{$t('period', { n: number })}</strong><br />
@@ -70,8 +71,7 @@
                 />
               </td>
               <td class="number" data-name={$t('stat.balance')}>
-                {positions.filter((each) => each.company === self)
-                  .map((each) => $cash(each.net, true)).join(' · ') || '—'}
+                {own.length > 0 ? own.map((each) => $cash(each.net, true)).join(' · ') : '—'}
               </td>
               <td data-name={$t('statement')}>
                 <span class="row">

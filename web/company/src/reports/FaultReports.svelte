@@ -33,7 +33,7 @@
   let before = $state<number | null>(null);
 
   const page = resource((signal) => {
-    const query = new URLSearchParams({ evse, open: `${!showsResolved}`, before: `${before ?? ''}` });
+    const query = new URLSearchParams({ evse, open: String(!showsResolved), before: `${before ?? ''}` });
     return control.get<{ items: Report[]; before: number | null }>(`/fault-reports?${query}`, signal);
   }, 10_000);
 

@@ -28,7 +28,7 @@
   {/if}
   <Loaded from={methods}>
     {#snippet children({ passkey, provider })}
-      {#if passkey || provider !== null}
+      {#if provider !== null || passkey}
         <p>{$t(isInvited ? 'invited.how' : 'account')}</p>
         {#if passkey}
           <button type="button" class="button primary large" disabled={isWorking} onclick={() => run(signInWithPasskey)}>

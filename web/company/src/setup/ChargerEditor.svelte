@@ -61,7 +61,8 @@
       .map((each) => control.submit('PutEvse', each)));
     const access = await control.post<Schemas['ChargerAccess']>('/ocpp/chargers', {
       charger: identity,
-      evses: all.map(({ evse }, i) => `${evse}=${form.points[i]?.numbers.replaceAll(' ', '')}`),
+      evses: all.map(({ evse }, i) =>
+          `${evse}=${form.points[i]?.numbers.replaceAll(' ', '') ?? ''}`),
     });
     // The password is returned only once, so it is shown even if this step fails.
     await Promise.all((form.opens ? all : []).map(({ evse }) =>

@@ -28,7 +28,7 @@
     title={$t('password')}
     confirm={$t('password')}
     act={replace}
-    close={(isDone) => isDone || close(false)}
+    close={(isDone) => (isDone ? undefined : close(false))}
     danger
   >
     <p>{$t('password.means', { name: visible(charger.charger) })}</p>
