@@ -57,12 +57,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
         await _node.CallAsync("GET /shipping");
-        await _node.CallAsync("GET /fault-reports?open=true");
-        await _node.CallAsync("POST /fault-reports/resolved", """{"number":1}""", 404);
-        await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""", 422);
-        await _node.CallAsync("POST /driver-app/push-services", "{}");
-        await _node.CallAsync("POST /driver-app/support", """{"phone":"0800 123"}""");
-        await _node.CallAsync("GET /driver-app");
+        await SupportDriversAsync();
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
         await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);
@@ -199,6 +194,16 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /sign-in/passkey", """{"ticket":"a","credential":{}}""", 401);
         await _node.CallAsync("POST /sign-in/oidc/start", "{}", 422);
         await _node.CallAsync("POST /sign-in/oidc", """{"code":"a","state":"b"}""", 422);
+    }
+
+    private async Task SupportDriversAsync()
+    {
+        await _node.CallAsync("GET /fault-reports?open=true");
+        await _node.CallAsync("POST /fault-reports/resolved", """{"number":1}""", 404);
+        await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""", 422);
+        await _node.CallAsync("POST /driver-app/push-services", "{}");
+        await _node.CallAsync("POST /driver-app/support", """{"phone":"0800 123"}""");
+        await _node.CallAsync("GET /driver-app");
     }
 
     private async Task PublishAsync()

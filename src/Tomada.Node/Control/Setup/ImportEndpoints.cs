@@ -27,6 +27,9 @@ internal static class ImportEndpoints
         "tariff", typeof(string),
         "A published tariff for EVSEs that have none in the files. Without it, they are skipped.");
 
+    private static readonly ControlOperation s_progress = new(
+        "/import", "getImport", StaffRole.Look, "Get the progress or result of the latest import.");
+
     public static void MapImport(
         this ControlRoutes routes, NodeStatus status, string dataDirectory,
         CancellationToken stopping)
@@ -51,11 +54,7 @@ internal static class ImportEndpoints
                 LedgerClient ledger = status.RequireLedger();
                 if (Volatile.Read(ref latest) is not { } preview || preview.Id != request.Preview)
                 {
-                    throw ControlProblem.Unprocessable(
-                        "Nothing was imported, because this preview is no longer the latest. "
-                        + "Preview the files again.",
-                        "Nada foi importado, porque esta prévia não é mais a última. Gere a "
-                        + "prévia novamente.");
+                    throw OutdatedPreview();
                 }
 
                 ImportRunAnswer started =
@@ -64,10 +63,7 @@ internal static class ImportEndpoints
                 StaffGuard.SetLogSubject(context, Display.Count(started.Total, "record"));
                 return started;
             });
-        routes.Get(
-            new("/import", "getImport", StaffRole.Look,
-                "Get the progress or result of the latest import."),
-            _ => run.Read());
+        routes.Get(s_progress, _ => run.Read());
 
         async Task PreviewAsync(HttpContext context)
         {
@@ -78,16 +74,13 @@ internal static class ImportEndpoints
             {
                 if (Interlocked.Increment(ref readers) > 1)
                 {
-                    throw ControlProblem.Unprocessable(
-                        "The node is reading another import. Try again in a minute.",
-                        "O nó está lendo outra importação. Tente novamente em um minuto.");
+                    throw Busy();
                 }
 
                 ImportPreview preview = await ReadAsync(context, ledger);
                 Volatile.Write(ref latest, preview);
                 await context.Response.WriteAsJsonAsync(
-                    preview.Describe(ledger.State),
-                    ControlJson.Default.ImportPreviewAnswer,
+                    preview.Describe(ledger.State), ControlJson.Default.ImportPreviewAnswer,
                     cancellationToken: context.RequestAborted);
             }
             finally
@@ -96,6 +89,15 @@ internal static class ImportEndpoints
             }
         }
     }
+
+    private static ControlProblemException OutdatedPreview() => ControlProblem.Unprocessable(
+        "Nothing was imported, because this preview is no longer the latest. Preview the files "
+        + "again.",
+        "Nada foi importado, porque esta prévia não é mais a última. Gere a prévia novamente.");
+
+    private static ControlProblemException Busy() => ControlProblem.Unprocessable(
+        "The node is reading another import. Try again in a minute.",
+        "O nó está lendo outra importação. Tente novamente em um minuto.");
 
     private static async Task<ImportPreview> ReadAsync(HttpContext context, LedgerClient ledger)
     {
