@@ -27,7 +27,7 @@ internal static class ImportEndpoints
         "tariff", typeof(string),
         "A published tariff for EVSEs that have none in the files. Without it, they are skipped.");
 
-    private static readonly ControlOperation s_progress = new(
+    private static readonly ControlRoute s_progress = new(
         "/import", "getImport", StaffRole.Look, "Get the progress or result of the latest import.");
 
     public static void MapImport(
