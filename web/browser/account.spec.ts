@@ -154,7 +154,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
 
     await button(page, 'Report a problem').click();
     await page.getByLabel('The charger or cable is damaged').check();
-    await page.getByLabel('Details').fill('Cabo <b>rachado</b>');
+    await page.getByLabel('Details (optional)').fill('Cabo <b>rachado</b>');
     await glance(page, 'fault report');
     await confirm(page, 'Send report');
     await expect.poll(() => ask(cpo, `/fault-reports?evse=${evse}`)).toMatchObject({

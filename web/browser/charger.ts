@@ -4,10 +4,13 @@ import { WebSocket } from 'ws';
 
 type Frame = [type: number, id: string, ...rest: unknown[]];
 const [call, result] = [2, 3];
+const now = () => new Date().toISOString();
 
 export class Charger {
   private readonly waiting = new Map<string, (frame: Frame) => void>();
   private sent = 0;
+  private meterWh = 5_000;
+  private transactionId = 0;
   /** The gateway's requests so far, as "Action payload". */
   readonly received: string[] = [];
 
@@ -57,16 +60,35 @@ export class Charger {
       .idTagInfo.status;
   }
 
-  /** Runs a whole session at connector 1. */
-  async charge(idTag: string, energyWh: number): Promise<void> {
-    const now = () => new Date().toISOString();
+  /** Starts a session at connector 1. */
+  async start(idTag: string): Promise<void> {
     await this.report('Preparing');
-    const { transactionId } = await this.call<{ transactionId: number }>(
-      'StartTransaction', { connectorId: 1, idTag, meterStart: 5_000, timestamp: now() });
+    ({ transactionId: this.transactionId } = await this.call<{ transactionId: number }>(
+      'StartTransaction', { connectorId: 1, idTag, meterStart: this.meterWh, timestamp: now() }));
     await this.report('Charging');
-    await this.call('StopTransaction',
-      { transactionId, meterStop: 5_000 + energyWh, timestamp: now() });
+  }
+
+  async deliver(energyWh: number, powerW: number): Promise<void> {
+    this.meterWh += energyWh;
+    const sampledValue = [
+      { measurand: 'Energy.Active.Import.Register', unit: 'Wh', value: String(this.meterWh) },
+      { measurand: 'Power.Active.Import', unit: 'W', value: String(powerW) },
+    ];
+    const { transactionId } = this;
+    await this.call('MeterValues',
+      { connectorId: 1, transactionId, meterValue: [{ timestamp: now(), sampledValue }] });
+  }
+
+  async stop(): Promise<void> {
+    const { transactionId, meterWh: meterStop } = this;
+    await this.call('StopTransaction', { transactionId, meterStop, timestamp: now() });
     await this.report('Available');
+  }
+
+  async charge(idTag: string, energyWh: number): Promise<void> {
+    await this.start(idTag);
+    await this.deliver(energyWh, 50_000);
+    await this.stop();
   }
 
   close(): void {

@@ -1,27 +1,17 @@
 // The driver app on a phone: planning, reserving, changing and driving a trip.
-import type { Browser, Locator, Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { ask, tomada } from './control';
 import { firstContent, scriptBytes } from './measure';
 import type { Company } from './network';
+import {
+  button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
+} from './phone';
 import { expect, glance, test } from './test';
 
-const viewport = { width: 390, height: 844 };
 test.use({ viewport });
 
 /** Compressed: everything that is loaded before a signed-in driver sees their trip. */
 const scriptBytesMax = 200_000;
-
-const button = (within: Page | Locator, name: string | RegExp) =>
-  within.getByRole('button', { name, exact: true });
-const heading = (page: Page, name: string | RegExp) =>
-  page.getByRole('heading', { name, exact: true });
-const tab = (page: Page, name: string) => page.getByRole('navigation', { name: 'Main navigation' })
-  .getByRole('link', { name, exact: true }).click();
-const next = (page: Page) => page.getByRole('region', { name: 'Next stop' });
-const code = (page: Page) => next(page).locator('code');
-const states = (page: Page) => page.getByRole('list', { name: 'Stops' }).locator('.badge');
-const dialog = (page: Page) => page.getByRole('dialog');
-const fact = (within: Locator, name: string) => within.locator(`dt:text-is("${name}") + dd`);
 
 /** Each test has its own car, because all tests share the network. */
 async function signIn(page: Page, { address, data }: Company, car: string): Promise<void> {
@@ -30,22 +20,11 @@ async function signIn(page: Page, { address, data }: Company, car: string): Prom
   await tab(page, 'Plan');
 }
 
-async function choose(page: Page, field: string, place: string): Promise<void> {
-  await page.getByRole('combobox', { name: field, exact: true }).fill(place);
-  await page.getByRole('listbox')
-    .getByRole('option', { name: new RegExp(`^${place}`) }).first().click();
-}
-
 async function fill(page: Page, from: string, to: string): Promise<void> {
   await choose(page, 'From', from);
   await choose(page, 'To', to);
   await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
   await page.getByRole('combobox', { name: 'Departure' }).selectOption('24');
-}
-
-async function review(page: Page): Promise<void> {
-  await button(page, 'Review and reserve').click();
-  await expect(button(page, /^Reserve \d/)).toBeEnabled();
 }
 
 async function reserve(page: Page): Promise<void> {
@@ -280,10 +259,10 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
   }
 }
 
-test('a driver sees every fee, reserves, starts and stops', async ({
+test('a driver sees every fee, and a new price stops the reservation', async ({
   page, companies: [owner, company],
 }) => {
-  // A large battery on AC power charges for hours, which are many seconds in this network.
+  // This van charges only with AC power, so it needs those chargers.
   await page.addInitScript(() => location.protocol === 'about:' || localStorage.setItem(
     'tomada.drive.vehicle',
     JSON.stringify({
@@ -295,9 +274,9 @@ test('a driver sees every fee, reserves, starts and stops', async ({
   await publishFees(owner, 1_990_000);
   await signIn(page, company, 'trip-6');
   await choose(page, 'From', 'Praia do Forte');
-  await choose(page, 'To', 'Catu');
+  await choose(page, 'To', 'Lauro de Freitas');
   await page.getByLabel('Battery at departure').fill('10');
-  await page.getByLabel('Battery on arrival').fill('75');
+  await page.getByLabel('Battery on arrival').fill('30');
   await page.getByRole('combobox', { name: 'Route' }).selectOption('FEWEST_STOPS');
   await page.getByRole('combobox', { name: 'Departure' }).selectOption('24');
   await button(page, 'Find routes').click();
@@ -311,48 +290,4 @@ test('a driver sees every fee, reserves, starts and stops', async ({
   await publishFees(owner, 2_090_000);
   await button(page, 'Reserve 1 stop').click();
   await expect(page.getByRole('alert')).toContainText('The operator has changed the price.');
-  await button(page, 'Dismiss').click();
-
-  // An hour of this network is six seconds. A slow machine needs a later departure.
-  let shown: string[] = [];
-  const terms = (within: Locator) => Promise.all(
-    ['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
-  for (const hours of ['1', '4', '12']) {
-    await page.reload();
-    await page.getByRole('combobox', { name: 'Departure' }).selectOption(hours);
-    await button(page, 'Find routes').click();
-    const isLate = button(page, 'Update routes').or(page.getByRole('alert'));
-    await expect(button(page, 'Review and reserve').or(isLate)).toBeVisible();
-    const isReviewing = await button(page, 'Review and reserve').click({ timeout: 6000 })
-      .then(() => true, () => false);
-    if (isReviewing) {
-      shown = await terms(dialog(page));
-      await button(page, 'Reserve 1 stop').click();
-      await expect(next(page).or(page.getByRole('alert'))).toBeVisible();
-    }
-    if (await next(page).isVisible()) {
-      break;
-    }
-  }
-  expect(await terms(next(page))).toEqual(shown);
-
-  const [{ evse } = { evse: '' }] = await legsOf(page, company);
-  await expect(async () => {
-    await button(page, 'Start charging').click();
-    await expect(heading(page, 'Plug in your car')).toBeVisible({ timeout: 5000 });
-  }).toPass();
-  const cables = company.data.replace(/[^/]+\/node$/, 'cables');
-  const plugged =
-    tomada('car', 'plug', evse, '--kwh', '150', '--data', company.data, '--cables', cables);
-  await expect(heading(page, 'Charging')).toBeVisible();
-  await expect(fact(page.getByRole('main'), 'Power')).toHaveText(/^[1-9][\d.]* kW$/);
-  await glance(page, 'a trip while charging');
-  await button(page, 'Stop charging').click();
-  await button(page, 'Stop now').click();
-  await plugged;
-  await expect(states(page)).toHaveText(['Completed']);
-  const billed = await page.getByText(/kWh · billed R\$/).innerText();
-  expect(parseFloat(billed)).toBeLessThan(150);
-  await page.getByRole('link', { name: 'Receipt', exact: true }).click();
-  await expect(page.getByRole('main')).toContainText(/R\$[\d.]+/.exec(billed)?.[0] ?? 'no price');
 });

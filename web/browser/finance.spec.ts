@@ -225,8 +225,9 @@ test('staff propose a rule, and another member sees the change', async ({ page, 
   await act(page, 'Submit proposal');
 
   await open(page, companies[1], 'network/votes');
-  await expect(page.getByRole('article')).toContainText(/Key change delay.*→ 2 days.*1 of \d votes/s);
-  await expect(page.getByRole('button', { name: 'Vote in favor' })).toBeVisible();
+  const proposal = page.getByRole('article').filter({ hasText: 'Key change delay' });
+  await expect(proposal).toContainText(/→ 2 days.*1 of \d votes/s);
+  await expect(proposal.getByRole('button', { name: 'Vote in favor' })).toBeVisible();
   await page.getByRole('link', { name: 'Settings' }).click();
   await expect(page.getByRole('region', { name: 'All checks' })).toContainText('Free disk space');
   for (const path of isLong ? ['settings', 'network', 'network/votes', 'finance/periods'] : []) {

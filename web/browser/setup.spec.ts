@@ -4,10 +4,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
 import { ask } from './control';
 import type { Company } from './network';
+import * as app from './phone';
 import { expect, glance, test } from './test';
 import { initNode } from './trio';
 
@@ -21,21 +22,24 @@ const confirm = (page: Page, name: string) =>
 const setting = (page: Page, name: string) =>
   page.locator(`dt:text-is("${name}") + dd code`).innerText();
 
-const newCompany = test.extend<{ company: Company }>({
-  company: async ({ page }, use) => {
+/** A new network on the real clock. The page shows the staff app of its first company. */
+const newNetwork = (...names: string[]) => test.extend<{ members: [Company, ...Company[]] }>({
+  members: async ({ page }, use) => {
     const folder = await mkdtemp(join(tmpdir(), 'tomada-setup-'));
-    const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
-    node.start();
+    const nodes = await Promise.all(
+      names.map((name, i) => initNode(folder, name, i, '--founders', String(names.length))));
+    nodes.forEach((node) => node.start());
+    const members = nodes.map((node) => node.company) as [Company, ...Company[]];
     try {
-      await expect.poll(() => ask(node.company, '/setup').then(() => true, () => false)).toBe(true);
-      const { address } = await ask(node.company, '/links', { roles: [] }) as { address: string };
+      await expect(() => Promise.all(members.map((each) => ask(each, '/setup')))).toPass();
+      const { address } = await ask(members[0], '/links', { roles: [] }) as { address: string };
       await page.goto(address);
       await expect(page.getByRole('heading', { name: 'Get ready for your first charge' }))
         .toBeVisible();
-      await use(node.company);
+      await use(members);
     } finally {
       await page.goto('about:blank');
-      await node.kill();
+      await Promise.all(nodes.map((node) => node.kill()));
       await rm(folder, { recursive: true });
     }
   },
@@ -89,7 +93,43 @@ async function addCharger(page: Page): Promise<Charger> {
   return charger;
 }
 
-newCompany('an empty company gets to its first CDR', async ({ page, company, browser }) => {
+/** Plans a trip that needs the new station, reserves it, and starts and stops it by phone. */
+async function driveTrip(page: Page, charger: Charger): Promise<void> {
+  const { button, choose, dialog, fact, heading, next, review, states, tab } = app;
+  const request = (action: string) => charger.received.find((each) => each.startsWith(action));
+  const terms = (within: Locator) => Promise.all(
+    ['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
+  await tab(page, 'Plan');
+  await choose(page, 'From', '<b>Posto');
+  await choose(page, 'To', 'Praia do Forte');
+  await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
+  await page.getByLabel('Battery at departure').fill('15');
+  await button(page, 'Find routes').click();
+  await review(page);
+  const shown = await terms(dialog(page));
+  await button(page, 'Reserve 1 stop').click();
+  expect(await terms(next(page))).toEqual(shown);
+
+  await button(page, 'Start charging').click();
+  await expect(heading(page, 'Plug in your car')).toBeVisible();
+  await charger.start(/"idTag":"([^"]+)"/.exec(request('RemoteStartTransaction')!)![1]!);
+  await charger.deliver(100, 48_000);
+  await expect(fact(page.getByRole('main'), 'Power')).toHaveText('48 kW');
+  await glance(page, 'a trip while charging');
+  await button(page, 'Stop charging').click();
+  await button(page, 'Stop now').click();
+  await expect.poll(() => request('RemoteStopTransaction')).toBeDefined();
+  await charger.stop();
+  await expect(states(page)).toHaveText(['Completed']);
+  await expect(page.getByText('0.1 kWh · billed R$1.70')).toBeVisible();
+  await page.getByRole('link', { name: 'Receipt', exact: true }).click();
+  await expect(page.getByRole('main')).toContainText('R$1.70');
+}
+
+newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its first trip', async ({
+  page, members: [company, partner], browser,
+}) => {
+  test.slow();
   await glance(page, 'the checklist');
   await addLocation(page);
   await addTariff(page);
@@ -113,7 +153,7 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   await button(page, 'Add driver').click();
   await expect(page.getByRole('img', { name: 'QR code of the sign-in link' })).toBeVisible();
   await glance(page, 'a sign-in link');
-  const phone = await browser.newPage();
+  const phone = await browser.newPage({ viewport: app.viewport });
   await phone.goto(await page.getByText(/\/drive#\/link\//).innerText());
   await expect(phone.getByRole('link', { name: 'Account' })).toBeVisible();
   await follow(page, 'Go to dashboard');
@@ -123,9 +163,19 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   await expect.poll(() => charger.authorize('04A1B2C3')).toBe('Accepted');
   await charger.charge('04A1B2C3', 100);
   await expect(page.getByText(/\d of 6 done/)).toBeHidden();
-  expect(await ask(company, '/cdrs')).toMatchObject(
-    { items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 100,
-      total: { amount: 170, currency: 'BRL' } }] });
+  await expect(page.getByRole('link', { name: /^Revenue R\$1\.70/ })).toBeVisible();
+
+  await test.step("a partner's card leads to the first CDR", async () => {
+    const { id: driver } = await ask(partner!, '/drivers', { name: 'Bia' }) as { id: string };
+    await ask(partner!, '/cards', { id: '04B1B2B3', driver });
+    await expect.poll(() => charger.authorize('04B1B2B3')).toBe('Accepted');
+    await charger.charge('04B1B2B3', 50);
+    await expect(page.getByRole('link', { name: /^Revenue R\$3\.30/ })).toBeVisible();
+    expect(await ask(company, '/cdrs')).toMatchObject({
+      items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 50, total: { amount: 160, currency: 'BRL' } }],
+    });
+  });
+  await test.step('a trip on the phone', () => driveTrip(phone, charger));
 
   await open(page, '#/drivers');
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');
@@ -154,7 +204,9 @@ const record = (id: string, name: string, publish: boolean) => ({
   }],
 });
 
-newCompany('staff import a feed after a preview', async ({ page, company, complaints }) => {
+newNetwork('Aratu')('staff import a feed after a preview', async ({
+  page, members: [company], complaints,
+}) => {
   const feed = JSON.stringify([record('a', 'Posto da Praia', true), record('b', 'Depot', false)]);
   const upload = (text: string) => page.getByLabel(/^Files/)
     .setInputFiles({ name: 'feed.json', mimeType: 'application/json', buffer: Buffer.from(text) });

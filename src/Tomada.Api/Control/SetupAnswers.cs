@@ -9,10 +9,10 @@ namespace Tomada.Api.Control;
 /// <param name="HasCharger">Whether a charging station has a credential.</param>
 /// <param name="IsConnected">Whether a charging station is connected now.</param>
 /// <param name="HasDriver">Whether it has a driver.</param>
-/// <param name="HasCdr">Whether the ledger state has a CDR from one of its EVSEs.</param>
+/// <param name="HasSession">Whether a session has ended at one of its EVSEs.</param>
 public sealed record SetupAnswer(
     bool HasLocation, bool HasTariff, bool HasCharger, bool IsConnected, bool HasDriver,
-    bool HasCdr);
+    bool HasSession);
 
 /// <summary>The company's tariffs, with what an editor needs.</summary>
 /// <param name="TimeZones">The value of `timeZones` for a new tariff.</param>

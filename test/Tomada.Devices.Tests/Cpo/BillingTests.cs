@@ -192,6 +192,13 @@ public sealed class BillingTests : IAsyncDisposable
             sessions, each => Assert.Equal((CpoState.Recorded, null), (each.State, each.Review)));
         Assert.Equal([1_000, 200, 0], sessions.Select(each => each.Cost!.Value.Amount));
         Assert.Empty(_world.Reports);
+
+        // The dashboard counts the energy of the first two, and the price of only the first.
+        List<RecordedDay> sums = _world.Cpo.Store.SumRecorded(0);
+        Assert.Equal(
+            (2, sessions.Sum(each => each.Total.EnergyWh), 1_000),
+            (sums.Sum(each => each.Sessions), sums.Sum(each => each.EnergyWh),
+                sums.Sum(each => each.Revenue?.Amount ?? 0)));
     }
 
     [Theory]

@@ -5025,7 +5025,7 @@ export interface components {
             /** @description The most urgent EVSEs that drivers cannot use. */
             problems: components["schemas"]["EvseProblem"][];
         };
-        /** @description The CDRs that this company issued on one day, in UTC. */
+        /** @description The sessions at this company's EVSEs on one day, in UTC. */
         OverviewDay: {
             /** @description The start of the day. */
             day: components["schemas"]["Time"];
@@ -5602,8 +5602,8 @@ export interface components {
             isConnected: boolean;
             /** @description Whether it has a driver. */
             hasDriver: boolean;
-            /** @description Whether the ledger state has a CDR from one of its EVSEs. */
-            hasCdr: boolean;
+            /** @description Whether a session has ended at one of its EVSEs. */
+            hasSession: boolean;
         };
         /** @description The members that get the company's card list. */
         ShareCardsRequest: {

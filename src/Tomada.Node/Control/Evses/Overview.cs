@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -70,17 +71,27 @@ internal static class Overview
             .Read(connection => DayRows.ReadSums(connection, first, today))
             .Where(each => each.Company == status.Company)
             .ToLookup(each => (each.Day, each.Measure));
+
+        // Ad hoc sessions of the company's own drivers, and free ones, have no CDR on the ledger.
+        ILookup<int, RecordedDay> recorded =
+            (status.Cpo?.Store.SumRecorded(first) ?? []).ToLookup(each => each.Day);
         return
         [
             .. Enumerable.Range(first, count).Select(day => new OverviewDayAnswer(
                 new Timestamp(day * DayRows.DayMs),
-                sums[(day, DayMeasure.Sessions)].Sum(each => each.Value),
-                sums[(day, DayMeasure.EnergyWh)].Sum(each => each.Value),
-                Amounts(sums[(day, DayMeasure.Revenue)]),
-                Amounts(sums[(day, DayMeasure.RoamingRevenue)]))),
+                sums[(day, DayMeasure.Sessions)].Sum(each => each.Value)
+                    + recorded[day].Sum(each => each.Sessions),
+                sums[(day, DayMeasure.EnergyWh)].Sum(each => each.Value)
+                    + recorded[day].Sum(each => each.EnergyWh),
+                Amounts(sums[(day, DayMeasure.Revenue)], recorded[day]),
+                Amounts(sums[(day, DayMeasure.RoamingRevenue)], []))),
         ];
 
-        static Money[] Amounts(IEnumerable<DaySum> sums) =>
-            [.. sums.Select(each => new Money(each.Value, Currency.Parse(each.Unit)))];
+        static Money[] Amounts(IEnumerable<DaySum> sums, IEnumerable<RecordedDay> more) =>
+        [
+            .. sums.Select(each => new Money(each.Value, Currency.Parse(each.Unit)))
+                .Concat(more.Select(each => each.Revenue).OfType<Money>())
+                .GroupBy(each => each.Currency, (_, same) => same.Aggregate((a, b) => a + b)),
+        ];
     }
 }

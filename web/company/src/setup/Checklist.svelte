@@ -1,5 +1,5 @@
 <script lang="ts">
-  // The steps from an empty company to its first CDR. It disappears once that exists.
+  // The steps from an empty company to its first charge. It disappears after that.
   import Check from '@lucide/svelte/icons/check';
   import { resource } from '../../../shared/resource.svelte';
   import type { Facts } from '../answers';
@@ -34,7 +34,7 @@
     async (signal) =>
       (isNeeded ? control.get<Schemas['Setup']>('/setup', signal) : null), periodMs);
   $effect(() => {
-    if (progress.data?.hasCdr) {
+    if (progress.data?.hasSession) {
       hide();
     }
   });
@@ -45,7 +45,7 @@
     { name: 'charger', isDone: progress.data.hasCharger, href: '#/chargers/new' },
     { name: 'connect', isDone: progress.data.isConnected, href: '#/locations' },
     { name: 'driver', isDone: progress.data.hasDriver, href: '#/drivers/new' },
-    { name: 'charge', isDone: progress.data.hasCdr, href: '#/sessions' },
+    { name: 'charge', isDone: progress.data.hasSession, href: '#/sessions' },
   ] as const);
   const done = $derived(steps.filter((step) => step.isDone).length);
   const next = $derived(steps.find((step) => !step.isDone));
