@@ -123,9 +123,11 @@ newCompany('an empty company gets to its first CDR', async ({ page, company, bro
   await expect.poll(() => charger.authorize('04A1B2C3')).toBe('Accepted');
   await charger.charge('04A1B2C3', 100);
   await expect(page.getByText(/\d of 6 done/)).toBeHidden();
-  expect(await ask(company, '/cdrs')).toMatchObject(
-    { items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 100,
-      total: { amount: 170, currency: 'BRL' } }] });
+  // An ad hoc session of the company's own driver stays off the ledger.
+  expect(await ask(company, '/session-history')).toMatchObject(
+    { items: [{ evse: 'br-aaa/alp-0012-1', state: 'OWN', energyWh: 100,
+      amount: { amount: 170, currency: 'BRL' } }] });
+  await expect(page.getByRole('main')).toContainText('R$1.70');
 
   await open(page, '#/drivers');
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');

@@ -112,7 +112,7 @@ public sealed record OverviewAnswer(
     OverviewDayAnswer[] Days, int? UptimePermille, int Locations, EvseCountAnswer[] Statuses,
     int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems);
 
-/// <summary>The CDRs that this company issued on one day, in UTC.</summary>
+/// <summary>The sessions at this company's EVSEs on one day, in UTC.</summary>
 /// <param name="Day">The start of the day.</param>
 /// <param name="Sessions">The number of sessions.</param>
 /// <param name="EnergyWh">Their energy, in Wh.</param>

@@ -9,7 +9,8 @@ namespace Tomada.Api.Control;
 /// <param name="HasCharger">Whether a charging station has a credential.</param>
 /// <param name="IsConnected">Whether a charging station is connected now.</param>
 /// <param name="HasDriver">Whether it has a driver.</param>
-/// <param name="HasCdr">Whether the ledger state has a CDR from one of its EVSEs.</param>
+/// <param name="HasCdr">Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc
+/// session of one of its own drivers.</param>
 public sealed record SetupAnswer(
     bool HasLocation, bool HasTariff, bool HasCharger, bool IsConnected, bool HasDriver,
     bool HasCdr);

@@ -1,6 +1,8 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Control.Evses;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests.Cpo;
@@ -192,6 +194,27 @@ public sealed class BillingTests : IAsyncDisposable
             sessions, each => Assert.Equal((CpoState.Recorded, null), (each.State, each.Review)));
         Assert.Equal([1_000, 200, 0], sessions.Select(each => each.Cost!.Value.Amount));
         Assert.Empty(_world.Reports);
+    }
+
+    [Fact]
+    public async Task The_dashboard_counts_each_session_off_the_ledger_once()
+    {
+        await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 10, 3_000));
+        await _world.FinishAsync(_world.Charge(_world.Begin(null), 5, 1_000) with { Free = true });
+        await _world.FinishAsync(_world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 1, 0));
+        Assert.False(_world.Cpo.Store.HasOwnSession());
+        await _world.FinishAsync(
+            _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 10, 5_000));
+        int today = DayRows.DayOf(_world.Ledger.Now());
+        DaySum roaming = new(today, CpoWorld.Owner, DayMeasure.Revenue, "BRL", 600);
+
+        var day = Assert.Single(
+            Overview.Days(today, 1, [roaming], _world.Cpo.Store.SumRecorded(today, today)));
+
+        Assert.True(_world.Cpo.Store.HasOwnSession());
+        Assert.Equal(
+            (2, 6_000, new Money(1_600, Currency.Brl)),
+            (day.Sessions, day.EnergyWh, Assert.Single(day.Revenue)));
     }
 
     [Theory]

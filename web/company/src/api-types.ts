@@ -5025,7 +5025,7 @@ export interface components {
             /** @description The most urgent EVSEs that drivers cannot use. */
             problems: components["schemas"]["EvseProblem"][];
         };
-        /** @description The CDRs that this company issued on one day, in UTC. */
+        /** @description The sessions at this company's EVSEs on one day, in UTC. */
         OverviewDay: {
             /** @description The start of the day. */
             day: components["schemas"]["Time"];
@@ -5602,7 +5602,7 @@ export interface components {
             isConnected: boolean;
             /** @description Whether it has a driver. */
             hasDriver: boolean;
-            /** @description Whether the ledger state has a CDR from one of its EVSEs. */
+            /** @description Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc session of one of its own drivers. */
             hasCdr: boolean;
         };
         /** @description The members that get the company's card list. */

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -63,24 +64,41 @@ internal static class Overview
         ? null
         : (int)((Int128)(time.OfferedMs - time.OutageMs) * 1_000 / time.OfferedMs);
 
-    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    /// <summary>Adds the sessions that stay off the ledger to the sums of the CDRs.</summary>
+    internal static OverviewDayAnswer[] Days(
+        int first, int count, IEnumerable<DaySum> cdrs, IEnumerable<RecordedDay> recorded)
     {
-        int first = today - count + 1;
-        ILookup<(int Day, DayMeasure Measure), DaySum> sums = status.History!().Index
-            .Read(connection => DayRows.ReadSums(connection, first, today))
-            .Where(each => each.Company == status.Company)
-            .ToLookup(each => (each.Day, each.Measure));
+        ILookup<(int Day, DayMeasure Measure), DaySum> sums =
+            cdrs.ToLookup(each => (each.Day, each.Measure));
+        ILookup<int, RecordedDay> own = recorded.ToLookup(each => each.Day);
         return
         [
             .. Enumerable.Range(first, count).Select(day => new OverviewDayAnswer(
                 new Timestamp(day * DayRows.DayMs),
-                sums[(day, DayMeasure.Sessions)].Sum(each => each.Value),
-                sums[(day, DayMeasure.EnergyWh)].Sum(each => each.Value),
-                Amounts(sums[(day, DayMeasure.Revenue)]),
-                Amounts(sums[(day, DayMeasure.RoamingRevenue)]))),
+                Sum(day, DayMeasure.Sessions) + own[day].Sum(each => each.Sessions),
+                Sum(day, DayMeasure.EnergyWh) + own[day].Sum(each => each.EnergyWh),
+                [
+                    .. Amounts(day, DayMeasure.Revenue)
+                        .Concat(own[day].Select(each => each.Revenue).OfType<Money>())
+                        .GroupBy(each => each.Currency)
+                        .Select(same => new Money(same.Sum(each => each.Amount), same.Key)),
+                ],
+                [.. Amounts(day, DayMeasure.RoamingRevenue)])),
         ];
 
-        static Money[] Amounts(IEnumerable<DaySum> sums) =>
-            [.. sums.Select(each => new Money(each.Value, Currency.Parse(each.Unit)))];
+        long Sum(int day, DayMeasure measure) => sums[(day, measure)].Sum(each => each.Value);
+
+        IEnumerable<Money> Amounts(int day, DayMeasure measure) =>
+            sums[(day, measure)].Select(each => new Money(each.Value, Currency.Parse(each.Unit)));
+    }
+
+    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    {
+        int first = today - count + 1;
+        return Days(
+            first, count,
+            status.History!().Index.Read(connection => DayRows.ReadSums(connection, first, today))
+                .Where(each => each.Company == status.Company),
+            status.Cpo?.Store.SumRecorded(first, today) ?? []);
     }
 }

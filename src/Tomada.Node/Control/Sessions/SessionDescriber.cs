@@ -75,12 +75,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             return Describe(report.Cdr, report.Dispute);
         }
 
-        Money? price = session.Cost;
-        if (price is { } cost && session.Voucher?.Cap is { } cap && cap.Amount < cost.Amount)
-        {
-            price = cap;
-        }
-
+        Money? price = session.CappedCost;
         string state = StateOf(session);
         bool isUnpaid = state is "FREE" or "WRITTEN_OFF";
         SessionRowAnswer row = new(

@@ -41,7 +41,8 @@ internal static class SetupEndpoints
             (await devices.StationsAsync(stop)).Any(each => each.IsOnline),
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
-            state.Cdrs.Values.Any(each => each.Evse.Company == status.Company));
+            state.Cdrs.Values.Any(each => each.Evse.Company == status.Company)
+            || status.Cpo?.Store.HasOwnSession() == true);
     }
 
     private static OwnTariffsAnswer ReadTariffs(LedgerState state, CompanyId company)

@@ -113,6 +113,9 @@ internal sealed record CpoSession(
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
+    /// <summary>The cost, limited to the voucher's cap.</summary>
+    public Money? CappedCost => Voucher?.Cap.Amount < Cost?.Amount ? Voucher!.Cap : Cost;
+
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
         || (!IsEndSent && (Voucher is not null || Grant?.Alias is not null));

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -17,6 +18,13 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed record SessionFilter(
     CpoState? State = null, bool NeedsReview = false, CompanyId? Home = null, EvseId? Evse = null,
     Timestamp? From = null, Timestamp? Until = null);
+
+/// <summary>The sessions of one day and currency that delivered energy off the ledger.</summary>
+/// <param name="Day">The day on which they ended, as in <see cref="DaySum"/>.</param>
+/// <param name="Sessions">Their number.</param>
+/// <param name="EnergyWh">Their energy.</param>
+/// <param name="Revenue">What the company's own drivers owe; null for free charging.</param>
+internal sealed record RecordedDay(int Day, long Sessions, long EnergyWh, Money? Revenue);
 
 /// <summary>
 /// Stores sessions, unused authorizations and pinned tariffs in the node's database. Writes keep
@@ -52,6 +60,15 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         CREATE TABLE cpo_tariffs (
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
+        """
+        ALTER TABLE cpo_sessions ADD COLUMN recorded_day INTEGER;
+        ALTER TABLE cpo_sessions ADD COLUMN energy_wh INTEGER;
+        ALTER TABLE cpo_sessions ADD COLUMN currency TEXT;
+        ALTER TABLE cpo_sessions ADD COLUMN amount INTEGER;
+        CREATE INDEX cpo_sessions_recorded
+            ON cpo_sessions (recorded_day, currency, energy_wh, amount)
+            WHERE recorded_day IS NOT NULL;
+        """,
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
@@ -60,14 +77,19 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
         byte[] bytes = CpoSession.Codec.Encode(session);
+        bool isRecorded = session is { State: CpoState.Recorded, Total.EnergyWh: > 0 };
+        Money? owed = session.Grant is null ? null : session.CappedCost;
         connection.Execute(
-            "INSERT INTO cpo_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11) "
+            "INSERT INTO cpo_sessions VALUES "
+            + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
             + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
             + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
-            + "sha256 = ?11",
+            + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
             id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.Review is null ? 0 : 1,
             $"{session.Home}", session.Report.Evse.ToString(), session.Report.StartedAt.UnixMs,
-            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes));
+            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
+            isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
+            $"{owed?.Currency}", owed?.Amount ?? 0);
         connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
     });
 
@@ -112,6 +134,22 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     public long CountInReview() => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_sessions WHERE needs_review = 1", row => row.GetInt64(0))[0]);
+
+    /// <summary>Adds up the sessions that have no CDR, for a range of days.</summary>
+    public List<RecordedDay> SumRecorded(int firstDay, int lastDay) => store.Read(db => db.Select(
+        "SELECT recorded_day, count(*), sum(energy_wh), currency, sum(amount) FROM cpo_sessions "
+        + "WHERE recorded_day >= ?1 AND recorded_day <= ?2 GROUP BY recorded_day, currency",
+        row => new RecordedDay(
+            row.GetInt32(0), row.GetInt64(1), row.GetInt64(2),
+            row.GetString(3) is { Length: > 0 } code
+                ? new Money(row.GetInt64(4), Currency.Parse(code))
+                : null),
+        firstDay, lastDay));
+
+    /// <summary>Returns whether one of the company's own drivers has charged ad hoc.</summary>
+    public bool HasOwnSession() => store.Read(db => db.Select(
+        "SELECT 1 FROM cpo_sessions WHERE recorded_day IS NOT NULL AND currency != '' LIMIT 1",
+        _ => true)).Count > 0;
 
     public long CountUnusedGrants(CompanyId home) => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_grants WHERE home = ?1", row => row.GetInt64(0), $"{home}")[0]);

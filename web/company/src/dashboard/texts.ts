@@ -17,8 +17,8 @@ export const t = texts({
   roaming: ['Roaming', 'Roaming'],
   own: ['Your drivers', 'Seus motoristas'],
   'chart.note': [
-    'A session counts on the day (UTC) on which its charge detail record is issued.',
-    'A sessão é contada no dia (UTC) em que o registro de cobrança (CDR) é emitido.',
+    'A session counts on the day (UTC) on which it is billed.',
+    'A sessão é contada no dia (UTC) em que é cobrada.',
   ],
   live: ['Charge points now', 'Pontos de recarga agora'],
   'live.none': ['You have no charge points yet.', 'Você ainda não tem pontos de recarga.'],
