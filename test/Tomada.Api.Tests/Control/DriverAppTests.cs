@@ -203,6 +203,16 @@ public sealed class DriverAppRuleTests
     }
 
     [Fact]
+    public void A_failed_attempt_does_not_suppress_the_notice_of_the_charge_after_it()
+    {
+        Assert.NotEqual(TagAt(0), TagAt(20_000));
+        Assert.Equal(TagAt(20_000), TagAt(20_001));
+
+        static string TagAt(long energyWh) =>
+            Notice.ChargeEnded("ana", "trip/1", "Posto", energyWh).English.Tag;
+    }
+
+    [Fact]
     public void A_pairing_code_expires_and_is_replaced_by_the_next_one()
     {
         FakeTimeProvider wall = new();

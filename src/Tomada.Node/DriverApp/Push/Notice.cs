@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Ledger;
 
 namespace Tomada.Node.DriverApp.Push;
 
@@ -22,8 +23,11 @@ internal sealed record Notice(string Driver, AppNotification English, AppNotific
     public static Notice ChargeEnded(string driver, string leg, string place, long energyWh)
     {
         string kwh = (energyWh / 1000m).ToString("0.0", CultureInfo.InvariantCulture);
+
+        // A tag is sent once, and a reservation has another session after a failed attempt.
+        string kind = energyWh < LedgerLimits.FailedAttemptWh ? "failed" : "ended";
         return Of(
-            driver, $"ended/{leg}", $"#/receipts/{leg}",
+            driver, $"{kind}/{leg}", $"#/receipts/{leg}",
             ("Charging has ended", $"You charged {kwh} kWh at {place}. Tap to see your receipt."),
             ("Recarga encerrada",
                 $"Você recarregou {kwh.Replace('.', ',')} kWh em {place}. Toque para ver o "
