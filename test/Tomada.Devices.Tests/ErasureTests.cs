@@ -33,6 +33,18 @@ public sealed class ErasureTests : IDisposable
     }
 
     [Fact]
+    public void A_request_for_a_new_secret_does_not_undo_a_revocation()
+    {
+        string first = _registry.Enroll(DeviceKind.Car, "ana");
+        string second = _registry.RenewSecret("ana", first)!;
+        Assert.Null(_registry.RenewSecret("ana", first));
+        Assert.True(_registry.Revoke(DeviceKind.Car, "ana"));
+
+        Assert.Null(_registry.RenewSecret("ana", second));
+        Assert.Empty(_registry.Credentials);
+    }
+
+    [Fact]
     public void Nothing_leads_from_an_erased_car_to_its_trips_and_no_rebuild_brings_it_back()
     {
         (TripId erased, TripId kept) = (Drive("ana"), Drive("bia"));

@@ -25,6 +25,7 @@ public sealed class DeviceRegistry : IDisposable
     private readonly DeviceStore _store;
     private readonly TimeProvider _wall;
     private readonly byte[] _key;
+    private readonly Lock _revoking = new();
     private readonly ConcurrentDictionary<string, KeptProof> _known = new(
         StringComparer.Ordinal);
 
@@ -144,9 +145,22 @@ public sealed class DeviceRegistry : IDisposable
         return made.ExportCertificatePem();
     }
 
+    /// <summary>
+    /// Replaces a car's secret at its driver's request. Returns null unless the given secret is
+    /// still valid, so a request that is under way cannot undo a revocation.
+    /// </summary>
+    public string? RenewSecret(string id, string secret)
+    {
+        lock (_revoking)
+        {
+            return IsSecretOfCar(id, secret) ? Enroll(DeviceKind.Car, id) : null;
+        }
+    }
+
     /// <summary>Ends a device's right to connect; false when it had none.</summary>
     public bool Revoke(DeviceKind kind, string id)
     {
+        using Lock.Scope revoking = _revoking.EnterScope();
         DeviceAddress device = new(_company, kind, id);
         _invited.TryRemove(device.User, out _);
         bool known = false;

@@ -71,9 +71,7 @@ internal sealed class AppRoutes(
         if (driver is null)
         {
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
-            return new AppRejection(
-                StatusCodes.Status401Unauthorized, "SIGNED_OUT",
-                "The credential is missing or no longer valid. Sign in again.");
+            return AppRejection.SignedOut;
         }
 
         return HttpMethods.IsPost(context.Request.Method) && !_changes.TryTake(driver.Car)
@@ -113,6 +111,10 @@ internal sealed record AppRejection(int Status, string Code, string Detail)
 {
     public static AppRejection Busy { get; } = new(
         StatusCodes.Status429TooManyRequests, "BUSY", "Too many requests. Try again shortly.");
+
+    public static AppRejection SignedOut { get; } = new(
+        StatusCodes.Status401Unauthorized, "SIGNED_OUT",
+        "The credential is missing or no longer valid. Sign in again.");
 
     public static AppRejection Invalid(string detail) =>
         new(StatusCodes.Status400BadRequest, "INVALID", detail);

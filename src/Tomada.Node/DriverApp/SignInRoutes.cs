@@ -1,4 +1,3 @@
-using Tomada.DeviceApi;
 using Tomada.Node.Devices;
 
 namespace Tomada.Node.DriverApp;
@@ -40,7 +39,9 @@ internal static class SignInRoutes
                 : AppRejection.NotFound(
                     "UNKNOWN_CODE", "The code is wrong, used or expired. Create a new one."));
         routes.Own(HttpMethods.Post, "/secret", (driver, _) =>
-            driver with { Secret = registry.Enroll(DeviceKind.Car, driver.Car) });
+            registry.RenewSecret(driver.Car, driver.Secret) is { } renewed
+                ? driver with { Secret = renewed }
+                : AppRejection.SignedOut);
     }
 
     private static CookieOptions OptionsFor(HttpRequest request) => new()
