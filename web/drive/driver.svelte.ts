@@ -14,6 +14,8 @@ export interface Order<Body = unknown> {
   id: string;
   operation: string;
   body: Body;
+  /** The wall time in ms after which it is no longer sent. */
+  expiresMs?: number;
 }
 
 const signedOut: Reply<never> = { re: '', ok: false, code: 'UNAUTHORIZED' };
@@ -81,14 +83,19 @@ class Driver {
   async ask<T = unknown>(operation: string, body: unknown, timeoutMs?: number): Promise<Reply<T>> {
     const id = newId();
     if (timeoutMs !== undefined) {
-      setTimeout(() => this.link?.abandon(id), timeoutMs);
+      this.link?.abandonAt(id, Date.now() + timeoutMs);
     }
     return (await this.link?.ask(operation, body, id) ?? signedOut) as Reply<T>;
   }
 
-  /** Like `ask`, but stores the request and sends it again after a reload. */
-  async order<T = unknown>(operation: string, body: unknown): Promise<Reply<T>> {
-    const order = { id: newId(), operation, body };
+  /** Like `ask`, but stores the request and sends it again after a reload, until its timeout. */
+  async order<T = unknown>(
+    operation: string, body: unknown, timeoutMs?: number,
+  ): Promise<Reply<T>> {
+    const order: Order = { id: newId(), operation, body };
+    if (timeoutMs !== undefined) {
+      order.expiresMs = Date.now() + timeoutMs;
+    }
     this.stored.put(order);
     return await this.send(order) as Reply<T>;
   }
@@ -107,6 +114,9 @@ class Driver {
   private async send(order: Order): Promise<Reply> {
     if (!this.link) {
       return signedOut;
+    }
+    if (order.expiresMs !== undefined) {
+      this.link.abandonAt(order.id, order.expiresMs);
     }
     const reply = await this.link.ask(order.operation, order.body, order.id, true);
     // The handlers store the result before the order is dropped.

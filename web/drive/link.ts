@@ -22,6 +22,7 @@ export interface LinkOptions {
 }
 
 interface Asked {
+  id: string;
   topic: string;
   payload: string;
   end: (reply: Reply) => void;
@@ -32,6 +33,7 @@ const firmware = 'drive 1';
 
 export class DeviceLink {
   private readonly asked = new Map<string, Asked>();
+  private readonly deadlines = new Map<string, number>();
   private readonly up: string;
   private readonly down: string;
   private wire: Wire | undefined;
@@ -86,6 +88,7 @@ export class DeviceLink {
     }
     return new Promise((end) => {
       const asked: Asked = {
+        id,
         topic: `${this.up}request/${operation}`,
         payload: this.encode(body, id),
         end,
@@ -96,9 +99,13 @@ export class DeviceLink {
     });
   }
 
-  /** Stops repeating a request. If it is still open, its reply is EXPIRED. */
-  abandon(id: string): void {
-    this.answer({ re: id, ok: false, code: 'EXPIRED' });
+  /** Stops repeating a request at a wall time. If it is still open then, its reply is EXPIRED. */
+  abandonAt(id: string, wallMs: number): void {
+    this.deadlines.set(id, wallMs);
+    setTimeout(() => {
+      this.deadlines.delete(id);
+      this.answer({ re: id, ok: false, code: 'EXPIRED' });
+    }, Math.max(0, wallMs - Date.now()));
   }
 
   private goOnFrom(heard: number): void {
@@ -190,7 +197,12 @@ export class DeviceLink {
 
   /** If sending fails, the next connection sends it again. */
   private send(asked: Asked): void {
-    this.wire?.send(asked.topic, asked.payload).catch(() => {});
+    // Timers stand still while a phone sleeps, so the deadline is checked here too.
+    if (Date.now() >= (this.deadlines.get(asked.id) ?? Infinity)) {
+      this.answer({ re: asked.id, ok: false, code: 'EXPIRED' });
+    } else {
+      this.wire?.send(asked.topic, asked.payload).catch(() => {});
+    }
   }
 
   private hear(topic: string, payload: string): void {

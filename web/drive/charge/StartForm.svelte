@@ -74,7 +74,9 @@
 
   async function reserve({ quote }: QuoteReply) {
     const body = { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff };
-    const reserved = await driver.order<{ trip?: string }>('charge', body);
+    // It reserves from the time of its arrival, so it must not be sent after the driver has left.
+    const reserved =
+      await driver.order<{ trip?: string }>('charge', body, ChargeLimits.startTimeoutMs);
     if (reserved.ok && reserved.body?.trip) {
       go(link(['trips', reserved.body.trip]));
     } else {

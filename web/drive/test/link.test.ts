@@ -67,6 +67,18 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 describe('a request', () => {
+  test('is not sent after its deadline, even if no timer ran while the phone slept', async () => {
+    const company = new Company();
+    const { link } = open(company);
+    link.abandonAt('late', Date.now() + 30_000);
+    const reply = link.ask('charge', {}, 'late', true);
+    vi.setSystemTime(Date.now() + 3_600_000);
+    await settled();
+    expect(company.asked('boot')).toHaveLength(1);
+    expect(company.asked('charge')).toEqual([]);
+    expect(await reply).toMatchObject({ ok: false, code: 'EXPIRED' });
+  });
+
   test('has one id however often the connection is lost, and one final answer', async () => {
     const company = new Company();
     const { link, states } = open(company);
