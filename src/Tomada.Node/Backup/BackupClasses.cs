@@ -9,8 +9,8 @@ public enum BackupClass
     /// <summary>No peer can supply it, so every backup includes it.</summary>
     Essential = 1,
 
-    /// <summary>It can be created again by hand. Every backup includes it to save that work.
-    /// </summary>
+    /// <summary>The node works without it, or it can be created again by hand. Every backup
+    /// includes it, but its changes are not shipped.</summary>
     Replaceable = 2,
 
     /// <summary>It derives from the blocks, so only a pruned node's backup includes it.</summary>
@@ -70,11 +70,11 @@ public static class BackupClasses
         ("cards.db", BackupClass.Essential),
         ("drivers.db", BackupClass.Essential),
         ("staff.db", BackupClass.Essential),
-        ("outages.db", BackupClass.Essential),
         ("ocpp/*", BackupClass.Essential),
         ("broker/*", BackupClass.Essential),
 
         ("roads.graph", BackupClass.Replaceable),
+        ("outages.db", BackupClass.Replaceable),
 
         ("snapshots.db", BackupClass.Derived),
         ("log.db", BackupClass.Derived),
