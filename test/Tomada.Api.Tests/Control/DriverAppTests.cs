@@ -119,7 +119,9 @@ public sealed class DriverAppTests : IAsyncLifetime
             "POST /driver-app/push-services", $$"""{"services":["{{origin}}"]}""");
         await CallAsync("POST subscriptions", _ana, Subscription(key), 403);
         await _node.CallAsync("POST /driver-app/support", """{"url":"javascript:x"}""", 400);
-        await _node.CallAsync("POST /driver-app/support", """{"email":"help@aratu.example"}""");
+        await _node.CallAsync(
+            "POST /driver-app/support",
+            """{"phone":null,"email":"help@aratu.example","url":null}""");
         await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""");
         await CallAsync("POST subscriptions", _ana, Subscription(key), 204);
         await CallAsync("POST subscriptions", _ana, Subscription(key[..64]), 400);
