@@ -202,7 +202,8 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /fault-reports/resolved", """{"number":1}""", 404);
         await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""", 422);
         await _node.CallAsync("POST /driver-app/push-services", "{}");
-        await _node.CallAsync("POST /driver-app/support", """{"phone":"0800 123"}""");
+        await _node.CallAsync(
+            "POST /driver-app/support", """{"phone":"0800 123","email":null,"url":null}""");
         await _node.CallAsync("GET /driver-app");
     }
 

@@ -119,7 +119,9 @@ public sealed class DriverAppTests : IAsyncLifetime
             "POST /driver-app/push-services", $$"""{"services":["{{origin}}"]}""");
         await CallAsync("POST subscriptions", _ana, Subscription(key), 403);
         await _node.CallAsync("POST /driver-app/support", """{"url":"javascript:x"}""", 400);
-        await _node.CallAsync("POST /driver-app/support", """{"email":"help@aratu.example"}""");
+        await _node.CallAsync(
+            "POST /driver-app/support",
+            """{"phone":null,"email":"help@aratu.example","url":null}""");
         await _node.CallAsync("POST /driver-app/push", """{"enabled":true}""");
         await CallAsync("POST subscriptions", _ana, Subscription(key), 204);
         await CallAsync("POST subscriptions", _ana, Subscription(key[..64]), 400);
@@ -200,6 +202,16 @@ public sealed class DriverAppRuleTests
         Assert.Equal(isAllowed, new PushSettings(true, null).Allows(url));
         Assert.False(new PushSettings(false, null).Allows(url));
         Assert.False(new PushSettings(true, ["https://other.example"]).Allows(url));
+    }
+
+    [Fact]
+    public void A_failed_attempt_does_not_suppress_the_notice_of_the_charge_after_it()
+    {
+        Assert.NotEqual(TagAt(0), TagAt(20_000));
+        Assert.Equal(TagAt(20_000), TagAt(20_001));
+
+        static string TagAt(long energyWh) =>
+            Notice.ChargeEnded("ana", "trip/1", "Posto", energyWh).English.Tag;
     }
 
     [Fact]

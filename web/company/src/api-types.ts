@@ -5602,8 +5602,8 @@ export interface components {
             isConnected: boolean;
             /** @description Whether it has a driver. */
             hasDriver: boolean;
-            /** @description Whether a session has ended at one of its EVSEs. */
-            hasSession: boolean;
+            /** @description Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc session of one of its own drivers. */
+            hasCdr: boolean;
         };
         /** @description The members that get the company's card list. */
         ShareCardsRequest: {

@@ -64,34 +64,41 @@ internal static class Overview
         ? null
         : (int)((Int128)(time.OfferedMs - time.OutageMs) * 1_000 / time.OfferedMs);
 
-    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    /// <summary>Adds the sessions that stay off the ledger to the sums of the CDRs.</summary>
+    internal static OverviewDayAnswer[] Days(
+        int first, int count, IEnumerable<DaySum> cdrs, IEnumerable<RecordedDay> recorded)
     {
-        int first = today - count + 1;
-        ILookup<(int Day, DayMeasure Measure), DaySum> sums = status.History!().Index
-            .Read(connection => DayRows.ReadSums(connection, first, today))
-            .Where(each => each.Company == status.Company)
-            .ToLookup(each => (each.Day, each.Measure));
-
-        // Ad hoc sessions of the company's own drivers, and free ones, have no CDR on the ledger.
-        ILookup<int, RecordedDay> recorded =
-            (status.Cpo?.Store.SumRecorded(first) ?? []).ToLookup(each => each.Day);
+        ILookup<(int Day, DayMeasure Measure), DaySum> sums =
+            cdrs.ToLookup(each => (each.Day, each.Measure));
+        ILookup<int, RecordedDay> own = recorded.ToLookup(each => each.Day);
         return
         [
             .. Enumerable.Range(first, count).Select(day => new OverviewDayAnswer(
                 new Timestamp(day * DayRows.DayMs),
-                sums[(day, DayMeasure.Sessions)].Sum(each => each.Value)
-                    + recorded[day].Sum(each => each.Sessions),
-                sums[(day, DayMeasure.EnergyWh)].Sum(each => each.Value)
-                    + recorded[day].Sum(each => each.EnergyWh),
-                Amounts(sums[(day, DayMeasure.Revenue)], recorded[day]),
-                Amounts(sums[(day, DayMeasure.RoamingRevenue)], []))),
+                Sum(day, DayMeasure.Sessions) + own[day].Sum(each => each.Sessions),
+                Sum(day, DayMeasure.EnergyWh) + own[day].Sum(each => each.EnergyWh),
+                [
+                    .. Amounts(day, DayMeasure.Revenue)
+                        .Concat(own[day].Select(each => each.Revenue).OfType<Money>())
+                        .GroupBy(each => each.Currency)
+                        .Select(same => new Money(same.Sum(each => each.Amount), same.Key)),
+                ],
+                [.. Amounts(day, DayMeasure.RoamingRevenue)])),
         ];
 
-        static Money[] Amounts(IEnumerable<DaySum> sums, IEnumerable<RecordedDay> more) =>
-        [
-            .. sums.Select(each => new Money(each.Value, Currency.Parse(each.Unit)))
-                .Concat(more.Select(each => each.Revenue).OfType<Money>())
-                .GroupBy(each => each.Currency, (_, same) => same.Aggregate((a, b) => a + b)),
-        ];
+        long Sum(int day, DayMeasure measure) => sums[(day, measure)].Sum(each => each.Value);
+
+        IEnumerable<Money> Amounts(int day, DayMeasure measure) =>
+            sums[(day, measure)].Select(each => new Money(each.Value, Currency.Parse(each.Unit)));
+    }
+
+    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    {
+        int first = today - count + 1;
+        return Days(
+            first, count,
+            status.History!().Index.Read(connection => DayRows.ReadSums(connection, first, today))
+                .Where(each => each.Company == status.Company),
+            status.Cpo?.Store.SumRecorded(first, today) ?? []);
     }
 }

@@ -75,7 +75,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             return Describe(report.Cdr, report.Dispute);
         }
 
-        Money? price = session.Price;
+        Money? price = session.CappedCost;
         string state = StateOf(session);
         bool isUnpaid = state is "FREE" or "WRITTEN_OFF";
         SessionRowAnswer row = new(

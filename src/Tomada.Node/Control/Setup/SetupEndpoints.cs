@@ -42,7 +42,7 @@ internal static class SetupEndpoints
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
             state.Cdrs.Values.Any(each => each.Evse.Company == status.Company)
-            || status.Cpo?.Store.SumRecorded(0) is [_, ..]);
+            || status.Cpo?.Store.HasOwnSession() == true);
     }
 
     private static OwnTariffsAnswer ReadTariffs(LedgerState state, CompanyId company)

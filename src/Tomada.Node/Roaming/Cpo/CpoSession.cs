@@ -113,8 +113,8 @@ internal sealed record CpoSession(
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
-    /// <summary>The cost, up to the voucher's cap.</summary>
-    public Money? Price => Voucher?.Cap is { } cap && cap.Amount < Cost?.Amount ? cap : Cost;
+    /// <summary>The cost, limited to the voucher's cap.</summary>
+    public Money? CappedCost => Voucher?.Cap.Amount < Cost?.Amount ? Voucher!.Cap : Cost;
 
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking

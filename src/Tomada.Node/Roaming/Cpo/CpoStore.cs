@@ -19,7 +19,11 @@ internal sealed record SessionFilter(
     CpoState? State = null, bool NeedsReview = false, CompanyId? Home = null, EvseId? Evse = null,
     Timestamp? From = null, Timestamp? Until = null);
 
-/// <summary>One day's sessions in one currency. Free sessions have no revenue.</summary>
+/// <summary>The sessions of one day and currency that delivered energy off the ledger.</summary>
+/// <param name="Day">The day on which they ended, as in <see cref="DaySum"/>.</param>
+/// <param name="Sessions">Their number.</param>
+/// <param name="EnergyWh">Their energy.</param>
+/// <param name="Revenue">What the company's own drivers owe; null for free charging.</param>
 internal sealed record RecordedDay(int Day, long Sessions, long EnergyWh, Money? Revenue);
 
 /// <summary>
@@ -57,12 +61,13 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
         """
-        ALTER TABLE cpo_sessions ADD COLUMN day INTEGER;
+        ALTER TABLE cpo_sessions ADD COLUMN recorded_day INTEGER;
         ALTER TABLE cpo_sessions ADD COLUMN energy_wh INTEGER;
         ALTER TABLE cpo_sessions ADD COLUMN currency TEXT;
         ALTER TABLE cpo_sessions ADD COLUMN amount INTEGER;
-        CREATE INDEX cpo_sessions_days ON cpo_sessions (day, currency, energy_wh, amount)
-            WHERE day IS NOT NULL;
+        CREATE INDEX cpo_sessions_recorded
+            ON cpo_sessions (recorded_day, currency, energy_wh, amount)
+            WHERE recorded_day IS NOT NULL;
         """,
     ]);
 
@@ -72,19 +77,19 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
         byte[] bytes = CpoSession.Codec.Encode(session);
-        bool isCounted = session is { State: CpoState.Recorded, Total.EnergyWh: > 0 };
-        Money? revenue = session.Home is null ? null : session.Price;
+        bool isRecorded = session is { State: CpoState.Recorded, Total.EnergyWh: > 0 };
+        Money? owed = session.Grant is null ? null : session.CappedCost;
         connection.Execute(
             "INSERT INTO cpo_sessions VALUES "
             + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
             + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
             + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
-            + "sha256 = ?11, day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
+            + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
             id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.Review is null ? 0 : 1,
             $"{session.Home}", session.Report.Evse.ToString(), session.Report.StartedAt.UnixMs,
             wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
-            isCounted ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
-            $"{revenue?.Currency}", revenue?.Amount ?? 0);
+            isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
+            $"{owed?.Currency}", owed?.Amount ?? 0);
         connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
     });
 
@@ -130,14 +135,21 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     public long CountInReview() => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_sessions WHERE needs_review = 1", row => row.GetInt64(0))[0]);
 
-    /// <summary>Adds up the sessions that delivered energy and stay off the ledger.</summary>
-    public List<RecordedDay> SumRecorded(int firstDay) => store.Read(db => db.Select(
-        "SELECT day, count(*), sum(energy_wh), currency, sum(amount) FROM cpo_sessions "
-        + "WHERE day >= ?1 GROUP BY day, currency",
+    /// <summary>Adds up the sessions that have no CDR, for a range of days.</summary>
+    public List<RecordedDay> SumRecorded(int firstDay, int lastDay) => store.Read(db => db.Select(
+        "SELECT recorded_day, count(*), sum(energy_wh), currency, sum(amount) FROM cpo_sessions "
+        + "WHERE recorded_day >= ?1 AND recorded_day <= ?2 GROUP BY recorded_day, currency",
         row => new RecordedDay(
             row.GetInt32(0), row.GetInt64(1), row.GetInt64(2),
-            row.GetString(3) is "" ? null : new(row.GetInt64(4), Currency.Parse(row.GetString(3)))),
-        firstDay));
+            row.GetString(3) is { Length: > 0 } code
+                ? new Money(row.GetInt64(4), Currency.Parse(code))
+                : null),
+        firstDay, lastDay));
+
+    /// <summary>Returns whether one of the company's own drivers has charged ad hoc.</summary>
+    public bool HasOwnSession() => store.Read(db => db.Select(
+        "SELECT 1 FROM cpo_sessions WHERE recorded_day IS NOT NULL AND currency != '' LIMIT 1",
+        _ => true)).Count > 0;
 
     public long CountUnusedGrants(CompanyId home) => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_grants WHERE home = ?1", row => row.GetInt64(0), $"{home}")[0]);

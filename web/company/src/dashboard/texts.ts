@@ -18,7 +18,7 @@ export const t = texts({
   own: ['Your drivers', 'Seus motoristas'],
   'chart.note': [
     'A session counts on the day (UTC) on which it is billed.',
-    'A sessão é contada no dia (UTC) em que é faturada.',
+    'A sessão é contada no dia (UTC) em que é cobrada.',
   ],
   live: ['Charge points now', 'Pontos de recarga agora'],
   'live.none': ['You have no charge points yet.', 'Você ainda não tem pontos de recarga.'],

@@ -34,7 +34,7 @@
     async (signal) =>
       (isNeeded ? control.get<Schemas['Setup']>('/setup', signal) : null), periodMs);
   $effect(() => {
-    if (progress.data?.hasSession) {
+    if (progress.data?.hasCdr) {
       hide();
     }
   });
@@ -45,7 +45,7 @@
     { name: 'charger', isDone: progress.data.hasCharger, href: '#/chargers/new' },
     { name: 'connect', isDone: progress.data.isConnected, href: '#/locations' },
     { name: 'driver', isDone: progress.data.hasDriver, href: '#/drivers/new' },
-    { name: 'charge', isDone: progress.data.hasSession, href: '#/sessions' },
+    { name: 'charge', isDone: progress.data.hasCdr, href: '#/sessions' },
   ] as const);
   const done = $derived(steps.filter((step) => step.isDone).length);
   const next = $derived(steps.find((step) => !step.isDone));
