@@ -178,7 +178,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     const own = await connectCar(company, 'account-2', cookie?.value.slice(-64) ?? '');
     const rival = await ask(company, '/devices', { kind: 'car', id: 'account-3' }) as { secret: string };
     const other = await connectCar(company, 'account-3', rival.secret);
-    const { now } = await ask(company, '/status') as { now: string };
+    const { ledgerNow: now } = await ask(company, '/status') as { ledgerNow: string };
     const inDays = (days: number) => new Date(Date.parse(now) + days * 86_400_000).toISOString();
     const legs = [{ evse, energyWh: 5_000, window: { from: inDays(20), until: inDays(20.05) } }];
     const first = await other.request('reserve', { legs }, () => false);
@@ -188,7 +188,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     const served = await service.next('Você conseguiu uma vaga');
 
     const trip = served!.address.replace('#/trips/', '');
-    const { now: at } = await ask(cpo, '/status') as { now: string };
+    const { ledgerNow: at } = await ask(cpo, '/status') as { ledgerNow: string };
     await ask(cpo, '/transactions', {
       kind: 'BreakLeg', body: { break: { leg: `${trip}/1`, evse, reason: 'FAULTED', at } },
     });

@@ -4,7 +4,6 @@ import { WebSocket } from 'ws';
 
 type Frame = [type: number, id: string, ...rest: unknown[]];
 const [call, result] = [2, 3];
-const now = () => new Date().toISOString();
 
 export class Charger {
   private readonly waiting = new Map<string, (frame: Frame) => void>();
@@ -63,8 +62,9 @@ export class Charger {
   /** Starts a session at connector 1. */
   async start(idTag: string): Promise<void> {
     await this.report('Preparing');
+    const timestamp = await this.now();
     ({ transactionId: this.transactionId } = await this.call<{ transactionId: number }>(
-      'StartTransaction', { connectorId: 1, idTag, meterStart: this.meterWh, timestamp: now() }));
+      'StartTransaction', { connectorId: 1, idTag, meterStart: this.meterWh, timestamp }));
     await this.report('Charging');
   }
 
@@ -74,14 +74,14 @@ export class Charger {
       { measurand: 'Energy.Active.Import.Register', unit: 'Wh', value: String(this.meterWh) },
       { measurand: 'Power.Active.Import', unit: 'W', value: String(powerW) },
     ];
-    const { transactionId } = this;
+    const [transactionId, timestamp] = [this.transactionId, await this.now()];
     await this.call('MeterValues',
-      { connectorId: 1, transactionId, meterValue: [{ timestamp: now(), sampledValue }] });
+      { connectorId: 1, transactionId, meterValue: [{ timestamp, sampledValue }] });
   }
 
   async stop(): Promise<void> {
     const { transactionId, meterWh: meterStop } = this;
-    await this.call('StopTransaction', { transactionId, meterStop, timestamp: now() });
+    await this.call('StopTransaction', { transactionId, meterStop, timestamp: await this.now() });
     await this.report('Available');
   }
 
@@ -89,6 +89,11 @@ export class Charger {
     await this.start(idTag);
     await this.deliver(energyWh, 50_000);
     await this.stop();
+  }
+
+  /** A charging station takes its time from the gateway. */
+  private async now(): Promise<string> {
+    return (await this.call<{ currentTime: string }>('Heartbeat', {})).currentTime;
   }
 
   close(): void {

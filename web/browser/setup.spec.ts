@@ -27,7 +27,8 @@ const newNetwork = (...names: string[]) => test.extend<{ members: [Company, ...C
   members: async ({ page }, use) => {
     const folder = await mkdtemp(join(tmpdir(), 'tomada-setup-'));
     const nodes = await Promise.all(
-      names.map((name, i) => initNode(folder, name, i, '--founders', String(names.length))));
+      names.map((name, i) => initNode(folder, name, i, '--founders', String(names.length),
+        '--simulated')));
     nodes.forEach((node) => node.start());
     const members = nodes.map((node) => node.company) as [Company, ...Company[]];
     try {
@@ -93,23 +94,34 @@ async function addCharger(page: Page): Promise<Charger> {
   return charger;
 }
 
+async function setClockFactor(members: Company[], clockFactor: number): Promise<void> {
+  const { rules } = await ask(members[0]!, '/rules') as { rules: { version: number } };
+  const body = { rules: { ...rules, version: rules.version + 1, clockFactor } };
+  await Promise.all(members.map((each) => ask(each, '/transactions', { kind: 'SetRules', body })));
+}
+
 /** Plans a trip that needs the new station, reserves it, and starts and stops it by phone. */
-async function driveTrip(page: Page, charger: Charger): Promise<void> {
+async function driveTrip(page: Page, charger: Charger, members: Company[]): Promise<void> {
   const { button, choose, dialog, fact, heading, next, review, states, tab } = app;
   const request = (action: string) => charger.received.find((each) => each.startsWith(action));
   const terms = (within: Locator) => Promise.all(
     ['Maximum', 'Energy limit', 'Estimate'].map((name) => fact(within, name).innerText()));
   await tab(page, 'Plan');
-  await choose(page, 'From', '<b>Posto');
+  await choose(page, 'From', 'Salvador');
   await choose(page, 'To', 'Praia do Forte');
   await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
-  await page.getByLabel('Battery at departure').fill('15');
+  await page.getByLabel('Battery at departure').fill('20');
+  await page.getByLabel('Battery on arrival').fill('60');
   await button(page, 'Find routes').click();
   await review(page);
   const shown = await terms(dialog(page));
   await button(page, 'Reserve 1 stop').click();
   expect(await terms(next(page))).toEqual(shown);
 
+  // The drive to the station takes a few seconds.
+  await setClockFactor(members, 120);
+  await expect(button(page, 'Start charging')).toBeVisible();
+  await setClockFactor(members, 1);
   await button(page, 'Start charging').click();
   await expect(heading(page, 'Plug in your car')).toBeVisible();
   await charger.start(/"idTag":"([^"]+)"/.exec(request('RemoteStartTransaction')!)![1]!);
@@ -127,9 +139,9 @@ async function driveTrip(page: Page, charger: Charger): Promise<void> {
 }
 
 newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its first trip', async ({
-  page, members: [company, partner], browser,
+  page, members, browser,
 }) => {
-  test.slow();
+  const [company, partner] = members;
   await glance(page, 'the checklist');
   await addLocation(page);
   await addTariff(page);
@@ -175,7 +187,7 @@ newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its fi
       items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 50, total: { amount: 160, currency: 'BRL' } }],
     });
   });
-  await test.step('a trip on the phone', () => driveTrip(phone, charger));
+  await test.step('a trip on the phone', () => driveTrip(phone, charger, members));
 
   await open(page, '#/drivers');
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');

@@ -83,10 +83,9 @@ internal sealed class AdHocHandler : ICpoStations
                 break;
             case UpTopic.Meter at when message.TryRead(out MeterBody? sample):
                 EvseId evse = new(_ledger.Self, at.Evse);
-                if (sample.Session is { } session && _ledger.State().Sessions.ContainsKey(session)
-                    && _stations.StationOf(evse) == message.From && Cpo.Reserved.TryPace(evse))
+                if (_stations.StationOf(evse) == message.From && Cpo.Reserved.Note(evse, sample))
                 {
-                    _loop.Spawn(() => Cpo.Reserved.SendAsync(evse, sample, ct), ct);
+                    _loop.Spawn(() => Cpo.Reserved.SendAsync(sample.Session!.Value, ct), ct);
                 }
 
                 break;
@@ -101,6 +100,12 @@ internal sealed class AdHocHandler : ICpoStations
 
     public void On(Effect effect, CancellationToken ct)
     {
+        // Without this, the driver would see no session and no Stop button until the next sample.
+        if (effect is SessionStarted started && started.Evse.Company == _ledger.Self)
+        {
+            _loop.Spawn(() => Cpo.Reserved.SendAsync(started.Session, ct), ct);
+        }
+
         if (effect is CdrIssued { Cdr: var cdr } && cdr.Owner == _ledger.Self
             && _ledger.State().Trips.ContainsKey(cdr.Session.Leg.Trip))
         {

@@ -12,10 +12,23 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCalls emsp)
 {
     private readonly ConcurrentDictionary<EvseId, long> _sentAt = [];
+    private readonly ConcurrentDictionary<EvseId, MeterBody> _samples = [];
 
-    /// <summary>Returns whether a sample of this EVSE should be sent now, and notes it.</summary>
-    public bool TryPace(EvseId evse)
+    /// <summary>Keeps an EVSE's newest sample. Returns whether to send progress now.</summary>
+    public bool Note(EvseId evse, MeterBody sample)
     {
+        if (sample.Session is not { } session)
+        {
+            return false;
+        }
+
+        // A sample can arrive before the block that starts its session.
+        _samples[evse] = sample;
+        if (parts.Ledger.State().Sessions.GetValueOrDefault(session)?.Evse != evse)
+        {
+            return false;
+        }
+
         if (_sentAt.TryGetValue(evse, out long sent)
             && parts.Wall.GetElapsedTime(sent) < CpoLimits.ProgressPause)
         {
@@ -26,26 +39,28 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
         return true;
     }
 
-    /// <summary>Sends a meter sample of a session that is active on the ledger.</summary>
-    public async Task SendAsync(EvseId evse, MeterBody sample, CancellationToken ct)
+    /// <summary>Sends the progress of a session that is active on the ledger.</summary>
+    public async Task SendAsync(SessionId id, CancellationToken ct)
     {
         LedgerState state = parts.Ledger.State();
-        if (!state.Sessions.TryGetValue(sample.Session!.Value, out Session? known)
-            || known.State != SessionState.Active || known.Evse != evse
-            || !CanCall(state, known.Home))
+        if (!state.Sessions.TryGetValue(id, out Session? known)
+            || known.State != SessionState.Active || !CanCall(state, known.Home))
         {
             return;
         }
 
+        EvseId evse = known.Evse;
+        MeterBody? sample =
+            _samples.GetValueOrDefault(evse) is { } newest && newest.Session == id ? newest : null;
         long mostWh = known.Start.MeterWh + LedgerLimits.EnergyWhMax;
         Session live = known with
         {
             LastAt = new(Math.Max(parts.Ledger.Now().UnixMs, known.LastAt.UnixMs + 1)),
-            LastMeterWh = Math.Clamp(sample.MeterWh, known.LastMeterWh, mostWh),
+            LastMeterWh = Math.Clamp(sample?.MeterWh ?? 0, known.LastMeterWh, mostWh),
         };
         ProgressCall call = new(
             null, live.Id.Leg, evse, live.Start.At, live.LastAt, live.EnergyWh,
-            CdrCheck.CostOf(state, live), false, sample.PowerW, sample.SocPermille);
+            CdrCheck.CostOf(state, live), false, sample?.PowerW, sample?.SocPermille);
         if (await emsp.CallAsync(live.Home, RoamingCalls.Progress, call, ct) is { Stop: { } why }
             && parts.Ledger.State().Sessions.GetValueOrDefault(live.Id)?.State
                 == SessionState.Active)
