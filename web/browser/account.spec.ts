@@ -179,10 +179,11 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     const rival = await ask(company, '/devices', { kind: 'car', id: 'account-3' }) as { secret: string };
     const other = await connectCar(company, 'account-3', rival.secret);
     const { ledgerNow: now } = await ask(company, '/status') as { ledgerNow: string };
-    const inDays = (days: number) => new Date(Date.parse(now) + days * 86_400_000).toISOString();
-    const legs = [{ evse, energyWh: 5_000, window: { from: inDays(20), until: inDays(20.05) } }];
+    const inHours = (hours: number) =>
+      new Date((Math.floor(Date.parse(now) / 3_600_000) + hours) * 3_600_000).toISOString();
+    const legs = [{ evse, energyWh: 5_000, window: { from: inHours(240), until: inHours(241) } }];
     const first = await other.request('reserve', { legs }, () => false);
-    expect(first).toMatchObject({ code: 'OK' });
+    expect(first, first.why).toMatchObject({ code: 'OK' });
     await own.request('reserve', { legs, wait: {} }, (reply) => reply.why !== undefined);
     await other.request('cancel', { trip: first.body.trip }, () => false);
     const served = await service.next('Você conseguiu uma vaga');

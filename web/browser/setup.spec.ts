@@ -133,7 +133,7 @@ async function driveTrip(page: Page, charger: Charger, members: Company[]): Prom
   await expect.poll(() => request('RemoteStopTransaction')).toBeDefined();
   await charger.stop();
   await expect(states(page)).toHaveText(['Completed']);
-  await expect(page.getByText('0.1 kWh · billed R$1.70')).toBeVisible();
+  await expect(page.getByText('0.100 kWh · billed R$1.70')).toBeVisible();
   await page.getByRole('link', { name: 'Receipt', exact: true }).click();
   await expect(page.getByRole('main')).toContainText('R$1.70');
 }
