@@ -14,7 +14,7 @@ namespace Tomada.Api.Control;
         typeof(BodyConverter), typeof(BrokenLegConverter), typeof(CdrConverter),
         typeof(CdrPriceConverter), typeof(DisputeConverter), typeof(PaymentConverter),
         typeof(PaymentContestConverter), typeof(PeriodConverter), typeof(PositionConverter),
-        typeof(RulesConverter), typeof(SessionConverter),
+        typeof(PriceLineConverter), typeof(RulesConverter), typeof(SessionConverter),
     ])]
 [JsonSerializable(typeof(AddCardRequest))]
 [JsonSerializable(typeof(AddChargerRequest))]
@@ -156,6 +156,8 @@ internal sealed class PaymentContestConverter()
 internal sealed class PeriodConverter() : CodecConverter<Period>(Period.Codec);
 
 internal sealed class PositionConverter() : CodecConverter<Position>(Position.Codec);
+
+internal sealed class PriceLineConverter() : CodecConverter<PriceLine>(PriceLine.Codec);
 
 internal sealed class RulesConverter() : CodecConverter<Rules>(Rules.Codec);
 

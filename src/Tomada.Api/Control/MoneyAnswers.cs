@@ -121,17 +121,29 @@ public sealed record LogHeadAnswer(long Size, Digest Root);
 
 /// <summary>One claim. Exactly one of `cdr`, `broken` and `credit` is present.</summary>
 /// <param name="Cdr">A charging session.</param>
-/// <param name="Price">The price breakdown of the CDR, if it has one.</param>
+/// <param name="Price">The price breakdown of the CDR or the credited CDR, if it has one.</param>
 /// <param name="Broken">A penalty or a no-show fee.</param>
 /// <param name="Credit">A dispute that ended with a credit.</param>
 /// <param name="Index">The log index of the entry that created the claim; absent if it was
 /// pruned.</param>
+/// <param name="CreditedCdr">The CDR that the credit corrects.</param>
+/// <param name="CreditedLeg">The penalty or no-show fee that the credit corrects.</param>
+/// <param name="Fee">The price breakdown of the no-show fee or the credited no-show fee.</param>
 public sealed record StatementItemAnswer(
     [property: JsonIgnore(Condition = WhenWritingNull)] Cdr? Cdr = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] CdrPrice? Price = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] BrokenLeg? Broken = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] Dispute? Credit = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] long? Index = null);
+    [property: JsonIgnore(Condition = WhenWritingNull)] long? Index = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] Cdr? CreditedCdr = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] BrokenLeg? CreditedLeg = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] FeePriceAnswer? Fee = null);
+
+/// <summary>The price breakdown of a no-show fee, before the leg's price cap.</summary>
+/// <param name="Lines">The priced lines.</param>
+/// <param name="BeforeTaxes">The sum before taxes.</param>
+/// <param name="AfterTaxes">The sum including taxes.</param>
+public sealed record FeePriceAnswer(PriceLine[] Lines, Money BeforeTaxes, Money AfterTaxes);
 
 /// <summary>A charging session that has not ended.</summary>
 /// <param name="Session">The session.</param>

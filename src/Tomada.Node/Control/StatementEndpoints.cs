@@ -92,7 +92,11 @@ internal static class StatementEndpoints
             (each.Debtor == party || each.Creditor == party)
             && IsIn(period, each.SettledIn, each.AwaitsNetting)))
         {
-            yield return new(Credit: credited, Index: proofs.IndexOf(credited));
+            Cdr? cdr = source.Cdrs.FirstOrDefault(each => each.Session == credited.Session.Session);
+            BrokenLeg? broken = source.Broken.FirstOrDefault(each => each.Leg == credited.Session);
+            yield return new(
+                Price: cdr is null ? null : source.PriceOf(cdr), Credit: credited,
+                Index: proofs.IndexOf(credited), CreditedCdr: cdr, CreditedLeg: broken);
         }
     }
 

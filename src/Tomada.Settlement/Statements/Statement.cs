@@ -54,7 +54,7 @@ public sealed class Statement
         {
             foreach (StatementItemAnswer each in page.Items)
             {
-                StatementLine line = Line(each);
+                StatementLine line = StatementLine.Of(each);
                 Currency currency = line.Total.Currency;
                 _totals[currency] = _totals
                     .GetValueOrDefault(currency, StatementTotal.Zero(currency))
@@ -98,14 +98,4 @@ public sealed class Statement
             }
         }
     }
-
-    private static StatementLine Line(StatementItemAnswer item) => item switch
-    {
-        { Cdr: { } cdr } => StatementLine.Of(cdr, item.Price, item.Index),
-        { Credit: { } credit } => StatementLine.Of(credit, item.Index),
-        { Broken: { } broken } => StatementLine.Of(broken, item.Index),
-        _ => throw UserException.Failed(
-            "The node returned an unknown kind of claim. Use the same version of Tomada as the "
-            + "node."),
-    };
 }

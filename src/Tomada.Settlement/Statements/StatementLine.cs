@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -6,35 +9,42 @@ namespace Tomada.Settlement.Statements;
 /// <summary>What a line of a statement is for.</summary>
 public enum LineKind
 {
-    /// <summary>A charge.</summary>
+    /// <summary>A charging session.</summary>
     Cdr = 1,
 
-    /// <summary>Its owner could not keep a reserved leg.</summary>
+    /// <summary>The CPO failed to honor a reservation.</summary>
     Penalty = 2,
 
-    /// <summary>Nobody came to a reserved leg.</summary>
+    /// <summary>The driver did not use a reservation.</summary>
     NoShow = 3,
 
     /// <summary>
-    /// A dispute took a charge back: what is owed instead, or what comes back of an earlier period.
+    /// The result of a dispute: a credit note if the charge was already netted, or else the reduced
+    /// charge itself.
     /// </summary>
     Credit = 4,
 }
 
-/// <summary>One claim between two companies.</summary>
-/// <param name="Kind">What for.</param>
-/// <param name="Id">The session of a charge or credit, else the leg.</param>
+/// <summary>The charge that a credit corrects. It has the same ID as the credit.</summary>
+/// <param name="Kind">The kind of the charge.</param>
+/// <param name="Time">When its session or leg ended.</param>
+/// <param name="Total">Its original amount.</param>
+/// <param name="Period">The period that netted it. Null if it was credited before that.</param>
+public sealed record CorrectedCharge(LineKind Kind, Timestamp Time, Money Total, int? Period);
+
+/// <summary>One claim between two companies. The debtor owes its amounts.</summary>
+/// <param name="Kind">What the claim is for.</param>
+/// <param name="Id">The session, or the leg of a penalty or no-show fee.</param>
 /// <param name="Leg">The reservation: trip and leg. For an ad hoc session, a hash of its voucher
 /// stands for the trip.</param>
-/// <param name="Debtor">Who owes.</param>
-/// <param name="Creditor">Who is owed; the debtor itself at its own stations.</param>
-/// <param name="Evse">Where the car charged; null where none did.</param>
-/// <param name="Time">When the charge ended, or the leg or dispute did.</param>
-/// <param name="EnergyWh">Energy delivered.</param>
-/// <param name="Net">The total without taxes.</param>
-/// <param name="Total">What is owed.</param>
-/// <param name="Entry">Log index of the entry that proves it; null where the node does not keep
-/// it.</param>
+/// <param name="Debtor">The company that owes.</param>
+/// <param name="Creditor">The company that is owed; the debtor itself at its own stations.</param>
+/// <param name="Evse">Where the car charged; null for a penalty or no-show fee.</param>
+/// <param name="Time">When the session, leg or dispute ended.</param>
+/// <param name="EnergyWh">The energy delivered, or a credit's share of it.</param>
+/// <param name="Net">The total without tax.</param>
+/// <param name="Total">The amount owed.</param>
+/// <param name="Entry">The log index of the entry that proves it; null if it was pruned.</param>
 public sealed record StatementLine(
     LineKind Kind,
     string Id,
@@ -48,69 +58,125 @@ public sealed record StatementLine(
     Money Total,
     long? Entry)
 {
-    /// <summary>The taxes in the total; none where the price list names none.</summary>
+    /// <summary>The tax in the total.</summary>
     public Money Tax => Total - Net;
 
-    public static StatementLine Of(Cdr cdr, CdrPrice? price, long? entry) => new(
-        LineKind.Cdr,
-        cdr.Session.ToString(),
-        cdr.Session.Leg,
-        cdr.Home,
-        cdr.Owner,
-        cdr.Evse,
-        cdr.Period.Until,
-        cdr.EnergyWh,
-        NetOf(cdr.Total, price),
-        cdr.Total,
-        entry);
+    /// <summary>
+    /// One part for each tax rate, lowest first. The parts add up to the line's energy and amounts.
+    /// </summary>
+    public ImmutableArray<TaxPart> Taxes
+    {
+        get => field.IsDefault
+            ? [new TaxPart(null, EnergyWh, Money.Zero(Net.Currency), Net, Tax)]
+            : field;
+        init;
+    }
 
-    public static StatementLine Of(BrokenLeg broken, long? entry) => new(
-        broken.Reason == BreakReason.NotUsed ? LineKind.NoShow : LineKind.Penalty,
-        broken.Leg.ToString(),
-        broken.Leg,
-        broken.Claim.Debtor,
-        broken.Claim.Creditor,
-        null,
-        broken.At,
-        0,
-        broken.Penalty,
-        broken.Penalty,
-        entry);
+    /// <summary>Whether the total has no tax because the buyer accounts for it.</summary>
+    public bool IsReverseCharged { get; init; }
 
-    public static StatementLine Of(Dispute credited, long? entry) => new(
-        LineKind.Credit,
-        credited.Session.ToString(),
-        credited.Session.Leg,
-        credited.Claim.Debtor,
-        credited.Claim.Creditor,
-        null,
-        credited.EndedAt ?? credited.At,
-        0,
-        credited.Claim.Amount,
-        credited.Claim.Amount,
-        entry);
+    /// <summary>The period that netted the line; null while that period is open.</summary>
+    public int? Period { get; init; }
 
-    /// <summary>What the line adds to the company's position: less where it owes.</summary>
+    /// <summary>The charge that a credit corrects; null for other kinds.</summary>
+    public CorrectedCharge? Corrects { get; init; }
+
+    /// <summary>Whether the seller returns part of a charge that an earlier period netted.
+    /// </summary>
+    public bool IsCreditNote => Corrects?.Period is not null;
+
+    /// <summary>The company that made the original charge.</summary>
+    public CompanyId Seller => IsCreditNote ? Debtor : Creditor;
+
+    /// <summary>The company that owed the original charge.</summary>
+    public CompanyId Buyer => IsCreditNote ? Creditor : Debtor;
+
+    /// <summary>The kind of the original charge, which is never a credit.</summary>
+    public LineKind ChargeKind => Corrects?.Kind ?? Kind;
+
+    /// <summary>Converts a claim that the node returned.</summary>
+    public static StatementLine Of(StatementItemAnswer item) => item switch
+    {
+        { Cdr: { } cdr } => Of(cdr, item.Price, item.Index),
+        { Broken: { } broken } => Of(broken, item.Fee, item.Index),
+        { Credit: { } credit, CreditedCdr: { } cdr } =>
+            Of(credit, Of(cdr, item.Price, null), item.Index),
+        { Credit: { } credit, CreditedLeg: { } broken } =>
+            Of(credit, Of(broken, item.Fee, null), item.Index),
+        _ => throw UserException.Failed(
+            "The node returned a claim that this version cannot read. Use the same version of "
+            + "Tomada as the node."),
+    };
+
+    public static StatementLine Of(Cdr cdr, CdrPrice? price, long? entry)
+    {
+        ImmutableArray<TaxPart> taxes = TaxSplit.Of(cdr, price, isReverseCharged: false);
+        return new(
+            LineKind.Cdr, cdr.Session.ToString(), cdr.Session.Leg, cdr.Home, cdr.Owner, cdr.Evse,
+            cdr.Period.Until, cdr.EnergyWh, NetOf(taxes), cdr.Total, entry)
+        {
+            Taxes = taxes,
+            Period = cdr.SettledIn,
+        };
+    }
+
+    public static StatementLine Of(BrokenLeg broken, FeePriceAnswer? fee, long? entry)
+    {
+        ImmutableArray<TaxPart> taxes = TaxSplit.Of(broken.Penalty, fee, isReverseCharged: false);
+        return new(
+            broken.Reason == BreakReason.NotUsed ? LineKind.NoShow : LineKind.Penalty,
+            broken.Leg.ToString(), broken.Leg, broken.Claim.Debtor, broken.Claim.Creditor, null,
+            broken.At, 0, NetOf(taxes), broken.Penalty, entry)
+        {
+            Taxes = taxes,
+            Period = broken.SettledIn,
+        };
+    }
+
+    /// <summary>
+    /// Gives a credit its share of the charge's tax and energy. A charge minus its credit note
+    /// equals the reduced charge, so the result does not depend on when the dispute ended.
+    /// </summary>
+    public static StatementLine Of(Dispute credited, StatementLine charge, long? entry)
+    {
+        ImmutableArray<TaxPart> taxes = TaxSplit.Reduce(charge.Taxes, credited.Admitted);
+        if (credited.Corrects is not null)
+        {
+            taxes = [.. charge.Taxes.Zip(taxes, (whole, admitted) => whole.Minus(admitted))];
+        }
+
+        return charge with
+        {
+            Kind = LineKind.Credit,
+            Debtor = credited.Claim.Debtor,
+            Creditor = credited.Claim.Creditor,
+            Time = credited.EndedAt ?? credited.At,
+            EnergyWh = taxes.Sum(each => each.EnergyWh),
+            Net = NetOf(taxes),
+            Total = credited.Claim.Amount,
+            Entry = entry,
+            Taxes = taxes,
+            Period = credited.SettledIn,
+            Corrects = new(charge.Kind, charge.Time, charge.Total, credited.Corrects),
+        };
+    }
+
+    /// <summary>Returns the line's effect on a company's position: negative if it owes.</summary>
     public Money PositionOf(CompanyId company) => Total with
     {
         Amount = (Creditor == company ? Total.Amount : 0) - (Debtor == company ? Total.Amount : 0),
     };
 
-    /// <summary>A total that the price cap cut keeps its share of the taxes.</summary>
-    private static Money NetOf(Money total, CdrPrice? price) =>
-        price is null || price.AfterTaxes.Amount == 0 ? total : total with
-        {
-            Amount = (long)TariffEngine.HalfEven(
-                (Int128)total.Amount * price.BeforeTaxes.Amount, price.AfterTaxes.Amount),
-        };
+    private static Money NetOf(ImmutableArray<TaxPart> taxes) =>
+        taxes[0].Net with { Amount = taxes.Sum(each => each.Net.Amount) };
 }
 
 /// <summary>The sums of one currency's lines.</summary>
-/// <param name="Lines">How many.</param>
-/// <param name="EnergyWh">Energy of all.</param>
-/// <param name="Net">Without taxes.</param>
-/// <param name="Total">With taxes, whoever owes.</param>
-/// <param name="Position">What the company is owed in the end, or owes when it is negative.</param>
+/// <param name="Lines">The number of lines.</param>
+/// <param name="EnergyWh">Their energy.</param>
+/// <param name="Net">Their sum without tax.</param>
+/// <param name="Total">Their sum with tax, in both directions.</param>
+/// <param name="Position">What the company is owed, or owes if it is negative.</param>
 public sealed record StatementTotal(
     int Lines, long EnergyWh, Money Net, Money Total, Money Position)
 {

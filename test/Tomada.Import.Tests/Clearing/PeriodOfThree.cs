@@ -68,7 +68,7 @@ internal static class PeriodOfThree
         ],
         []);
 
-    private static Cdr Charge(char trip, string evse, long amount, Currency currency) => new(
+    public static Cdr Charge(char trip, string evse, long amount, Currency currency) => new(
         SessionId.Parse(Id(trip, "1/1")),
         Company,
         EvseId.Parse(evse),

@@ -102,6 +102,7 @@ public class StatementTests
                 CompanyId.Parse("br-bbb"), DisputeReason.LessEnergy, Digest.Zero,
                 new Money(1_000, Currency.Brl), new Money(300, Currency.Brl),
                 DisputeState.Credited, new Timestamp(0), corrects, null, [], ended, 3),
+            StatementLine.Of(PeriodOfThree.Charge('a', "br-bbb/dc-1", 1_000, Currency.Brl), null, 1),
             80);
         Assert.Equal(
             (LineKind.Credit, debtor, creditor, amount, ended, 80L),
