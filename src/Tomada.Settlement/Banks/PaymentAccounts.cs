@@ -1,71 +1,23 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Settlement.Banks;
 
-/// <summary>A company's bank account.</summary>
-/// <param name="Company">The account holder.</param>
-/// <param name="Name">Its name at the bank.</param>
-/// <param name="Iban">The IBAN; null if the account has a number instead.</param>
-/// <param name="Number">Another account number that the bank knows.</param>
-/// <param name="Bic">The bank's BIC; absent where the account names the bank.</param>
-/// <param name="Currency">The only currency that it is for; absent: any.</param>
-public sealed partial record PaymentAccount(
-    CompanyId Company, string Name, string? Iban, string? Number, string? Bic, Currency? Currency)
-{
-    public static Codec<PaymentAccount> Codec { get; } = RecordCodec<PaymentAccount>.Part()
-        .Field(1, "company", x => x.Company, CompanyId.Codec)
-        .Field(2, "name", x => x.Name, Codecs.Text(1, 70))
-        .Optional(3, "iban", x => x.Iban, Codecs.Text(15, 42).Convert(
-            ParseIban, iban => iban, "an IBAN such as BR1500000000000010932840814P2"))
-        .Optional(4, "number", x => x.Number, Codecs.Text(1, 34))
-        .Optional(5, "bic", x => x.Bic, Codecs.Text(8, 11).Convert(
-            ParseBic, bic => bic, "a BIC of 8 or 11 letters and digits"))
-        .OptionalValue(6, "currency", x => x.Currency, Primitives.Currency.Codec);
-
-    private static string ParseIban(string text)
-    {
-        string iban = text.Replace(" ", "", StringComparison.Ordinal);
-        return IbanForm().IsMatch(iban) && Remainder(iban[4..] + iban[..4]) == 1
-            ? iban
-            : throw new FormatException($"'{text}' is not a valid IBAN; check its digits.");
-    }
-
-    private static string ParseBic(string text) => BicForm().IsMatch(text)
-        ? text
-        : throw new FormatException($"'{text}' is not a BIC; use 8 or 11 letters and digits.");
-
-    /// <summary>ISO 13616: letters count from 10 on, and the number modulo 97 is 1.</summary>
-    private static int Remainder(string text) => text.Aggregate(0, (rest, letter) =>
-        char.IsAsciiDigit(letter)
-            ? ((rest * 10) + (letter - '0')) % 97
-            : ((rest * 100) + (letter - 'A' + 10)) % 97);
-
-    [GeneratedRegex("^[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}$")]
-    private static partial Regex IbanForm();
-
-    [GeneratedRegex("^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$")]
-    private static partial Regex BicForm();
-}
-
 /// <summary>
-/// A company's own account and those of its creditors. They are kept in a local file, because the
-/// ledger has no bank accounts.
+/// The details and bank accounts of a company and its partners. They are kept in a local file,
+/// because the ledger has no bank accounts.
 /// </summary>
 public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
 {
     /// <summary>The file's usual name in the data directory.</summary>
     public const string FileName = "accounts.json";
 
-    private const int AccountsMax = 1_000;
-    private const int BytesMax = 1_024 * 1_024;
-
     public static Codec<PaymentAccounts> Codec { get; } = RecordCodec<PaymentAccounts>.Versioned(1)
-        .Field(1, "accounts", x => x.Accounts, Codecs.List(PaymentAccount.Codec, 1, AccountsMax));
+        .Field(1, "accounts", x => x.Accounts, Codecs.List(
+            PaymentAccount.Codec, 0, BankFileLimits.AccountsMax));
 
     /// <exception cref="UserException">The file is missing or invalid.</exception>
     public static PaymentAccounts Load(FileInfo file)
@@ -79,29 +31,102 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
 
         try
         {
-            if (!SavedJson.TryRead(
-                Files.ReadAll(file, BytesMax), Codec, out PaymentAccounts? accounts, out var why))
+            return Parse(Files.ReadAll(file, BankFileLimits.AccountsBytesMax));
+        }
+        catch (FormatException wrong)
+        {
+            throw UserException.Configuration($"{file}: {wrong.Message}");
+        }
+    }
+
+    /// <summary>Loads a data directory's file. Without a file, there are no accounts.</summary>
+    /// <exception cref="UserException">The file is invalid.</exception>
+    public static PaymentAccounts LoadFrom(string directory) =>
+        new FileInfo(Path.Combine(directory, FileName)) is { Exists: true } file
+            ? Load(file)
+            : new PaymentAccounts([]);
+
+    /// <summary>Reads the content of an accounts file.</summary>
+    /// <exception cref="FormatException">The content is invalid.</exception>
+    public static PaymentAccounts Parse(ReadOnlyMemory<byte> json)
+    {
+        try
+        {
+            if (!SavedJson.TryRead(json, Codec, out PaymentAccounts? accounts, out string? why))
             {
-                throw UserException.Configuration($"{file}: {why}");
+                throw new FormatException(why);
             }
 
-            return accounts.Accounts.FirstOrDefault(each =>
-                each.Iban is null == each.Number is null) is { } unclear
-                ? throw UserException.Configuration(
-                    $"{file}: an account of {unclear.Company} needs either an iban or a number")
+            return accounts.Accounts.FirstOrDefault(IsUnclear) is { } unclear
+                ? throw new FormatException(
+                    $"an account of {unclear.Company} needs either an iban or a number")
                 : accounts;
         }
         catch (JsonException wrong)
         {
-            throw UserException.Configuration($"{file}: {wrong.Message}");
+            throw new FormatException(wrong.Message, wrong);
         }
     }
 
     /// <summary>Returns a company's account for a currency.</summary>
     /// <exception cref="UserException">There is none.</exception>
     public PaymentAccount Of(CompanyId company, Currency currency) =>
-        Accounts.FirstOrDefault(each => each.Company == company && each.Currency == currency)
-        ?? Accounts.FirstOrDefault(each => each.Company == company && each.Currency is null)
-        ?? throw UserException.Configuration(
+        Find(company, currency) ?? throw UserException.Configuration(
             $"there is no account of {company} for {currency}; add one to the accounts file");
+
+    /// <summary>Finds a company's account for a currency, with the company's details.</summary>
+    public PaymentAccount? Find(CompanyId company, Currency currency) =>
+        Find(company, currency, each => each.HasAccount);
+
+    /// <summary>Finds a company's account that has a Pix key, with the company's details.</summary>
+    public PaymentAccount? FindPix(CompanyId company) =>
+        Find(company, Currency.Brl, each => each.PixKey is not null);
+
+    /// <summary>Finds a company's details. Each comes from the first record that has it.</summary>
+    public PaymentAccount? DetailsOf(CompanyId company) =>
+        Accounts.FirstOrDefault(each => each.Company == company) is { } first
+            ? WithDetails(first)
+            : null;
+
+    /// <summary>Checks whether an account in a bank file belongs to a company.</summary>
+    public bool Owns(CompanyId company, string account) =>
+        Accounts.Any(each => each.Company == company && each.IsAccount(account));
+
+    private static bool IsUnclear(PaymentAccount account) => account
+        is { Iban: not null, Number: not null } or { HasAccount: false, Bic: not null };
+
+    private PaymentAccount? Find(
+        CompanyId company, Currency currency, Func<PaymentAccount, bool> fits)
+    {
+        PaymentAccount[] all = [.. Accounts.Where(each => each.Company == company && fits(each))];
+        PaymentAccount? found = Array.Find(all, each => each.Currency == currency)
+            ?? Array.Find(all, each => each.Currency is null);
+        return found is null ? null : WithDetails(found);
+    }
+
+    private PaymentAccount WithDetails(PaymentAccount account)
+    {
+        PaymentAccount[] all =
+            [account, .. Accounts.Where(each => each.Company == account.Company)];
+
+        // The parts of two addresses must not be mixed.
+        PaymentAccount place = Array.Find(all, each => each.Town is not null) ?? account;
+        return account with
+        {
+            LegalName = First(each => each.LegalName),
+            TaxId = First(each => each.TaxId),
+            Address = place.Address,
+            Postcode = place.Postcode,
+            Town = place.Town,
+            State = place.State,
+            Country = place.Country ?? First(each => each.Country),
+            Email = First(each => each.Email),
+            Peppol = First(each => each.Peppol),
+            Phone = First(each => each.Phone),
+            Registration = First(each => each.Registration),
+        };
+
+        string? First(Func<PaymentAccount, string?> field) =>
+            all.Select(field).FirstOrDefault(each => each is not null);
+    }
 }

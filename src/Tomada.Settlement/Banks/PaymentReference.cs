@@ -1,46 +1,95 @@
+using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
-using System.Text.RegularExpressions;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Banks;
 
 /// <summary>
-/// What a payment is called at the banks: both companies find it by the same text, and the ledger
-/// has its hash. At most 28 characters, all of which banks pass on.
+/// Identifies a settlement payment in bank transfers. It has a long form, such as
+/// TOMADA-1a2b3c4d-3-1, whose hash is on the ledger, and a <see cref="Short"/> form.
 /// </summary>
-/// <param name="Network">The first eight digits of the network's id.</param>
+/// <param name="Network">The first eight digits of the network's ID.</param>
 /// <param name="Period">The settlement period.</param>
-/// <param name="Number">The payment's number in it.</param>
-public sealed partial record PaymentReference(string Network, int Period, int Number)
+/// <param name="Number">The payment's number in the period.</param>
+public sealed record PaymentReference(string Network, int Period, int Number)
 {
     public const int NetworkDigits = 8;
 
-    /// <summary>What the ledger keeps of it.</summary>
+    /// <summary>The length of <see cref="Short"/>.</summary>
+    public const int ShortLength = 4 + NetworkDigits + PeriodDigits + NumberDigits;
+
+    private const int PeriodDigits = 4;
+    private const int NumberDigits = 2;
+    private const string Base36 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+    /// <summary>The hash of the long form, which the ledger stores.</summary>
     public Digest Hash => Digest.Of(Encoding.UTF8.GetBytes(ToString()));
+
+    /// <summary>
+    /// The ISO 11649 creditor reference: RF, two check digits, the network, and the period and the
+    /// number in base 36. Its 18 letters and digits fit a Pix txid and SEPA's structured reference.
+    /// </summary>
+    public string Short
+    {
+        get
+        {
+            string body = Network.ToUpperInvariant()
+                + ToBase36(Period, PeriodDigits) + ToBase36(Number, NumberDigits);
+            return string.Create(
+                CultureInfo.InvariantCulture, $"RF{CheckDigits.Of("RF", body):00}{body}");
+        }
+    }
 
     public static PaymentReference Of(string network, int period, int number) =>
         new(network[..NetworkDigits], period, number);
 
-    /// <summary>Finds one in what a bank or a person wrote.</summary>
+    /// <summary>Finds a reference of any network, in either form, that has one reading.</summary>
     public static bool TryFind(string text, [NotNullWhen(true)] out PaymentReference? found)
     {
-        Match match = Form().Match(text);
-        found = match.Success
-            ? new PaymentReference(
-                match.Groups[1].Value.ToLowerInvariant(),
-                int.Parse(match.Groups[2].ValueSpan, CultureInfo.InvariantCulture),
-                int.Parse(match.Groups[3].ValueSpan, CultureInfo.InvariantCulture))
-            : null;
-        return match.Success;
+        found = FindAll([text]).FirstOrDefault(each => each.Readings.Length == 1)?.Readings[0];
+        return found is not null;
     }
+
+    /// <summary>
+    /// Finds references in either form, also if spaces or line ends break them or their hyphens
+    /// are lost. A reference that appears several times is returned once.
+    /// </summary>
+    /// <param name="texts">Each text is searched on its own.</param>
+    /// <param name="network">
+    /// The network's ID. With it, references of other networks are left out, and damaged references
+    /// are found too.
+    /// </param>
+    public static ImmutableArray<ReferenceMention> FindAll(
+        IEnumerable<string> texts, string? network = null) =>
+        ReferenceSearch.FindAll(texts, network?[..NetworkDigits]);
 
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"TOMADA-{Network}-{Period}-{Number}");
 
-    [GeneratedRegex(
-        @"TOMADA-([0-9a-f]{8})-([1-9][0-9]{0,6})-([1-9][0-9]{0,3})(?![0-9])",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Form();
+    /// <summary>Decodes a short form in upper case; null if its check digits are wrong.</summary>
+    internal static PaymentReference? FromShort(string text) => CheckDigits.AreValid(text)
+        ? new PaymentReference(
+            text.Substring(4, NetworkDigits).ToLowerInvariant(),
+            FromBase36(text.Substring(4 + NetworkDigits, PeriodDigits)),
+            FromBase36(text[^NumberDigits..]))
+        : null;
+
+    private static string ToBase36(int value, int digits) =>
+        digits == 0 ? "" : ToBase36(value / 36, digits - 1) + Base36[value % 36];
+
+    private static int FromBase36(string text) => text.Aggregate(
+        0, (value, digit) => (value * 36) + Base36.IndexOf(digit, StringComparison.Ordinal));
+}
+
+/// <summary>A place in a text that names a payment.</summary>
+/// <param name="Text">The characters as they were written.</param>
+/// <param name="Readings">
+/// The payments that it can mean. A damaged reference has none. The long form has no check digits,
+/// so it can have several: "TOMADA-1a2b3c4d-3-1 2" is payment 1 or 12.
+/// </param>
+public sealed record ReferenceMention(string Text, ImmutableArray<PaymentReference> Readings)
+{
+    public bool IsDamaged => Readings.IsEmpty;
 }
