@@ -44,10 +44,10 @@ public sealed class MoneyForecastTests(OneCompany company)
     public void A_period_that_ends_by_itself_has_a_cut_off()
     {
         Timestamp now = Timestamp.Parse("2026-12-01T10:30:00.000Z");
-        Assert.Null(MoneyForecast.CutOff(Rules.Default, now));
+        Assert.Null(PeriodSchedule.NextEnd(Rules.Default, now));
         Assert.Equal(
             Timestamp.Parse("2026-12-02T00:00:00.000Z"),
-            MoneyForecast.CutOff(Rules.Default with { PeriodMs = 86_400_000 }, now));
+            PeriodSchedule.NextEnd(Rules.Default with { PeriodMs = 86_400_000 }, now));
     }
 
     [Fact]

@@ -148,6 +148,9 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             "voted", "vote", $"to uphold the charge for {SubjectOf(each.Session)}"),
         VoteDispute each => new(
             "voted", "vote", $"to credit the charge for {SubjectOf(each.Session)}"),
+        WithdrawPaymentReport each => new(
+            "withdrew", "withdraw",
+            $"its report that it sent payment {each.Number} of period {each.Period}"),
         DenyPayment each => new(
             "denied", "deny", $"that it received payment {each.Number} of period {each.Period}"),
         VotePayment { IsPaid: true } each => new(
@@ -198,6 +201,9 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         TripEnded => "the trip is partly completed",
         AttemptFailed => "the attempt failed, and the reservation remains",
         SessionStarted each => $"charging began at {each.Evse}",
+        CdrIssued { Cdr: { ReverseChargedTax: not null } cdr } =>
+            $"{cdr.EnergyWh} Wh cost {cdr.Total} before tax, which {cdr.Home} owes {cdr.Owner} "
+                + "under reverse charge",
         CdrIssued each =>
             $"{each.Cdr.EnergyWh} Wh cost {each.Cdr.Total}, which {each.Cdr.Home} owes "
                 + $"{each.Cdr.Owner}",

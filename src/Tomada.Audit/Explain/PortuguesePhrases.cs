@@ -151,6 +151,9 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "votou", "votar", $"por manter a cobrança {SubjectOf(each.Session)}"),
         VoteDispute each => new(
             "votou", "votar", $"por estornar a cobrança {SubjectOf(each.Session)}"),
+        WithdrawPaymentReport each => new(
+            "retirou", "retirar",
+            $"o aviso de que fez o pagamento {each.Number} do período {each.Period}"),
         DenyPayment each => new(
             "negou", "negar", $"que o pagamento {each.Number} do período {each.Period} chegou"),
         VotePayment { IsPaid: true } each => new(
@@ -208,6 +211,9 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         TripEnded => "a viagem foi concluída em parte",
         AttemptFailed => "a tentativa falhou, e a reserva continua válida",
         SessionStarted each => $"a recarga começou em {each.Evse}",
+        CdrIssued { Cdr: { ReverseChargedTax: not null } cdr } =>
+            $"pelas regras, {cdr.EnergyWh} Wh custam {cdr.Total} sem impostos, que {cdr.Home} "
+                + $"deve a {cdr.Owner} com cobrança reversa do imposto",
         CdrIssued each =>
             $"pelas regras, {each.Cdr.EnergyWh} Wh custam {each.Cdr.Total}, que {each.Cdr.Home} "
                 + $"deve a {each.Cdr.Owner}",

@@ -17,7 +17,7 @@ public sealed record SettledClaim(
 
 /// <summary>What became of a payment.</summary>
 /// <param name="Payment">As the period instructed it, or as it was when losses returned.</param>
-/// <param name="ReportedAt">Entry in which its payer reported it; null: not yet.</param>
+/// <param name="ReportedAt">Entry of the payer's latest report; null if none stands.</param>
 /// <param name="ConfirmedAt">Entry that confirmed it; null: not yet.</param>
 /// <param name="WrittenOffAt">Entry in which a quorum wrote it off; null if none did.</param>
 public sealed record SettledPayment(
@@ -180,11 +180,15 @@ public static class SettlementTrail
                     continue;
                 }
 
-                if (block.Transactions[i]?.Content.Body is ReportPayment said
-                    && said.Period == number)
+                Body? body = block.Transactions[i]?.Content.Body;
+                if (body is ReportPayment said && said.Period == number)
                 {
                     _payments[said.Number] =
                         _payments[said.Number] with { ReportedAt = block.FirstIndex + i };
+                }
+                else if (body is WithdrawPaymentReport undone && undone.Period == number)
+                {
+                    _payments[undone.Number] = _payments[undone.Number] with { ReportedAt = null };
                 }
             }
         }

@@ -15,10 +15,22 @@ public static class CdrCheck
     public static bool Recomputes(LedgerState state, Cdr cdr) =>
         Recomputes(ClearingRows.Of(state), cdr);
 
-    /// <summary>What a session would cost that ended with its newest reading.</summary>
+    /// <summary>Returns the price with tax of a session that ends with its newest reading.
+    /// </summary>
     /// <param name="state">The ledger.</param>
     /// <param name="session">On it, with a reading after its start.</param>
-    public static Money CostOf(LedgerState state, Session session)
+    public static Money CostOf(LedgerState state, Session session) =>
+        PriceSoFar(state, session).Cdr.Total;
+
+    /// <summary>Returns what the eMSP would owe for it, which reverse charge can lower.</summary>
+    public static Money OwedFor(LedgerState state, Session session)
+    {
+        (Cdr cdr, CdrPrice? price) = PriceSoFar(state, session);
+        bool isReversed = ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner);
+        return ReverseCharging.Apply(cdr, price, isReversed).Total;
+    }
+
+    private static (Cdr Cdr, CdrPrice? Price) PriceSoFar(LedgerState state, Session session)
     {
         LegId leg = session.Id.Leg;
         LegRequest request = state.Trips[leg.Trip].Legs[leg.Number - 1].Request;
@@ -28,16 +40,21 @@ public static class CdrCheck
             ? CdrRules.Compute(
                 session, request, tariff,
                 state.Of(Tables.Readings)[session.Id].With(session.LastAt, session.LastMeterWh),
-                state.Time, idlePermille).Cdr.Total
-            : CdrRules.Compute(
-                session, request, state.Tariffs[request.Tariff], state.Time, idlePermille).Total;
+                state.Time, idlePermille)
+            : (CdrRules.Compute(
+                session, request, state.Tariffs[request.Tariff], state.Time, idlePermille), null);
     }
 
     internal static bool Recomputes(ClearingRows rows, Cdr cdr)
     {
         var priced = cdr.Voucher is null ? PriceSession(rows, cdr) : PriceReport(rows, cdr);
-        return priced is var (again, price)
-            && again.Lines.AsSpan().SequenceEqual(cdr.Lines.AsSpan())
+        if (priced is not var (taxed, price))
+        {
+            return false;
+        }
+
+        Cdr again = ReverseCharging.Apply(taxed, price, cdr.ReverseChargedTax is not null);
+        return again.Lines.AsSpan().SequenceEqual(cdr.Lines.AsSpan())
             && InStateOf(again, cdr) with { Lines = cdr.Lines } == cdr
             && (price is null || IsKept(rows, price));
     }

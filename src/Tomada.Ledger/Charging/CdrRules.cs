@@ -132,7 +132,8 @@ internal static class CdrRules
                 session, request, state.Tariffs.Get(request.Tariff), state.Time, idlePermille);
         }
 
-        Issue(state, cdr, price);
+        bool isReversed = ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner);
+        Issue(state, ReverseCharging.Apply(cdr, price, isReversed), price);
     }
 
     /// <summary>Stores a new CDR, starts its acceptance time and posts its amount.</summary>

@@ -73,7 +73,7 @@ public static class EnergyCheck
             : null;
     }
 
-    /// <summary>Returns what a CDR in the state would cost with less energy.</summary>
+    /// <summary>Returns the total that a CDR in the state would have with less energy.</summary>
     public static Money CostOf(LedgerState state, Cdr cdr, long energyWh)
     {
         if (energyWh >= cdr.EnergyWh)
@@ -81,9 +81,10 @@ public static class EnergyCheck
             return cdr.Total;
         }
 
-        return cdr.Voucher is null
-            ? CostWith(state, cdr, energyWh)
-            : ReportedCostWith(state, cdr, energyWh);
+        (Cdr less, CdrPrice? price) = cdr.Voucher is null
+            ? PriceSession(state, cdr, energyWh)
+            : PriceReport(state, cdr, energyWh);
+        return ReverseCharging.Apply(less, price, cdr.ReverseChargedTax is not null).Total;
     }
 
     /// <summary>Returns whether a dispute names this check as its evidence.</summary>
@@ -103,19 +104,18 @@ public static class EnergyCheck
     };
 
     /// <summary>Prices an ad hoc session again with all its periods scaled down.</summary>
-    private static Money ReportedCostWith(LedgerState state, Cdr cdr, long energyWh)
+    private static (Cdr, CdrPrice?) PriceReport(LedgerState state, Cdr cdr, long energyWh)
     {
         ReportCharge report = state.Of(Tables.Reports)[cdr.Session].Report;
         report = report with { Periods = [.. report.Periods.Select(Scale)] };
-        return ReportPricing.Compute(report, TariffContent.Find(state, cdr.Tariff)!, cdr.IssuedAt)
-            .Cdr.Total;
+        return ReportPricing.Compute(report, TariffContent.Find(state, cdr.Tariff)!, cdr.IssuedAt);
 
         ReportedPeriod Scale(ReportedPeriod period) =>
             period with { EnergyWh = period.EnergyWh * energyWh / cdr.EnergyWh };
     }
 
     /// <summary>Prices the session again with all its readings scaled down.</summary>
-    private static Money CostWith(LedgerState state, Cdr cdr, long energyWh)
+    private static (Cdr, CdrPrice?) PriceSession(LedgerState state, Cdr cdr, long energyWh)
     {
         Session session = state.Sessions[cdr.Session];
         LegId leg = cdr.Session.Leg;
@@ -124,14 +124,14 @@ public static class EnergyCheck
         session = session with { LastMeterWh = startWh + energyWh };
         if (!state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
         {
-            return CdrRules.Compute(
-                session, request, state.Tariffs[cdr.Tariff], cdr.IssuedAt, cdr.IdlePermille).Total;
+            Tariff simple = state.Tariffs[cdr.Tariff];
+            return (
+                CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille), null);
         }
 
         SessionReadings readings = state.Of(Tables.Readings)[cdr.Session];
         readings = readings with { Readings = [.. readings.Readings.Select(Scale)] };
-        return CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille)
-            .Cdr.Total;
+        return CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille);
 
         TimedReading Scale(TimedReading reading) => reading with
         {

@@ -111,6 +111,8 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// values to the eMSP outside the ledger.</param>
 /// <param name="Voucher">The id of the voucher that pays for an ad hoc session. Such a CDR has no
 /// trip, and its total is limited to the voucher's cap.</param>
+/// <param name="ReverseChargedTax">Present if the CDR is reverse-charged: the tariff's tax that was
+/// left out of the total, which is then the amount before tax.</param>
 public sealed record Cdr(
     SessionId Session,
     CompanyId Home,
@@ -128,7 +130,8 @@ public sealed record Cdr(
     Timestamp? AcceptedAt = null,
     int? DueIn = null,
     Digest? SignedData = null,
-    Digest? Voucher = null)
+    Digest? Voucher = null,
+    Money? ReverseChargedTax = null)
 {
     public static Codec<Cdr> Codec { get; } = RecordCodec<Cdr>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
@@ -148,7 +151,11 @@ public sealed record Cdr(
         .OptionalValue(14, "acceptedAt", x => x.AcceptedAt, Timestamp.Codec)
         .OptionalValue(15, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .OptionalValue(16, "signedData", x => x.SignedData, Digest.Codec)
-        .OptionalValue(17, "voucher", x => x.Voucher, Digest.Codec);
+        .OptionalValue(17, "voucher", x => x.Voucher, Digest.Codec)
+        .OptionalValue(18, "reverseChargedTax", x => x.ReverseChargedTax, Money.Codec);
+
+    /// <summary>The price with tax, which the caps limit and the driver sees.</summary>
+    public Money DriverTotal => ReverseChargedTax is { } tax ? Total + tax : Total;
 
     /// <summary>Who is owed.</summary>
     public CompanyId Owner => Evse.Company;

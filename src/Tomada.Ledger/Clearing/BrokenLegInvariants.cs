@@ -24,15 +24,17 @@ internal static class BrokenLegInvariants
             State = broken.State,
             StoodAt = broken.StoodAt,
         };
-        Money penalty = isKnown ? broken.Penalty : isUnused
+        (Money, Money?) stored = (broken.Penalty, broken.ReverseChargedTax);
+        (Money, Money?) priced = isKnown ? stored : isUnused
             ? NoShowRules.FeeOf(
                 rows.OcpiTariffs.GetValueOrDefault(leg.Request.Tariff),
                 leg,
                 broken.TimeZone!,
-                broken.IsPricedByOcpi == true)
-            : BrokenLeg.PenaltyOf(leg, trip.Home, broken.Permille);
+                broken.IsPricedByOcpi == true,
+                broken.ReverseChargedTax is not null)
+            : (BrokenLeg.PenaltyOf(leg, trip.Home, broken.Permille), null);
         Invariant.Require(
-            broken.Owner == leg.Owner && broken.Home == trip.Home && broken.Penalty == penalty,
+            broken.Owner == leg.Owner && broken.Home == trip.Home && stored == priced,
             $"I7 the penalty of leg {id} recomputes");
         Invariant.Require(
             broken.SettledIn is not { } number

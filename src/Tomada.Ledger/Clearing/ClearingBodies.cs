@@ -48,7 +48,8 @@ public sealed record ReportPayment(int Period, int Number, Digest ReferenceHash)
 }
 
 /// <summary>
-/// The creditor confirms that a payment has arrived. The reference must match the debtor's report.
+/// The creditor confirms that a payment has arrived. Before edition 3, the debtor must have
+/// reported the payment with the same reference hash.
 /// </summary>
 public sealed record ConfirmPayment(int Period, int Number, Digest ReferenceHash) : Body
 {

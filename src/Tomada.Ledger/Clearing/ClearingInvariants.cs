@@ -215,7 +215,7 @@ internal static class ClearingInvariants
                 || CdrCheck.Recomputes(rows, cdr),
             $"I7 CDR {cdr.Session} recomputes");
         Invariant.Require(
-            cdr.Total.Amount >= 0 && cdr.Total.Amount <= CapOf(rows, cdr).Amount,
+            cdr.Total.Amount >= 0 && cdr.DriverTotal.Amount <= CapOf(rows, cdr).Amount,
             $"I7 CDR {cdr.Session} honours the price cap");
         bool isAccepted = cdr.State is CdrState.Accepted or CdrState.Settled;
         Invariant.Require(

@@ -145,6 +145,29 @@ internal static class ContestRules
         }
     }
 
+    /// <summary>
+    /// Marks a contested or overdue payment as unpaid, because its debtor withdrew the report.
+    /// Votes that it was paid are dropped, so that they do not count for a later report.
+    /// </summary>
+    public static Outcome Concede(Working state, Period period, Payment payment)
+    {
+        PaymentId id = new(period.Number, payment.Number);
+        if (RefuseLate(state, id) is { } late)
+        {
+            return late;
+        }
+
+        PaymentContest contest = Of(state, id);
+        state.Work.Add(contest.Votes.Length);
+        contest = contest with
+        {
+            Votes = contest.Votes.RemoveAll(vote => vote.IsPaid),
+            ReportedAgainAt = null,
+        };
+        End(state, period, payment, contest, isPaid: false);
+        return Outcome.Applied;
+    }
+
     /// <summary>The payment is confirmed or written off: nobody decides it now.</summary>
     public static void Forget(Working state, PaymentId id)
     {

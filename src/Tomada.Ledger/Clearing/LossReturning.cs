@@ -130,6 +130,7 @@ internal sealed class LossReturning
         {
             Set(payment with { State = PaymentState.Returned });
             AddCover(payment.To, payment.Amount.Amount);
+            ForgetWriteOffVotes(new PaymentId(_period, payment.Number));
         }
 
         foreach ((CompanyId creditor, long share) in losers)
@@ -143,6 +144,15 @@ internal sealed class LossReturning
         void AddCover(CompanyId company, long more) =>
             _covers[(debtor.Currency, company)] =
                 _covers.GetValueOrDefault((debtor.Currency, company)) + more;
+    }
+
+    /// <summary>Votes remain from the time before the debtor withdrew its report.</summary>
+    private void ForgetWriteOffVotes(PaymentId id)
+    {
+        if (_state.Edition.WithdrawsPaymentReports)
+        {
+            _state.Of(Tables.WriteOffVotes).Remove(id);
+        }
     }
 
     /// <summary>Whoever gives and whoever gets are netted as a period is.</summary>

@@ -107,13 +107,18 @@ public sealed record Payment(
 /// zero in each currency.</param>
 /// <param name="Payments">The payments, numbered from 1. Those from netting come first, followed by
 /// those that were added when losses were shared.</param>
+/// <param name="Month">The calendar month whose end closed the period, such as 2026-11. Absent
+/// while the period is open, and if the rules did not set calendar months.</param>
+/// <param name="TimeZone">The time zone of that month.</param>
 public sealed record Period(
     int Number,
     PeriodState State,
     Timestamp From,
     Timestamp? Until,
     ImmutableArray<Position> Positions,
-    ImmutableArray<Payment> Payments)
+    ImmutableArray<Payment> Payments,
+    string? Month = null,
+    string? TimeZone = null)
 {
     public static Codec<Period> Codec { get; } = RecordCodec<Period>.Versioned(1)
         .Field(1, "number", x => x.Number, Codecs.Int(1, LedgerLimits.PeriodMax))
@@ -129,7 +134,9 @@ public sealed record Period(
             6,
             "payments",
             x => x.Payments,
-            Codecs.List(Payment.Codec, 0, LedgerLimits.MembersMax * 10));
+            Codecs.List(Payment.Codec, 0, LedgerLimits.MembersMax * 10))
+        .Optional(7, "month", x => x.Month, Codecs.Text(7, 7))
+        .Optional(8, "timeZone", x => x.TimeZone, Codecs.Text(1, 64));
 }
 
 /// <summary>The books that a company has in each currency.</summary>

@@ -62,6 +62,11 @@ internal static class PeriodRules
             return null;
         }
 
+        if (state.Rules.PeriodTimeZone is { } zone)
+        {
+            return Outcome.Refused(ReasonCode.PeriodEndsWithMonth, open.Number, zone);
+        }
+
         if (state.Rules.PeriodMs is { } length)
         {
             return RefuseBefore(open.From.UnixMs + length, ReasonCode.PeriodTooShort);
@@ -121,28 +126,45 @@ internal static class PeriodRules
 
     public static Outcome Apply(Working state, TransactionContext context, ConfirmPayment body)
     {
-        Outcome? refusal = Find(state, body.Period, body.Number, out var period, out var payment)
-            ?? Refuse(
-                context.Sender, payment!.To, payment.State,
-                PaymentState.Reported,
-                // Reported again after it was found not to be paid.
-                payment is { State: PaymentState.Overdue, ReferenceHash: not null }
-                    ? PaymentState.Overdue
-                    : PaymentState.Contested);
+        if (Find(state, body.Period, body.Number, out var period, out var payment) is { } unknown)
+        {
+            return unknown;
+        }
+
+        if (context.Sender != payment!.To)
+        {
+            return Outcome.Refused(ReasonCode.PaymentOfOther, payment.To);
+        }
+
+        // A confirmation only gives up the creditor's own claim, so it needs no report.
+        Outcome? refusal = state.Edition.ConfirmsWithoutReport
+            ? RefuseUnlessOpen(payment)
+            : RefuseUnlessReported(payment, body.ReferenceHash);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        if (payment!.ReferenceHash != body.ReferenceHash)
-        {
-            return Outcome.Refused(
-                ReasonCode.OtherReference,
-                payment.ReferenceHash?.ToShortString() ?? string.Empty);
-        }
-
         Confirm(state, period!, payment);
         return Outcome.Applied;
+    }
+
+    internal static Outcome? RefuseUnlessOpen(Payment payment) => payment.IsOpen
+        ? null
+        : Outcome.Refused(ReasonCode.PaymentInOtherState, payment.State.ToString(), "Open");
+
+    private static Outcome? RefuseUnlessReported(Payment payment, Digest referenceHash)
+    {
+        if (payment is not { IsOpen: true, ReferenceHash: { } reported })
+        {
+            return Outcome.Refused(
+                ReasonCode.PaymentInOtherState,
+                payment.State.ToString(), PaymentState.Reported.ToString());
+        }
+
+        return reported == referenceHash
+            ? null
+            : Outcome.Refused(ReasonCode.OtherReference, reported.ToShortString());
     }
 
     /// <summary>What a CDR contributes to netting.</summary>

@@ -3,23 +3,30 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Periods that end by themselves, where the rules name a length: at each multiple of it since
-/// 1970, so that days end at midnight UTC whoever closed one by hand between. A period in which
-/// nothing waits for netting goes on.
+/// Closes periods automatically: at the end of each calendar month if the rules name a time zone,
+/// or at each multiple of their period length since 1970. A period with nothing to net stays open.
 /// </summary>
-internal static class PeriodSchedule
+public static class PeriodSchedule
 {
     /// <summary>The one subject of its kind of deadline: whichever period is open then.</summary>
     private const string Subject = "open";
+
+    /// <summary>Returns the first time after now at which the rules end a period, if any.</summary>
+    public static Timestamp? NextEnd(Rules rules, Timestamp now) => rules switch
+    {
+        { PeriodTimeZone: { } zone } => CalendarMonths.NextStart(Edition.Of(rules), zone, now),
+        { PeriodMs: { } length } => new Timestamp(((now.UnixMs / length) + 1) * length),
+        _ => null,
+    };
 
     /// <summary>
     /// Once at the end of a block: what waits for netting has a time, and without it there is none:
     /// nothing would come of it, and a block without entries is never decided.
     /// </summary>
-    public static void Run(Working state)
+    internal static void Run(Working state)
     {
         UndatedCdrs.Schedule(state);
-        if (state.Rules.PeriodMs is not { } length)
+        if (state.Rules is { PeriodMs: null, PeriodTimeZone: null })
         {
             return;
         }
@@ -31,18 +38,18 @@ internal static class PeriodSchedule
         else if (Deadlines.Find(state, DeadlineKind.PeriodEnd, Subject) is null
             && DueCdrs.OpenNumber(state) is var open and < LedgerLimits.PeriodMax)
         {
-            Timestamp next = new(((state.Time.UnixMs / length) + 1) * length);
+            Timestamp next = NextEnd(state.Rules, state.Time)!.Value;
             Timestamp soonest = PeriodRules.ClosableFrom(state, open);
             Set(state, next > soonest ? next : soonest);
         }
     }
 
     /// <summary>A period was closed, or the rules have changed: the time is set anew.</summary>
-    public static void Forget(Working state) =>
+    internal static void Forget(Working state) =>
         Deadlines.Clear(state, DeadlineKind.PeriodEnd, Subject);
 
     /// <summary>The time has come; a period that is still netted goes first.</summary>
-    public static void End(Working state)
+    internal static void End(Working state)
     {
         if (!Waits(state))
         {
@@ -66,9 +73,18 @@ internal static class PeriodSchedule
         }
         else if (open.Number < LedgerLimits.PeriodMax)
         {
-            PeriodClosing.Begin(state, open);
+            PeriodClosing.Begin(state, WithMonth(state, open));
         }
     }
+
+    private static Period WithMonth(Working state, Period open) =>
+        state.Rules.PeriodTimeZone is { } zone
+            ? open with
+            {
+                Month = CalendarMonths.LastEnded(state.Edition, zone, state.Time),
+                TimeZone = zone,
+            }
+            : open;
 
     private static bool Waits(Working state) =>
         !state.Of(Tables.DueDebts).Rows.IsEmpty

@@ -100,10 +100,9 @@ internal static class WriteOffRules
             return Outcome.Refused(ReasonCode.WriteOffByDebtor, sender);
         }
 
-        if (!payment.IsOpen)
+        if (PeriodRules.RefuseUnlessOpen(payment) is { } ended)
         {
-            return Outcome.Refused(
-                ReasonCode.PaymentInOtherState, payment.State.ToString(), "Open");
+            return ended;
         }
 
         // Otherwise the voters could leave their own shares of the loss to this creditor.

@@ -78,6 +78,20 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether a quorum can write off a payment.</summary>
     public bool WritesOffPayments => Number >= 3;
 
+    /// <summary>Whether a debtor can withdraw its report of a payment.</summary>
+    public bool WithdrawsPaymentReports => Number >= 3;
+
+    /// <summary>
+    /// Whether a creditor can confirm any open payment, reported or not, with any reference hash.
+    /// </summary>
+    public bool ConfirmsWithoutReport => Number >= 3;
+
+    /// <summary>Whether the rules can leave the tax out of charges across a border.</summary>
+    public bool HasReverseCharge => Number >= 3;
+
+    /// <summary>Whether the rules can end periods with each calendar month.</summary>
+    public bool HasCalendarMonths => Number >= 3;
+
     /// <summary>Whether only claims that move money take a position in a period.</summary>
     public bool NetsOnlyWhatMoves => Number >= 3;
 
@@ -185,6 +199,9 @@ public readonly record struct Edition(int Number)
     public bool Reads(Body body) => body switch
     {
         VoteWriteOff => WritesOffPayments,
+        WithdrawPaymentReport => WithdrawsPaymentReports,
+        SetRules { Rules.ReverseCharge: not null } => HasReverseCharge,
+        SetRules { Rules.PeriodTimeZone: not null } => HasCalendarMonths,
         ReportCharge or RevokeCharge => HasVouchers,
         EndSession { FailedAttempt: not null } when !RetriesFailedAttempts => false,
         EndSession { SignedData: not null } => HasVouchers,

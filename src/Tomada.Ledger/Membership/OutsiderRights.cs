@@ -58,5 +58,6 @@ internal sealed class OutsiderRights(
     private static bool EndsSomething(Body body) => body
         is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession
         or AcknowledgeCdr or AcceptCdr or ReportPayment or ConfirmPayment or DenyPayment
+        or WithdrawPaymentReport
         or DisputeCdr or WithdrawDispute or CreditCdr or UpholdCdr or ReportCharge or RevokeCharge;
 }

@@ -37,13 +37,19 @@ namespace Tomada.Ledger;
 /// <param name="Edition">The edition (version of the ledger rules) that applies from the next block
 /// on. If absent, it is 1. A vote that omits it keeps the current edition.</param>
 /// <param name="PeriodMs">The length of a settlement period, after which it closes automatically.
-/// If absent, a member must close each period.</param>
+/// Without it and without a time zone for calendar months, a member must close each period.</param>
 /// <param name="PaymentMs">The time from the end of a period until its payments must be confirmed.
 /// After that, an unreported payment is overdue. If absent, the ledger sets no deadline.</param>
 /// <param name="ReportMs">How long a CPO can report an ad hoc session after its voucher was issued.
 /// If absent, it is 30 days. It needs edition 3.</param>
 /// <param name="KeyDelayMs">How long a member's new identity key or first recovery key waits before
 /// it takes effect. If absent, it is one day. It needs edition 3.</param>
+/// <param name="PeriodTimeZone">The IANA time zone in which settlement periods are calendar months.
+/// Each period then closes at the midnight that ends its month. It cannot be combined with a period
+/// length. It needs edition 3.</param>
+/// <param name="ReverseCharge">Whether an eMSP owes a CPO in another country only the amount before
+/// tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition
+/// 3.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -61,7 +67,9 @@ public sealed record Rules(
     long? PeriodMs = null,
     long? PaymentMs = null,
     long? ReportMs = null,
-    long? KeyDelayMs = null)
+    long? KeyDelayMs = null,
+    string? PeriodTimeZone = null,
+    bool? ReverseCharge = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
@@ -101,7 +109,9 @@ public sealed record Rules(
         .OptionalValue(15, "paymentMs", x => x.PaymentMs, Codecs.Long(MinuteMs, 90 * DayMs))
         .OptionalValue(16, "reportMs", x => x.ReportMs, Codecs.Long(DayMs, ReportMostMs))
         .OptionalValue(
-            17, "keyDelayMs", x => x.KeyDelayMs, Codecs.Long(1_000, KeyLimits.LongestDelayMs));
+            17, "keyDelayMs", x => x.KeyDelayMs, Codecs.Long(1_000, KeyLimits.LongestDelayMs))
+        .Optional(18, "periodTimeZone", x => x.PeriodTimeZone, Codecs.Text(1, 64))
+        .OptionalValue(19, "reverseCharge", x => x.ReverseCharge, Codecs.Bool);
 
     /// <summary>The rules of a new network.</summary>
     public static Rules Default { get; } = new(

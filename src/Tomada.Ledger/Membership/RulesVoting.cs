@@ -5,8 +5,12 @@ internal static class RulesVoting
 {
     public static Outcome Apply(Working state, TransactionContext context, SetRules body)
     {
-        // Who does not speak of the edition leaves it as it is.
-        Rules asked = body.Rules with { Edition = body.Rules.Edition ?? state.Rules.Edition };
+        // A vote that omits the edition keeps it. "False" and "absent" count as the same vote.
+        Rules asked = body.Rules with
+        {
+            Edition = body.Rules.Edition ?? state.Rules.Edition,
+            ReverseCharge = body.Rules.ReverseCharge == true ? true : null,
+        };
         if (asked.Version != state.Rules.Version + 1)
         {
             return Outcome.Refused(ReasonCode.RulesVersion, asked.Version, state.Rules.Version);
@@ -24,6 +28,16 @@ internal static class RulesVoting
                 ReasonCode.EditionSkipped, next.Number, state.Edition.Number);
         }
 
+        if (asked is { PeriodTimeZone: not null, PeriodMs: not null })
+        {
+            return Outcome.Refused(ReasonCode.TwoPeriodRules);
+        }
+
+        if (asked.PeriodTimeZone is { } zone && !LocalClock.IsZone(next, zone))
+        {
+            return Outcome.Refused(ReasonCode.TimeZoneUnknown, zone);
+        }
+
         state.RulesVotes.Put(context.Sender, asked);
         int votes = state.RulesVotes.Rows.Values.Count(vote => vote == asked);
         if (votes >= Governance.QuorumOf(state.Members.Rows.Count))
@@ -36,6 +50,9 @@ internal static class RulesVoting
 
     private static void TakeEffect(Working state, Rules rules)
     {
+        // A month end that is due but still waits for room in a block must not be skipped.
+        bool keepsMonths =
+            rules.PeriodTimeZone is not null && rules.PeriodTimeZone == state.Rules.PeriodTimeZone;
         state.Rules = rules;
         if (rules.ClockFactor != state.Clock.Factor)
         {
@@ -47,7 +64,11 @@ internal static class RulesVoting
             state.RulesVotes.Remove(voter);
         }
 
-        PeriodSchedule.Forget(state);
+        if (!keepsMonths)
+        {
+            PeriodSchedule.Forget(state);
+        }
+
         ParkedWork.ScheduleRelease(state);
         state.Emit(new RulesChanged(rules, state.Clock));
     }

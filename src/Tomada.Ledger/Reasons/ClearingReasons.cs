@@ -57,5 +57,13 @@ internal static class ClearingReasons
             [ReasonCode.AmountTooLarge] = new(
                 OutcomeCode.LimitExceeded,
                 "priceCap: {asked} more would exceed what the ledger can record for {company}"),
+            [ReasonCode.NoPaymentReport] = new(
+                OutcomeCode.WrongState,
+                "number: payment {number} of period {period} has no report to withdraw"),
+            [ReasonCode.PeriodEndsWithMonth] = new(
+                OutcomeCode.WrongState,
+                "period: {period} closes automatically when the month ends in {zone}"),
+            [ReasonCode.TwoPeriodRules] = new(
+                OutcomeCode.OutOfRules, "rules: periodMs and periodTimeZone cannot both be set"),
         }.ToFrozenDictionary();
 }

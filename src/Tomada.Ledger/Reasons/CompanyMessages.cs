@@ -181,8 +181,8 @@ internal static class CompanyMessages
             "Period {period} has no payment with this number (payments: {count}). List the open "
             + "payments with 'tomada company money'."),
         (ReasonCode.PaymentOfOther,
-            "Only {company} can take this step for this payment. The debtor reports a payment, "
-            + "and the creditor confirms or denies it."),
+            "Only {company} can take this step for this payment. The debtor reports a payment "
+            + "or withdraws its report, and the creditor confirms or denies it."),
         (ReasonCode.PaymentInOtherState,
             "The payment is {state}, and this step needs a payment that is {needed}. Check the "
             + "open payments with 'tomada company money'."),
@@ -241,6 +241,15 @@ internal static class CompanyMessages
         (ReasonCode.AmountTooLarge,
             "Another {asked} would exceed the largest amount that the ledger can record for "
             + "{company}. Lower the price cap, or settle open debts first."),
+        (ReasonCode.NoPaymentReport,
+            "Payment {number} of period {period} has no report to withdraw. Check the open "
+            + "payments with 'tomada company money'."),
+        (ReasonCode.PeriodEndsWithMonth,
+            "Period {period} cannot be closed by hand, because the network settles by calendar "
+            + "month. It closes automatically when the month ends in {zone}."),
+        (ReasonCode.TwoPeriodRules,
+            "The rules set both a period length (periodMs) and calendar months (periodTimeZone). "
+            + "Turn one of them off and vote again."),
     ];
 
     public static IEnumerable<(ReasonCode Code, string Text)> All =>

@@ -215,6 +215,11 @@ internal static class PortugueseReasons
                 + "manualmente antes de {from}"),
         (ReasonCode.AmountTooLarge,
             "priceCap: mais {asked} excedem o que o registro comporta para {company}"),
+        (ReasonCode.NoPaymentReport,
+            "number: o pagamento {number} do período {period} não tem aviso a retirar"),
+        (ReasonCode.PeriodEndsWithMonth,
+            "period: {period} fecha automaticamente quando o mês termina em {zone}"),
+        (ReasonCode.TwoPeriodRules, "rules: periodMs e periodTimeZone não podem ser usados juntos"),
     ];
 
     private static readonly (ReasonCode, string)[] s_safeguards =

@@ -347,4 +347,10 @@ public enum ReasonCode
     PeriodTooShort = 229,
     /// <summary>Debts and accounts stay far from the largest number.</summary>
     AmountTooLarge = 230,
+    /// <summary>Only a report that stands can be withdrawn.</summary>
+    NoPaymentReport = 231,
+    /// <summary>No member can cut a calendar month short.</summary>
+    PeriodEndsWithMonth = 232,
+    /// <summary>Periods have a fixed length or follow calendar months, not both.</summary>
+    TwoPeriodRules = 233,
 }

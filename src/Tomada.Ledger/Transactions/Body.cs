@@ -52,7 +52,8 @@ public abstract record Body
         .Case(88, VoteDispute.Codec)
         .Case(91, DenyPayment.Codec)
         .Case(92, VotePayment.Codec)
-        .Case(93, VoteWriteOff.Codec);
+        .Case(93, VoteWriteOff.Codec)
+        .Case(94, WithdrawPaymentReport.Codec);
 
     private protected Body()
     {

@@ -41,6 +41,7 @@ internal static class Dispatch
         ClosePeriod each => PeriodRules.Apply(state, context, each),
         ReportPayment each => PeriodRules.Apply(state, context, each),
         ConfirmPayment each => PeriodRules.Apply(state, context, each),
+        WithdrawPaymentReport each => WithdrawalRules.Apply(state, context, each),
         DenyPayment each => ContestRules.Apply(state, context, each),
         VotePayment each => ContestRules.Apply(state, context, each),
         VoteWriteOff each => WriteOffRules.Apply(state, context, each),

@@ -97,6 +97,8 @@ public enum PenaltyState
 /// <param name="StoodAt">The block time at which a dispute ended without a credit.</param>
 /// <param name="IsPricedByOcpi">True for a no-show fee that was priced as OCPI specifies. Absent
 /// for a fee from edition 2 and for a CPO's penalty.</param>
+/// <param name="ReverseChargedTax">Present if a no-show fee is reverse-charged: the tariff's tax
+/// that was left out of the amount owed.</param>
 public sealed record BrokenLeg(
     LegId Leg,
     CompanyId Owner,
@@ -110,7 +112,8 @@ public sealed record BrokenLeg(
     string? TimeZone = null,
     PenaltyState? State = null,
     Timestamp? StoodAt = null,
-    bool? IsPricedByOcpi = null)
+    bool? IsPricedByOcpi = null,
+    Money? ReverseChargedTax = null)
 {
     public static Codec<BrokenLeg> Codec { get; } = RecordCodec<BrokenLeg>.Versioned(1)
         .Field(1, "leg", x => x.Leg, LegId.Codec)
@@ -125,7 +128,11 @@ public sealed record BrokenLeg(
         .Optional(10, "timeZone", x => x.TimeZone, Codecs.Text(1, 64))
         .OptionalValue(11, "state", x => x.State, Codecs.Enum<PenaltyState>())
         .OptionalValue(12, "stoodAt", x => x.StoodAt, Timestamp.Codec)
-        .OptionalValue(13, "isPricedByOcpi", x => x.IsPricedByOcpi, Codecs.Bool);
+        .OptionalValue(13, "isPricedByOcpi", x => x.IsPricedByOcpi, Codecs.Bool)
+        .OptionalValue(14, "reverseChargedTax", x => x.ReverseChargedTax, Money.Codec);
+
+    /// <summary>The amount with tax, which the driver sees for a no-show fee.</summary>
+    public Money DriverTotal => ReverseChargedTax is { } tax ? Penalty + tax : Penalty;
 
     /// <summary>What it contributes to netting.</summary>
     public Claim Claim => Reason == BreakReason.NotUsed

@@ -8,7 +8,7 @@ namespace Tomada.Ledger;
 /// </summary>
 public static class NoShowRules
 {
-    /// <summary>What a leg would cost that nobody uses.</summary>
+    /// <summary>Returns the fee with tax for a leg that nobody uses.</summary>
     /// <param name="state">The ledger.</param>
     /// <param name="trip">Confirmed.</param>
     /// <param name="leg">One of its legs.</param>
@@ -20,7 +20,8 @@ public static class NoShowRules
                 : null,
             leg with { GivenUpAt = leg.GivenUpAt ?? givenUpAt },
             state.Locations[state.Evses[leg.Request.Evse].Published.Location].TimeZone,
-            state.Edition.PricesNoShowsByOcpi);
+            state.Edition.PricesNoShowsByOcpi,
+            isReversed: false).Owed;
 
     /// <summary>
     /// Returns the time from which the CPO may free a leg whose driver has not arrived. A window
@@ -47,10 +48,12 @@ public static class NoShowRules
         // The invariants price it a second time.
         state.Work.Add(2 * OcpiPricing.StepsOf(tariff, leg.Request.Window));
         bool byOcpi = state.Edition.PricesNoShowsByOcpi;
+        (Money fee, Money? tax) = FeeOf(
+            tariff, leg, zone, byOcpi, ReverseCharging.Applies(state.Rules, trip.Home, leg.Owner));
         BrokenLeg missed = new(
             id, leg.Owner, trip.Home, BreakReason.NotUsed, IsSigned: false, state.Time, 0,
-            FeeOf(tariff, leg, zone, byOcpi), SettledIn: null, zone,
-            IsPricedByOcpi: byOcpi ? true : null);
+            fee, SettledIn: null, zone,
+            IsPricedByOcpi: byOcpi ? true : null, ReverseChargedTax: tax);
         if (missed.IsOpen)
         {
             state.Of(Tables.BrokenLegs).Put(id, missed);
@@ -63,7 +66,8 @@ public static class NoShowRules
     /// What the window costs that was kept for nobody, until it was given up, within the leg's cap;
     /// pure, so that anybody recomputes it (I7).
     /// </summary>
-    internal static Money FeeOf(OcpiTariff? tariff, Leg leg, string timeZone, bool byOcpi)
+    internal static (Money Owed, Money? ReverseChargedTax) FeeOf(
+        OcpiTariff? tariff, Leg leg, string timeZone, bool byOcpi, bool isReversed)
     {
         LegRequest request = leg.Request;
         TimeWindow kept = request.Window;
@@ -78,14 +82,24 @@ public static class NoShowRules
         if (leg.Faulted == true
             || tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) != true)
         {
-            return request.PriceCap with { Amount = 0 };
+            return (request.PriceCap with { Amount = 0 }, null);
         }
 
         PricedSession unused = new(
             [new ChargingPeriod(kept, Activity.Reserved, 0)], ReservationExpired: true, timeZone);
-        Money fee = byOcpi
-            ? OcpiPricing.Price(tariff, unused).AfterTaxes
-            : OcpiPricing.PriceAsEdition2(tariff, unused).AfterTaxes;
-        return fee with { Amount = Math.Min(fee.Amount, request.PriceCap.Amount) };
+        SessionPrice price = byOcpi
+            ? OcpiPricing.Price(tariff, unused)
+            : OcpiPricing.PriceAsEdition2(tariff, unused);
+        Money fee = price.AfterTaxes with
+        {
+            Amount = Math.Min(price.AfterTaxes.Amount, request.PriceCap.Amount),
+        };
+        if (!isReversed)
+        {
+            return (fee, null);
+        }
+
+        Money net = ReverseCharging.Scale(fee, price.BeforeTaxes, price.AfterTaxes);
+        return (net, fee - net);
     }
 }

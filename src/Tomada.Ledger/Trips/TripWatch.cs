@@ -90,6 +90,8 @@ public sealed class TripWatch(TripId trip)
                 return "payment";
             case ConfirmPayment body when IsPayment(body.Period, body.Number):
                 return "payment";
+            case WithdrawPaymentReport body when IsPayment(body.Period, body.Number):
+                return "payment";
             case DenyPayment body when IsPayment(body.Period, body.Number):
                 return "payment";
             case VotePayment body when IsPayment(body.Period, body.Number):

@@ -19,6 +19,8 @@ internal static class ReportRules
         // The invariants price it a second time.
         state.Work.Add(2 * ReportPricing.StepsOf(body, tariff!));
         (Cdr cdr, CdrPrice? price) = ReportPricing.Compute(body, tariff!, state.Time);
+        cdr = ReverseCharging.Apply(
+            cdr, price, ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner));
         Claim claim = PeriodRules.ClaimOf(cdr);
         if (DebtBounds.Refuse(state, [(Debts.IdOf(claim), cdr.Total.Amount)]) is { } overflow)
         {

@@ -91,7 +91,7 @@ internal static class MoneyEndpoints
             [.. MoneyForecast.Open(periods, state.Rules).Select(each => Describe(state, each))],
             [.. Disputes(state)],
             [.. Limits(state)],
-            MoneyForecast.CutOff(state.Rules, now));
+            PeriodSchedule.NextEnd(state.Rules, now));
     }
 
     internal static IEnumerable<CreditLimitAnswer> Limits(LedgerState state) =>

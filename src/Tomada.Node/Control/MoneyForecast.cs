@@ -19,16 +19,11 @@ internal static class MoneyForecast
     /// </summary>
     public static readonly TimeSpan PaymentTime = TimeSpan.FromDays(3);
 
-    /// <summary>When the rules end the open period; null when somebody closes it.</summary>
-    public static Timestamp? CutOff(Rules rules, Timestamp now) => rules.PeriodMs is { } length
-        ? new Timestamp(((now.UnixMs / length) + 1) * length)
-        : null;
-
     /// <summary>What the sessions that run now would add if they ended as they stand.</summary>
     public static ImmutableArray<Position> Running(LedgerState state) => Netting.Positions(
         from session in state.Sessions.Values
         where session.State == SessionState.Active && session.LastAt > session.Start.At
-        select new Claim(session.Home, session.Evse.Company, CdrCheck.CostOf(state, session)));
+        select new Claim(session.Home, session.Evse.Company, CdrCheck.OwedFor(state, session)));
 
     /// <summary>Positions of several kinds together, ordered as each of them is.</summary>
     public static ImmutableArray<Position> Sum(IEnumerable<Position> all) =>

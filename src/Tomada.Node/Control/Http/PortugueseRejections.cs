@@ -69,6 +69,15 @@ internal static class PortugueseRejections
         (ReasonCode.PeriodTooShort,
             "O período {period} não pode ser fechado antes de {from}, porque as regras da rede "
             + "definem sua duração. Aguarde ou proponha uma duração menor."),
+        (ReasonCode.PeriodEndsWithMonth,
+            "O período {period} não pode ser fechado manualmente, porque a rede faz o acerto por "
+            + "mês civil. Ele fecha automaticamente quando o mês termina em {zone}."),
+        (ReasonCode.TwoPeriodRules,
+            "As regras definem tanto uma duração de período quanto meses civis. Desative uma das "
+            + "duas opções e vote novamente."),
+        (ReasonCode.NoPaymentReport,
+            "O pagamento {number} do período {period} não tem aviso de pagamento a retirar. "
+            + "Recarregue a página."),
         (ReasonCode.PeriodStillNetted,
             "O período {period} ainda está sendo compensado. Tente novamente em instantes."),
         (ReasonCode.PaymentOfOther,

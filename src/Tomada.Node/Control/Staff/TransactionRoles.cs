@@ -31,7 +31,7 @@ internal static class TransactionRoles
     private static readonly HashSet<Type> s_money =
     [
         typeof(ClosePeriod), typeof(ReportPayment), typeof(ConfirmPayment), typeof(SetCreditLimit),
-        typeof(AcknowledgeCdr), typeof(AcceptCdr),
+        typeof(AcknowledgeCdr), typeof(AcceptCdr), typeof(WithdrawPaymentReport),
         typeof(DisputeCdr), typeof(WithdrawDispute), typeof(CreditCdr), typeof(UpholdCdr),
         typeof(VoteDispute), typeof(DenyPayment), typeof(VotePayment), typeof(VoteWriteOff),
     ];
