@@ -17,6 +17,9 @@ namespace Tomada.Api.Public;
 /// <param name="Debts">The debts before netting, by debtor, creditor and currency. Absent in lists,
 /// before the period is netted, and if the debts that this node computed do not add up to the
 /// positions.</param>
+/// <param name="Month">The calendar month whose end closed the period, such as 2026-11. Absent if
+/// the rules did not set calendar months.</param>
+/// <param name="TimeZone">The time zone of that month.</param>
 public sealed record SettlementAnswer(
     string Period,
     PeriodState State,
@@ -27,7 +30,9 @@ public sealed record SettlementAnswer(
     IEnumerable<LedgerRecord<Position>> Positions,
     IEnumerable<PaymentAnswer> Payments,
     TransactionId? Transaction,
-    IEnumerable<DebtAnswer>? Debts);
+    IEnumerable<DebtAnswer>? Debts,
+    string? Month = null,
+    string? TimeZone = null);
 
 /// <summary>The total that one company owed another in one period and currency.</summary>
 /// <param name="From">The debtor.</param>

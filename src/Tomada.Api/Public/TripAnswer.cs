@@ -174,6 +174,9 @@ public sealed record CdrAnswer : LegCdrAnswer
     /// <summary>The line items, for a tariff with restrictions, limits or taxes.</summary>
     public LedgerRecord<CdrPrice>? Price { get; init; }
 
+    /// <summary>Present under reverse charge: the tax that was left out of the total.</summary>
+    public Money? ReverseChargedTax { get; init; }
+
     /// <summary>The block time at which the CDR was issued.</summary>
     public required Timestamp IssuedAt { get; init; }
 

@@ -94,7 +94,7 @@ internal static class MoneyCommand
         {
             { ReferenceHash: null } => "  Not reported as paid yet.",
             { State: PaymentState.Overdue } =>
-                "  Reported as paid, but found unpaid. It counts as overdue.",
+                "  Reported as paid, but found unpaid or withdrawn before. It counts as overdue.",
             _ => "  Reported as paid, but not confirmed yet.",
         };
         if (unpaid.OverdueSince is { } due)
@@ -102,7 +102,7 @@ internal static class MoneyCommand
             yield return $"  OVERDUE since {Display.Time(due)}.";
         }
 
-        if (unpaid.Contest?.Denial is not null)
+        if (unpaid.Contest?.Denial is not null && payment.ReferenceHash is not null)
         {
             yield return $"  {names[payment.To]} denies that it was paid.";
         }

@@ -11,17 +11,28 @@ internal static class PaymentCommands
 {
     private static readonly Subject s_reference = new(
         "reference",
-        "The payment reference that 'company money' shows, such as TOMADA-1a2b3c4d-3-1.",
+        "The payment reference that 'company money' shows, such as TOMADA-1a2b3c4d-3-1, or its "
+            + "short form that starts with RF.",
         "a payment reference (see 'tomada company money')",
-        word => PaymentReference.TryFind(word, out PaymentReference? found)
-            && word.Equals(found.ToString(), StringComparison.OrdinalIgnoreCase));
+        word => ParseReference(word) is not null);
 
-    public static Command[] All() => [Report(), Confirm(), Deny(), Vote(), WriteOff()];
+    public static Command[] All() => [Report(), Withdraw(), Confirm(), Deny(), Vote(), WriteOff()];
+
+    /// <summary>Reads a whole reference in either form. Banks print the short one with spaces.
+    /// </summary>
+    internal static PaymentReference? ParseReference(string word)
+    {
+        string compact = word.Replace(" ", "", StringComparison.Ordinal);
+        return PaymentReference.FindAll([word]).SelectMany(each => each.Readings).FirstOrDefault(
+            each => word.Equals(each.ToString(), StringComparison.OrdinalIgnoreCase)
+                || compact.Equals(each.Short, StringComparison.OrdinalIgnoreCase));
+    }
 
     private static Command Report() => new ActionCommand<ReportPayment>("report-payment", """
         Report that you have made a settlement payment.
 
-        Make the bank transfer first, with the reference as its message. You cannot undo a report.
+        Make the bank transfer first, with the reference as its message. If the bank returns the
+        transfer, use withdraw-payment-report.
 
         Example: tomada company report-payment TOMADA-1a2b3c4d-3-1 --data aratu
         """, ReportPayment.Codec)
@@ -42,10 +53,38 @@ internal static class PaymentCommands
         },
     }.Create();
 
+    private static Command Withdraw() => new ActionCommand<WithdrawPaymentReport>(
+        "withdraw-payment-report", """
+        Withdraw your report of a payment that did not go through.
+
+        You can then pay and report again. If the payment is late or was denied, it becomes overdue,
+        and stays so until the creditor confirms it or the other members vote that it was paid.
+        Needs edition 3.
+
+        Example: tomada company withdraw-payment-report TOMADA-1a2b3c4d-3-1 --data aratu
+        """, WithdrawPaymentReport.Codec)
+    {
+        Subject = s_reference,
+        Build = async (word, _, node) =>
+        {
+            PaymentReference reference = (await FindAsync(word, node)).Reference;
+            return new WithdrawPaymentReport(reference.Period, reference.Number);
+        },
+        Describe = async (body, node) =>
+        {
+            (PaymentReference reference, Payment payment) =
+                await ReadAsync(body.Period, body.Number, node);
+            return $"You withdrew your report of payment {reference} of {payment.Amount}.\n"
+                + (payment.State == PaymentState.Overdue ? "It is overdue. " : "")
+                + "Pay it again, and then report it with 'tomada company report-payment'.";
+        },
+    }.Create();
+
     private static Command Confirm() => new ActionCommand<ConfirmPayment>("confirm-payment", """
         Confirm that you have received a settlement payment.
 
-        The debtor must have reported it first. You cannot undo a confirmation.
+        Check your bank account first, because you cannot undo a confirmation. In edition 3, you do
+        not have to wait for the debtor's report.
 
         Example: tomada company confirm-payment TOMADA-1a2b3c4d-3-1 --data baoba
         """, ConfirmPayment.Codec)
@@ -53,7 +92,7 @@ internal static class PaymentCommands
         Subject = s_reference,
         Build = async (word, _, node) =>
         {
-            // The ledger wants the hash that the debtor reported, whatever it is a hash of.
+            // Editions 1 and 2 need the hash that the debtor reported, whatever it is a hash of.
             (PaymentReference reference, Payment payment) = await FindAsync(word, node);
             return new ConfirmPayment(
                 reference.Period, reference.Number, payment.ReferenceHash ?? reference.Hash);
@@ -197,9 +236,9 @@ internal static class PaymentCommands
     private static async Task<(PaymentReference Reference, Payment Payment)> FindAsync(
         string word, CompanyNode node)
     {
-        _ = PaymentReference.TryFind(word, out PaymentReference? typed);
+        PaymentReference typed = ParseReference(word)!;
         int open = (await MoneyView.ReadAsync(node)).OpenPeriod;
-        if (typed != ReferenceOf(typed!.Period, typed.Number, node))
+        if (typed != ReferenceOf(typed.Period, typed.Number, node))
         {
             throw Unknown("belongs to another network");
         }

@@ -17,7 +17,8 @@ internal static class PeriodCommands
         Close the open settlement period.
 
         The ledger nets the accepted CDRs into payments, and the next period opens. In a script,
-        give the period number, so that a retry cannot close the next period too.
+        give the period number, so that a retry cannot close the next period too. If the network
+        settles by calendar month, periods close automatically and this command is rejected.
 
         Examples:
           tomada company close-period --data aratu

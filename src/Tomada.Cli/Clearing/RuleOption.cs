@@ -10,24 +10,30 @@ namespace Tomada.Cli.Clearing;
 
 /// <summary>The option of <c>tomada company set-rules</c> for one network rule.</summary>
 /// <param name="Name">The option.</param>
-/// <param name="Field">The rule's name in JSON. Its ending gives the unit.</param>
+/// <param name="Field">The rule's name in JSON. For a number, its ending gives the unit.</param>
 /// <param name="Range">The values that the ledger allows, for people.</param>
 /// <param name="Help">What the rule means.</param>
 internal sealed partial record RuleOption(string Name, string Field, string Range, string Help)
 {
     private const string Off = "off";
+    private const string On = "on";
 
     /// <summary>Every rule except the version and the edition.</summary>
     public static RuleOption[] All { get; } =
     [
         new("--period", "periodMs", "1m to 366d, or off",
             "The length of a settlement period, after which it closes automatically"),
+        new("--calendar-months", "periodTimeZone",
+            "a time zone such as America/Sao_Paulo, or off",
+            "Close a period at the end of each calendar month, instead of using --period"),
         new("--payment-time", "paymentMs", "1m to 90d, or off",
             "The time from the end of a period until its payments are overdue"),
         new("--acceptance-time", "acceptanceMs", "1m to 90d",
             "The time to accept a CDR, to respond to a dispute, and to vote on one"),
         new("--credit-limit-minor", "creditLimit", "a whole number from 0 to 10^15",
             "The most that a company can owe, in minor units (cents) of each currency"),
+        new("--reverse-charge", "reverseCharge", "on or off",
+            "Leave the tax out of what an eMSP owes a CPO in another country"),
         new("--break-penalty", "breakPenaltyPermille", "0.1% to 100%, or off",
             "The penalty for failing to honor a reservation, as a share of its price"),
         new("--idle-cap", "idleCapPermille", "0.1% to 1000%, or off",
@@ -57,6 +63,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     {
         { IsDuration: true } => "duration",
         { IsShare: true } => "percent",
+        { IsZone: true } => "zone",
+        { IsSwitch: true } => "on|off",
         _ => "n",
     };
 
@@ -64,8 +72,19 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
 
     private bool IsShare => Field.EndsWith("Permille", StringComparison.Ordinal);
 
+    private bool IsZone => Field == "periodTimeZone";
+
+    private bool IsSwitch => Field == "reverseCharge";
+
     /// <summary>Returns the rule's value as it is typed.</summary>
-    public string Show(Rules rules) => (long?)JsonOf(rules)[Field] switch
+    public string Show(Rules rules) => this switch
+    {
+        { IsZone: true } => rules.PeriodTimeZone ?? Off,
+        { IsSwitch: true } => rules.ReverseCharge == true ? On : Off,
+        _ => ShowNumber(rules),
+    };
+
+    private string ShowNumber(Rules rules) => (long?)JsonOf(rules)[Field] switch
     {
         null when Field == "reportMs" => Typed.Duration(rules.ReportTimeMs),
         null when Field == "keyDelayMs" => Typed.Duration(rules.KeyDelayTimeMs),
@@ -96,7 +115,15 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     private static JsonObject JsonOf(Rules rules) =>
         JsonNode.Parse(Rules.Codec.EncodeJson(rules))!.AsObject();
 
-    private long Parse(string text)
+    private JsonValue Parse(string text) => this switch
+    {
+        { IsZone: true } when LocalClock.IsZone(text) => JsonValue.Create(text),
+        { IsSwitch: true } when text == On => JsonValue.Create(true),
+        { IsZone: true } or { IsSwitch: true } => throw NotAllowed(text),
+        _ => JsonValue.Create(ParseNumber(text)),
+    };
+
+    private long ParseNumber(string text)
     {
         if (IsDuration)
         {

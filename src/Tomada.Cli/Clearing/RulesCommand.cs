@@ -25,6 +25,7 @@ internal static class RulesCommand
         Examples:
           tomada company set-rules --data aratu
           tomada company set-rules --period 1d --payment-time 5d --data aratu
+          tomada company set-rules --calendar-months America/Sao_Paulo --period off --data aratu
         """;
 
     public static Command Create()

@@ -69,8 +69,36 @@ public static class NoShowRules
     internal static (Money Owed, Money? ReverseChargedTax) FeeOf(
         OcpiTariff? tariff, Leg leg, string timeZone, bool byOcpi, bool isReversed)
     {
-        LegRequest request = leg.Request;
-        TimeWindow kept = request.Window;
+        Money cap = leg.Request.PriceCap;
+        if (PriceOf(tariff, leg, timeZone, byOcpi) is not { } price)
+        {
+            return (cap with { Amount = 0 }, null);
+        }
+
+        Money fee = price.AfterTaxes with
+        {
+            Amount = Math.Min(price.AfterTaxes.Amount, cap.Amount),
+        };
+        if (!isReversed)
+        {
+            return (fee, null);
+        }
+
+        Money net = ReverseCharging.Scale(fee, price.BeforeTaxes, price.AfterTaxes);
+        return (net, fee - net);
+    }
+
+    /// <summary>
+    /// Returns the breakdown of a no-show fee before its price cap, or null for a CPO's penalty.
+    /// </summary>
+    public static SessionPrice? PriceOf(OcpiTariff tariff, Leg leg, BrokenLeg broken) =>
+        broken is { Reason: BreakReason.NotUsed, TimeZone: { } zone }
+            ? PriceOf(tariff, leg, zone, broken.IsPricedByOcpi == true)
+            : null;
+
+    private static SessionPrice? PriceOf(OcpiTariff? tariff, Leg leg, string timeZone, bool byOcpi)
+    {
+        TimeWindow kept = leg.Request.Window;
         if (leg.GivenUpAt is { } givenUp && givenUp < kept.Until)
         {
             // Never empty, so that a fee counts that is asked once.
@@ -82,24 +110,13 @@ public static class NoShowRules
         if (leg.Faulted == true
             || tariff?.Elements.Any(each => each.Restrictions?.Reservation is not null) != true)
         {
-            return (request.PriceCap with { Amount = 0 }, null);
+            return null;
         }
 
         PricedSession unused = new(
             [new ChargingPeriod(kept, Activity.Reserved, 0)], ReservationExpired: true, timeZone);
-        SessionPrice price = byOcpi
+        return byOcpi
             ? OcpiPricing.Price(tariff, unused)
             : OcpiPricing.PriceAsEdition2(tariff, unused);
-        Money fee = price.AfterTaxes with
-        {
-            Amount = Math.Min(price.AfterTaxes.Amount, request.PriceCap.Amount),
-        };
-        if (!isReversed)
-        {
-            return (fee, null);
-        }
-
-        Money net = ReverseCharging.Scale(fee, price.BeforeTaxes, price.AfterTaxes);
-        return (net, fee - net);
     }
 }

@@ -21,7 +21,7 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
         {
             if (block.Entries[i] is TransactionEntry entry && block.Transactions[i] is { } signed)
             {
-                WriteTransaction(block, signed, entry.Outcome);
+                WriteTransaction(block, signed, entry);
             }
 
             foreach (Effect effect in HandlerLedger.EffectsOf(block.Entries[i]))
@@ -34,8 +34,10 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
     }
 
     /// <summary>Logs the steps that have no effect of their own.</summary>
-    private void WriteTransaction(AppliedBlock block, SignedTransaction signed, Outcome outcome)
+    private void WriteTransaction(
+        AppliedBlock block, SignedTransaction signed, TransactionEntry entry)
     {
+        Outcome outcome = entry.Outcome;
         switch (signed.Content.Body)
         {
             case ProposeTrip when !outcome.IsApplied && signed.Content.Company == self:
@@ -44,6 +46,10 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
                 break;
             case ReportPayment reported when outcome.IsApplied:
                 WritePayment(block, reported.Period, reported.Number, PaymentState.Reported);
+                break;
+            // The withdrawal of a late report has an effect, which is logged instead.
+            case WithdrawPaymentReport undone when outcome.IsApplied && entry.Effects.IsEmpty:
+                WritePayment(block, undone.Period, undone.Number, PaymentState.Instructed);
                 break;
             default:
                 break;

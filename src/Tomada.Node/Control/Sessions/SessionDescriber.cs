@@ -118,7 +118,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             running.Id.ToString(), Reserved, "CHARGING", running.Home.Value,
             running.Evse.Company.Value, running.Evse.ToString(), running.Start.At, running.LastAt,
             running.EnergyWh,
-            running.LastAt > running.Start.At ? CdrCheck.CostOf(State, running) : null),
+            running.LastAt > running.Start.At ? CdrCheck.OwedFor(State, running) : null),
         running.Id.Leg);
 
     private SessionRowAnswer Describe(BrokenLeg fee, RetiredTrip trip)

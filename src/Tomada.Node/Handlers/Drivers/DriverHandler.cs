@@ -159,7 +159,7 @@ internal sealed class DriverHandler
             Send(
                 _emsp.Find(cdr.Session.Leg)?.Driver, new DownTopic.PriceEvent(),
                 new PriceBody(
-                    cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.Total, cdr.Voucher));
+                    cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.DriverTotal, cdr.Voucher));
         }
     }
 

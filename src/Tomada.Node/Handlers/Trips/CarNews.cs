@@ -30,7 +30,7 @@ internal sealed class CarNews(
         {
             broker.TrySend(
                 car, new DownTopic.PriceEvent(), broker.NewId(),
-                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.Total));
+                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.DriverTotal));
         }
     }
 

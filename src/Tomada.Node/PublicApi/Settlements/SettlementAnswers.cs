@@ -34,6 +34,8 @@ internal static class SettlementAnswers
             period.Payments.Select(each => new PaymentAnswer(
                 each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash)),
             history.Closing(period.Number),
-            Debts: null);
+            Debts: null,
+            period.Month,
+            period.TimeZone);
     }
 }

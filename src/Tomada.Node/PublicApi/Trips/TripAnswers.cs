@@ -116,6 +116,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Period = cdr.Period,
             Lines = cdr.Lines.Select(each => LedgerRecord.Of(CdrLine.Codec, each)),
             Price = price is null ? null : LedgerRecord.Of(CdrPrice.Codec, price),
+            ReverseChargedTax = cdr.ReverseChargedTax,
             SignedData = cdr.SignedData,
             IssuedAt = cdr.IssuedAt,
             AcknowledgedAt = cdr.AcknowledgedAt,

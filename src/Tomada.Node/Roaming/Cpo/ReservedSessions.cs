@@ -62,7 +62,7 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
         {
             ProgressCall call = new(
                 null, cdr.Session.Leg, cdr.Evse, cdr.Period.From, cdr.Period.Until, cdr.EnergyWh,
-                cdr.Total, true, null, null);
+                cdr.DriverTotal, true, null, null);
             await emsp.CallAsync(cdr.Home, RoamingCalls.Progress, call, ct);
         }
     }

@@ -102,8 +102,8 @@ internal sealed class SessionBilling(
     {
         State = CpoState.Billed,
         Cdr = cdr.Session,
-        Review = cdr.Total.Amount < session.Cost?.Amount
-            ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.Total}"
+        Review = cdr.DriverTotal.Amount < session.Cost?.Amount
+            ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.DriverTotal}"
             : session.Review,
     };
 

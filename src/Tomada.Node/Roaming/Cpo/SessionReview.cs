@@ -77,7 +77,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                     State = CpoState.Billed,
                     Cdr = cdr.Session,
                     Decided = new(cdr.Period.Until, cdr.EnergyWh),
-                    Cost = cdr.Total,
+                    Cost = cdr.DriverTotal,
                     Review = null,
                     IsEndSent = false,
                 };
@@ -172,7 +172,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
 
         if (SessionBilling.FindCdr(state, session) is ({ } cdr, true)
             && session.State == CpoState.Billed && total == session.Total
-            && cdr.Total == session.Cost)
+            && cdr.DriverTotal == session.Cost)
         {
             return new(
                 session,

@@ -136,7 +136,7 @@ internal sealed record CardUse(long Number, string Alias)
 /// <param name="Evse">The EVSE.</param>
 /// <param name="Period">The time from the start to the end of the session.</param>
 /// <param name="EnergyWh">The delivered energy.</param>
-/// <param name="Owed">The CDR's total, or what remains of it after a credit.</param>
+/// <param name="Owed">The CDR's price with tax, or what remains of it after a credit.</param>
 /// <param name="State">ISSUED, ACCEPTED, DISPUTED or CREDITED.</param>
 internal sealed record BilledSession(
     SessionId Session, EvseId Evse, TimeWindow Period, long EnergyWh, Money Owed, CdrState State)
@@ -156,6 +156,7 @@ internal sealed record BilledSession(
         Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(cdr.Session);
         bool isCredited = cdr.State == CdrState.Credited || dispute?.State == DisputeState.Credited;
         Money owed = isCredited ? dispute?.Admitted ?? Money.Zero(cdr.Total.Currency) : cdr.Total;
+        Money price = ReverseCharging.WithTax(owed, cdr.Total, cdr.ReverseChargedTax);
         CdrState stage = cdr.State switch
         {
             _ when isCredited => CdrState.Credited,
@@ -163,6 +164,6 @@ internal sealed record BilledSession(
             CdrState.Settled => CdrState.Accepted,
             _ => cdr.State,
         };
-        return new BilledSession(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, owed, stage);
+        return new BilledSession(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, price, stage);
     }
 }
