@@ -93,8 +93,10 @@ internal static class MoneyCommand
         yield return payment switch
         {
             { ReferenceHash: null } => "  Not reported as paid yet.",
+            _ when unpaid.Contest?.ReportedAgainAt is not null =>
+                "  Reported as paid again. It counts as overdue until it is confirmed.",
             { State: PaymentState.Overdue } =>
-                "  Reported as paid, but found unpaid or withdrawn before. It counts as overdue.",
+                "  Reported as paid, but found unpaid. It counts as overdue.",
             _ => "  Reported as paid, but not confirmed yet.",
         };
         if (unpaid.OverdueSince is { } due)

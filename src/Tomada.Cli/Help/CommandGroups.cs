@@ -40,7 +40,7 @@ internal static class CommandGroups
             ("Settlement", "money cdrs statement reconcile close-period set-credit-limit"),
             ("Payments",
                 "payments report-payment confirm-payment deny-payment vote-payment "
-                + "vote-write-off"),
+                + "withdraw-payment-report vote-write-off"),
             ("Disputes",
                 "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute seal-evidence "
                 + "open-evidence"),
