@@ -108,6 +108,12 @@ internal sealed partial class ReferenceSearch
 
             bool isLong = _compact[start.Index] == 'T';
             int at = start.Index + start.Length;
+            if (isLong && IsMessageId(start.Index))
+            {
+                done = at;
+                continue;
+            }
+
             (ImmutableArray<PaymentReference> readings, int end) =
                 isLong ? ReadLong(at) : ReadShort(start.Index);
             string digits = _compact[at..Math.Min(at + NetworkDigits, _compact.Length)];
@@ -126,6 +132,9 @@ internal sealed partial class ReferenceSearch
             found.Add(new ReferenceMention(Excerpt(alone, EndOfDigits(alone + NetworkDigits)), []));
         }
     }
+
+    /// <summary>Checks for the ID of a pain.001 file, which banks quote in their texts.</summary>
+    private bool IsMessageId(int start) => MessageId().IsMatch(_text.AsSpan(_places[start]));
 
     private static bool IsSimilar(string digits, string network) =>
         digits.AsSpan().CommonPrefixLength(network) >= CutDigitsMin
@@ -229,6 +238,9 @@ internal sealed partial class ReferenceSearch
 
     [GeneratedRegex(Prefix + "|RF[0-9]{2}")]
     private static partial Regex Start();
+
+    [GeneratedRegex("^" + Prefix + "-[0-9A-F]{8}-[0-9A-F]{12}", RegexOptions.IgnoreCase)]
+    private static partial Regex MessageId();
 
     [GeneratedRegex("^RF[0-9]{2}[0-9A-F]{8}[0-9A-Z]{6}$")]
     private static partial Regex ShortForm();

@@ -67,6 +67,9 @@ public sealed record BankEntry
     /// <summary>The bank's reason for a return, such as "AC04 (account closed)".</summary>
     public string? ReturnReason { get; init; }
 
+    /// <summary>Whether the entry is a fee of the bank, and not a transfer.</summary>
+    public bool IsFee { get; init; }
+
     /// <summary>Whether the bank marked the statement as a copy or a duplicate.</summary>
     public bool IsCopy { get; init; }
 

@@ -1,0 +1,33 @@
+using System.Globalization;
+
+namespace Tomada.Settlement.Banks.Reading;
+
+/// <summary>Cleans up the IDs, accounts and dates of bank files.</summary>
+internal static class BankValues
+{
+    /// <summary>Returns null for the placeholders that banks write for a missing ID.</summary>
+    public static string? Id(string? text)
+    {
+        string plain = text?.Replace(" ", "", StringComparison.Ordinal).ToUpperInvariant() ?? "";
+        bool isPlaceholder = plain is "NONREF" or "NOREF" or "NOTPROVIDED" or "NONE" or "N/A"
+            || !plain.AsSpan().ContainsAnyExcept('0', '-');
+        return isPlaceholder ? null : text;
+    }
+
+    public static string? Account(string? text) =>
+        text?.Replace(" ", "", StringComparison.Ordinal).ToUpperInvariant();
+
+    /// <summary>Reads the day at the start of a timestamp, without converting its zone.</summary>
+    public static DateOnly? Day(string? text, string format) =>
+        text?.Length >= format.Length && DateOnly.TryParseExact(
+            text.AsSpan(0, format.Length), format, CultureInfo.InvariantCulture,
+            DateTimeStyles.None, out DateOnly day)
+            ? day
+            : null;
+
+    /// <summary>Makes a value from a file fit into one line of a message.</summary>
+    public static string Shorten(string text, int lengthMax) =>
+        string.Concat(text.Take(lengthMax).Select(each =>
+            char.IsControl(each) || char.IsSurrogate(each) ? ' ' : each))
+        + (text.Length > lengthMax ? "…" : "");
+}
