@@ -24,6 +24,7 @@ public class CoverageTests
         nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
         nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
         nameof(MemberChange.ReplaceKeys), nameof(KeyChange.RecoveryKey),
+        nameof(WithdrawPaymentReport),
     ];
 
     private static readonly AppliedBlock[] s_blocks =

@@ -57,7 +57,8 @@ internal sealed class LedgerWorld
     public static LedgerWorld OfTen(ImmutableArray<CompanyId> more) =>
         Of([.. Companies, .. Others, .. more], Rules.Default);
 
-    private static LedgerWorld Of(ImmutableArray<CompanyId> companies, Rules rules)
+    /// <summary>With everything published. The members must include A, B and C.</summary>
+    public static LedgerWorld Of(ImmutableArray<CompanyId> companies, Rules rules)
     {
         LedgerWorld world = new(LedgerState.FromGenesis(
             Genesis(rules, simulated: true, companies)));

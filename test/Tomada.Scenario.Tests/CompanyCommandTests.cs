@@ -70,6 +70,9 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         // A file can report any hash, and the reference still confirms it.
         Write("paid.json", $$"""{"period":1,"number":1,"referenceHash":"{{Digest.Of([2])}}"}""");
         await TypeAsync(A, "report-payment paid.json", $"You reported payment {first} of 2.09");
+        await TypeAsync(A, $"withdraw-payment-report {first}", "You withdrew your report");
+        await TypeAsync(A, $"withdraw-payment-report {first}", "no report to withdraw", Rejected);
+        await TypeAsync(A, "report-payment paid.json", "You reported payment");
         await TypeAsync(B, $"confirm-payment {first}", "Period 1 is final.");
 
         await ChargeAsync();

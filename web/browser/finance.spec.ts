@@ -190,8 +190,11 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await open(page, found(nodes.get(payment.from)), 'finance/payments');
   await act(page, 'Mark as paid', undefined, card);
   await expect(card).toContainText('Marked as paid');
+  await act(page, 'Mark as not paid', undefined, card);
+  await expect(card.getByRole('button', { name: 'Mark as paid' })).toBeVisible();
   await open(page, found(nodes.get(payment.to)), 'finance/payments');
-  await act(page, 'Confirm payment', undefined, card);
+  await act(page, 'Confirm payment',
+    (dialog) => expect(dialog).toContainText('has not marked this payment as paid'), card);
   await expect(card).toHaveCount(0);
   // An overdue company gets no reservations, and other tests need them.
   for (const each of (await accounts()).open) {

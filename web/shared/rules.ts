@@ -1,5 +1,5 @@
 // Labels and values of the network rules.
-import { integer, money, type Language } from './format';
+import { integer, money, visible, type Language } from './format';
 
 const names: Record<string, [en: string, pt: string]> = {
   version: ['Version of the rules', 'Versão das regras'],
@@ -17,6 +17,8 @@ const names: Record<string, [en: string, pt: string]> = {
   breakPenaltyPermille: ['Penalty for a reservation not honored', 'Multa por reserva não cumprida'],
   idleCapPermille: ['Overstay fee cap', 'Teto da taxa de permanência'],
   periodMs: ['Settlement period', 'Duração do período de liquidação'],
+  periodTimeZone: ['Calendar months in time zone', 'Meses civis no fuso horário'],
+  reverseCharge: ['Reverse charge across borders', 'Cobrança reversa de imposto entre países'],
   keyDelayMs: ['Key change delay', 'Espera para troca de chave'],
   paymentMs: ['Time to pay', 'Prazo de pagamento'],
 };
@@ -35,7 +37,16 @@ export function duration(ms: number, language: Language): string {
     .format(ms / size);
 }
 
-export function ruleValue(name: string, value: number, language: Language): string {
+export type RuleValue = number | string | boolean;
+
+export function ruleValue(name: string, value: RuleValue, language: Language): string {
+  if (typeof value === 'string') {
+    return visible(value);
+  }
+  if (typeof value === 'boolean') {
+    const [on, off] = language === 'en' ? ['On', 'Off'] : ['Ativada', 'Desativada'];
+    return value ? on : off;
+  }
   if (name.endsWith('Ms')) {
     return duration(value, language);
   }
@@ -53,12 +64,12 @@ export function ruleValue(name: string, value: number, language: Language): stri
     : `${amount} (mesmo número em outras moedas)`;
 }
 
-export type Rules = Readonly<Record<string, number | undefined>>;
+export type Rules = Readonly<Record<string, RuleValue | undefined>>;
 export interface Change { name: string; label: string; from: string | null; to: string | null }
 
 /** Lists the rules that differ, except the version. A rule that is not set is null. */
 export function changesOf(now: Rules, next: Rules, language: Language): Change[] {
-  const format = (name: string, value: number | undefined) =>
+  const format = (name: string, value: RuleValue | undefined) =>
     value === undefined ? null : ruleValue(name, value, language);
   return [...new Set([...Object.keys(now), ...Object.keys(next)])]
     .filter((name) => name !== 'version' && now[name] !== next[name])

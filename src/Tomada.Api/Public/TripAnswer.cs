@@ -123,13 +123,17 @@ public sealed record SessionAnswer : LegSessionAnswer
 
 /// <summary>A summary of a charge detail record (CDR).</summary>
 /// <param name="Id">The id of its session.</param>
-/// <param name="Total">The price, including taxes.</param>
+/// <param name="Total">The price, including taxes unless the CDR is reverse-charged.</param>
 /// <param name="EnergyWh">The delivered energy, in Wh.</param>
 /// <param name="State">The state of the CDR.</param>
 /// <param name="Transaction">The EndSession or ReportCharge transaction that issued it. Absent if
 /// the rules ended the session.</param>
 public record LegCdrAnswer(
-    SessionId Id, Money Total, long EnergyWh, CdrState State, TransactionId? Transaction);
+    SessionId Id, Money Total, long EnergyWh, CdrState State, TransactionId? Transaction)
+{
+    /// <summary>Present under reverse charge: the tax that was left out of the total.</summary>
+    public Money? ReverseChargedTax { get; init; }
+}
 
 /// <summary>
 /// An OCPI charge detail record (CDR), which every member computes from the session and the tariff.
@@ -173,9 +177,6 @@ public sealed record CdrAnswer : LegCdrAnswer
 
     /// <summary>The line items, for a tariff with restrictions, limits or taxes.</summary>
     public LedgerRecord<CdrPrice>? Price { get; init; }
-
-    /// <summary>Present under reverse charge: the tax that was left out of the total.</summary>
-    public Money? ReverseChargedTax { get; init; }
 
     /// <summary>The block time at which the CDR was issued.</summary>
     public required Timestamp IssuedAt { get; init; }

@@ -5,6 +5,7 @@ using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Import.Tests.Clearing;
 
@@ -33,6 +34,18 @@ public class TypedValuesTests
     public void An_unclear_amount_is_rejected(string text, string currency) =>
         Rejection(() => Typed.Amount("amount", text, Currency.Parse(currency)));
 
+    [Theory]
+    [InlineData("TOMADA-1a2b3c4d-3-12", true)]
+    [InlineData("tomada-1A2B3C4D-3-12", true)]
+    [InlineData("RF031A2B3C4D00030C", true)]
+    [InlineData("rf03 1a2b 3c4d 0003 0c", true)]
+    [InlineData("RF031A2B3C4D00030D", false)]
+    [InlineData("TOMADA-1a2b3c4d-3-12.json", false)]
+    public void A_payment_is_named_by_either_form_of_its_reference(string word, bool isValid) =>
+        Assert.Equal(
+            isValid ? new PaymentReference("1a2b3c4d", 3, 12) : null,
+            PaymentCommands.ParseReference(word));
+
     [Fact]
     public void Every_rule_has_an_option_that_reads_what_it_shows()
     {
@@ -42,6 +55,8 @@ public class TypedValuesTests
             PaymentMs = 60_001,
             ReportMs = 86_400_001,
             KeyDelayMs = 5_000,
+            PeriodTimeZone = "America/Sao_Paulo",
+            ReverseCharge = true,
         };
         Assert.Equal(
             JsonNode.Parse(Rules.Codec.EncodeJson(all))!.AsObject().Select(each => each.Key)
@@ -64,6 +79,8 @@ public class TypedValuesTests
     [InlineData("--period", "1")]
     [InlineData("--period", "99999999999d")]
     [InlineData("--grid", "off")]
+    [InlineData("--calendar-months", "Brasilia")]
+    [InlineData("--reverse-charge", "yes")]
     [InlineData("--break-penalty", "20")]
     [InlineData("--break-penalty", "0.25%")]
     [InlineData("--credit-limit-minor", "12.50")]

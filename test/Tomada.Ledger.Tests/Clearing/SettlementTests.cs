@@ -114,16 +114,15 @@ public class SettlementTests
     }
 
     [Fact]
-    public void Only_the_creditor_confirms_what_was_reported_with_the_same_reference()
+    public void Only_the_creditor_confirms_and_it_need_not_know_the_reported_hash()
     {
         CloseWithTwoPayments();
-        Refused(OutcomeCode.WrongState, Confirm(1, LedgerWorld.C));
         Report(1);
 
         Refused(OutcomeCode.NotAllowed, Confirm(1, LedgerWorld.A));
         Refused(OutcomeCode.NotAllowed, Confirm(1, LedgerWorld.B));
-        Refused(OutcomeCode.OutOfRules, Confirm(1, LedgerWorld.C, Digest.Of([2])));
-        Assert.Equal(Outcome.Applied, Confirm(1, LedgerWorld.C).Outcome);
+        Assert.Equal(Outcome.Applied, Confirm(1, LedgerWorld.C, Digest.Of([2])).Outcome);
+        Assert.Equal(s_reference, _world.State.Periods[1].Payments[0].ReferenceHash);
         Refused(OutcomeCode.WrongState, Confirm(1, LedgerWorld.C));
     }
 

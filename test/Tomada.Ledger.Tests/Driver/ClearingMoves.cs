@@ -82,6 +82,12 @@ internal static class ClearingMoves
             turn.AdvanceTo(turn.State.Periods[open].From.UnixMs + length + turn.Dice.Of(-1, 0, 0));
         }
 
+        if (turn.State.Rules.PeriodTimeZone is { } zone && !turn.Dice.OneIn(4))
+        {
+            Timestamp end = CalendarMonths.NextStart(turn.State.Edition, zone, turn.State.Time);
+            turn.AdvanceTo(end.UnixMs + turn.Dice.Of(-1, 0, 0));
+        }
+
         turn.Send(turn.AnyMember, new ClosePeriod(turn.Or(open, 1, open + 1)));
     }
 
@@ -96,6 +102,18 @@ internal static class ClearingMoves
 
     public static void ConfirmAll(Turn turn) => Confirm(
         turn, Payments(turn, PaymentState.Reported, PaymentState.Contested, PaymentState.Overdue));
+
+    public static void ConfirmEarly(Turn turn) => Confirm(
+        turn, PickPayment(turn, PaymentState.Instructed, PaymentState.Overdue));
+
+    public static void Unreport(Turn turn)
+    {
+        foreach ((int period, Payment payment) in PickPayment(
+            turn, PaymentState.Reported, PaymentState.Contested, PaymentState.Overdue))
+        {
+            turn.Send(payment.From, new WithdrawPaymentReport(period, payment.Number));
+        }
+    }
 
     public static void Deny(Turn turn)
     {

@@ -62,7 +62,7 @@ internal sealed class EconomicChecks
             Voucher voucher = VoucherOf(cdr.Session);
             Require(_billed.Add((voucher.Leg, voucher.Start.From)), "a voucher pays once", cdr);
             Require(
-                cdr.Total.Amount <= voucher.Cap.Amount && cdr.IssuedAt <= voucher.ReportBy,
+                cdr.DriverTotal.Amount <= voucher.Cap.Amount && cdr.IssuedAt <= voucher.ReportBy,
                 "an eMSP owes only what it signed",
                 cdr);
         }
@@ -131,9 +131,9 @@ internal sealed class EconomicChecks
         }
 
         Require(
-            cdr.Total == price,
+            cdr.DriverTotal == price,
             "the cap never cuts a session within the reserved energy and window",
-            $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.Total}.");
+            $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.DriverTotal}.");
     }
 
     /// <summary>Recognizes the known cases in which an accepted cap cuts a CDR.</summary>

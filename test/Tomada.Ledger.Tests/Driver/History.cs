@@ -29,8 +29,11 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
     /// <summary>The founders come from the first five; the others can only be admitted.</summary>
     public static ImmutableArray<CompanyId> Companies { get; } =
     [
-        .. LedgerWorld.Companies,
-        .. LedgerWorld.Others,
+        LedgerWorld.A,
+        LedgerWorld.B,
+        CompanyId.Parse("nl-ccc"),
+        CompanyId.Parse("nl-ddd"),
+        CompanyId.Parse("nl-eee"),
         CompanyId.Parse("pt-fff"),
         CompanyId.Parse("pt-ggg"),
     ];

@@ -12,6 +12,7 @@ internal static class MemberMoves
         const long Minute = Turn.MinuteMs;
         const long Day = Turn.DayMs;
         Rules usual = Rules.Default;
+        bool hasMonths = edition >= 3 && dice.OneIn(4);
         return usual with
         {
             ValidityMaxMs = dice.Mostly(usual.ValidityMaxMs, Minute, Day),
@@ -29,7 +30,11 @@ internal static class MemberMoves
             ReportMs = edition >= 3 ? dice.Maybe(4, dice.Of(Day, Rules.ReportMostMs)) : null,
             KeyDelayMs =
                 edition >= 3 ? dice.Maybe(2, dice.Of(1_000, KeyLimits.LongestDelayMs)) : null,
-            PeriodMs = edition is null ? null : dice.Maybe(2, dice.Mostly(Day, Minute, 366 * Day)),
+            ReverseCharge = edition >= 3 ? dice.Maybe(2, true) : null,
+            PeriodTimeZone = hasMonths ? dice.Of("America/Sao_Paulo", "Europe/Berlin") : null,
+            PeriodMs = edition is null || hasMonths
+                ? null
+                : dice.Maybe(2, dice.Mostly(Day, Minute, 366 * Day)),
             PaymentMs = edition is null || dice.OneIn(4)
                 ? null
                 : dice.Mostly(3 * Day, Minute, 90 * Day),

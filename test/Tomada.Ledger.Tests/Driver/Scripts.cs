@@ -30,6 +30,7 @@ internal static class Scripts
         RemoveTariff, RemoveLocation, Propose, ProposeWaiting, ProposeReplacement, Accept, Reject,
         Cancel, Snooze, Extend, Break, FreeNoShow, Start, Meter, End, Acknowledge, Approve,
         OpenDispute, DropDispute, Credit, Uphold, JudgeDispute, Close, Pay, Confirm, Deny,
+        Unreport, ConfirmEarly,
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
         FailAttempt, RecoverKeys,
@@ -113,6 +114,8 @@ internal static class Scripts
         Acknowledge, Approve, dice.Mostly<Move>(Close, ToDeadline), Pay,
         .. dice.Of<Move[]>(
             [Confirm], [Confirm], [ToPaymentDeadline, JudgePayment, ToPaymentDeadline],
+            [.. Some(dice, ToPaymentDeadline, Deny, JudgePayment, WriteOff), Unreport,
+                .. Some(dice, Pay, ToPaymentDeadline, JudgePayment, Unreport, ConfirmEarly)],
             [Deny, JudgePayment, ToPaymentDeadline, Pay, .. Some(dice, Deny, JudgePayment)]),
         .. Some(dice, dice.Of<Move>(PayAll, WriteOff), ConfirmAll),
     ];

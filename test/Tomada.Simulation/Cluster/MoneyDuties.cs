@@ -105,7 +105,7 @@ internal static class PaymentDuties
             if (contradicts)
             {
                 yield return new Duty(
-                    $"confirm {name} wrongly",
+                    $"confirm {name} with another hash",
                     new ConfirmPayment(period, payment.Number, Digest.Zero));
             }
 

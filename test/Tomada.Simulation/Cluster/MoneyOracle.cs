@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Primitives;
 using Tomada.Simulation.Consensus;
 
 namespace Tomada.Simulation.Cluster;
@@ -16,14 +17,16 @@ internal sealed class MoneyOracle(FaultTable faults, Func<bool> isSomebodyDown)
     /// <summary>Judges the next block of the chain.</summary>
     public void Grew(AppliedBlock applied)
     {
-        foreach (Entry entry in applied.Entries)
+        foreach ((Entry entry, SignedTransaction? signed) in
+            applied.Entries.Zip(applied.Transactions))
         {
             if (entry is TransactionEntry { Outcome: var outcome })
             {
                 Met(outcome.Reason?.Code switch
                 {
-                    ReasonCode.OtherReference => ClusterFaults.OtherReference,
                     ReasonCode.PaymentsLate => ClusterFaults.DebtorRefused,
+                    null when signed?.Content.Body is ConfirmPayment confirmed
+                        && confirmed.ReferenceHash == Digest.Zero => ClusterFaults.OtherReference,
                     _ => null,
                 });
             }

@@ -136,6 +136,13 @@ internal static class Bodies
         (Sample.B, new RevokeCharge(AdHoc.Report.Session)),
         (Sample.C, new RotateKey(NextRecoveryKey())),
         (Sample.A, new ProposeMember(RecoveredKeys())),
+        (Sample.A, new WithdrawPaymentReport(1, 1)),
+        (Sample.A, new SetRules(Sample.FasterRules with
+        {
+            Version = 4,
+            PeriodTimeZone = "America/Sao_Paulo",
+            ReverseCharge = true,
+        })),
     ];
 
     private static KeyChange.RecoveryKey NextRecoveryKey()

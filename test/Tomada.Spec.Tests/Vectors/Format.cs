@@ -128,6 +128,7 @@ internal static class Format
         Of("DenyPayment", DenyPayment.Codec),
         Of("VotePayment", VotePayment.Codec),
         Of("VoteWriteOff", VoteWriteOff.Codec),
+        Of("WithdrawPaymentReport", WithdrawPaymentReport.Codec),
     ];
 
     public static IReadOnlyList<KnownType> Log { get; } =

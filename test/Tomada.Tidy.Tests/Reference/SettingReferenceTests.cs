@@ -48,12 +48,18 @@ public partial class SettingReferenceTests
         IEnumerable<string> bounds =
             from bound in Number().Matches(field.Allowed)
             select Units.Show(field.Name, long.Parse(bound.Value, CultureInfo.InvariantCulture));
+        string range = field.Name switch
+        {
+            "periodTimeZone" => "a time zone",
+            "reverseCharge" => "`true`",
+            _ => string.Join(" to ", bounds),
+        };
         return
         [
             $"`{field.Name}`",
             option is null ? "none" : $"`{option.Name}`",
             usual is null ? "absent" : Units.Show(field.Name, usual),
-            string.Join(" to ", bounds) + (field.IsRequired ? "" : ", or absent"),
+            range + (field.IsRequired ? "" : ", or absent"),
             DescriptionOf(property),
         ];
     }

@@ -215,8 +215,12 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
 
 export interface PublicLeg
   extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
-  cdr?: { total: Money; energyWh: number };
+  cdr?: { total: Money; reverseChargedTax?: Money; energyWh: number };
 }
+
+/** Reverse charge lowers what the companies owe each other, not the driver's price. */
+const withTax = ({ total, reverseChargedTax }: NonNullable<PublicLeg['cdr']>): Money =>
+  ({ ...total, amount: total.amount + (reverseChargedTax?.amount ?? 0) });
 
 /** Adds what was billed. With `hasEnded`, the public record also replaces the legs' states. */
 export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: boolean): Trip {
@@ -229,7 +233,7 @@ export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: b
     };
     return {
       ...(hasEnded ? ended : known ?? ended),
-      ...(cdr && { price: cdr.total, chargedWh: cdr.energyWh }),
+      ...(cdr && { price: withTax(cdr), chargedWh: cdr.energyWh }),
     };
   });
   return { ...trip, legs };

@@ -17,7 +17,8 @@ export interface Governance {
 }
 
 const rulesOf = (row: unknown): Rules | null => row === null ? null : Object.fromEntries(
-  Object.entries(object(row, 'rules')).map(([name, value]) => [name, integer(value, name)]));
+  Object.entries(object(row, 'rules')).map(([name, value]) =>
+    [name, typeof value === 'string' || typeof value === 'boolean' ? value : integer(value, name)]));
 
 export async function readGovernance(
   api: Pick<Api, 'network' | 'proposals' | 'row'>, signal?: AbortSignal,

@@ -72,6 +72,7 @@ export const readCdr = part<Contract['Cdr']>()({
   period: window, lines: list(cdrLine), price: any, issuedAt: or(text, ''),
   settledIn: maybe(text), total: money, energyWh: integer, state: or(text, ''),
   transaction: maybe(text), voucher: maybe(text), cap: maybe(money),
+  reverseChargedTax: maybe(money),
 });
 
 const leg = part<Contract['Leg']>()({
@@ -197,7 +198,7 @@ const debt = part<Contract['Debt']>()({ from: text, to: text, amount: money });
 export const readSettlement = part<Contract['Settlement']>()({
   period: text, state: or(text, ''), currencies: or(list(text), []), from: maybe(text),
   until: maybe(text), positions: or(list(position), []), payments: or(list(payment), []),
-  transaction: maybe(text), debts: maybe(list(debt)),
+  transaction: maybe(text), debts: maybe(list(debt)), month: maybe(text), timeZone: maybe(text),
 });
 
 const cause = part<Contract['Cause']>()({ cause: text, count: integer });

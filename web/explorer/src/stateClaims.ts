@@ -112,6 +112,7 @@ export const billClaim: Claim<WholeBill> = {
       id, home: cdr.home, owner: ownerOf(cdr.evse), evse: cdr.evse, tariff: cdr.tariff,
       period: cdr.period, issuedAt: cdr.issuedAt, settledIn: cdr.settledIn?.toString(),
       total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, voucher: cdr.voucher,
+      reverseChargedTax: cdr.reverseChargedTax,
       idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
       lines: cdr.lines.map(({ costMicros, ...line }) => line),
       prices: list?.elements.flatMap((each) => each.components),
@@ -138,7 +139,7 @@ export const settlementClaim = (period: string): Claim<Settlement> => ({
     return row && {
       period: String(row.number), state: row.state, from: row.from, until: row.until,
       currencies: [...new Set(row.positions.map(({ net }) => net.currency))],
-      positions: row.positions,
+      month: row.month, timeZone: row.timeZone, positions: row.positions,
       payments: row.payments.map(({ number, from, to, amount, state, referenceHash }) =>
         ({ number, from, to, amount, state, reference: referenceHash })),
     };

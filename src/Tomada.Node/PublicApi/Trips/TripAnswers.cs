@@ -189,5 +189,8 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         cdr.Total,
         cdr.EnergyWh,
         cdr.State,
-        steps.Newest(cdr.Session.Leg.Number, StepKind.Ends));
+        steps.Newest(cdr.Session.Leg.Number, StepKind.Ends))
+    {
+        ReverseChargedTax = cdr.ReverseChargedTax,
+    };
 }

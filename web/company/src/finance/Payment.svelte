@@ -5,7 +5,7 @@
   import { isConfirmable, isJudged, isReported } from '../matters';
   import Action from '../parts/Action.svelte';
   import When from '../parts/When.svelte';
-  import { cash, control, ledgerMs, named } from '../world';
+  import { cash, control, facts, ledgerMs, named } from '../world';
   import { t } from './finance.texts';
   import Statement from './Statement.svelte';
   import StatementFields from './StatementFields.svelte';
@@ -31,6 +31,9 @@
     return Date.parse(open.due) < $ledgerMs ? 'overdue' : 'open';
   });
   const vote = $derived(contest?.votes.find((each) => each.company === self));
+  // Earlier editions have no withdrawal, and no confirmation without a report.
+  const isEdition3 = $derived(($facts?.rules?.rules.edition ?? 1) >= 3);
+  const isReportedAgain = $derived(contest?.reportedAgainAt !== undefined);
   let draft = $state(emptyDraft());
 
   const submit = (kind: string, fields: object) =>
@@ -69,7 +72,7 @@
     <Statement company={payment.to} hash={contest.denial} />
   {/if}
   <div class="actions">
-    {#if payment.from === self && !isReported(payment)}
+    {#if payment.from === self && !isReported(payment) && !isReportedAgain}
       <Action
         label={$t('pay.report')}
         meaning={$t('pay.reportMeans', values)}
@@ -79,16 +82,27 @@
       />
     {:else if payment.from === self}
       <p class="soft">{$t('pay.awaitsConfirmation', values)}</p>
-    {:else if payment.to === self && !isConfirmable(payment)}
+      {#if isEdition3}
+        <Action
+          label={$t('pay.withdraw')}
+          meaning={$t(payment.state === 'REPORTED' ? 'pay.withdrawMeans' : 'pay.withdrawLateMeans', values)}
+          needs="money"
+          danger={payment.state === 'CONTESTED'}
+          act={() => submit('WithdrawPaymentReport', {})}
+        />
+      {/if}
+    {:else if payment.to === self && !isConfirmable(payment) && !isEdition3}
       <p class="soft">{$t('pay.awaitsReport', values)}</p>
     {:else if payment.to === self}
       <Action
         label={$t('pay.confirm')}
         meaning={$t('pay.confirmMeans', values)}
         needs="money"
-        primary
+        primary={isConfirmable(payment)}
         act={() => submit('ConfirmPayment', { referenceHash: payment.referenceHash ?? referenceHash })}
-      />
+      >
+        {#if !isConfirmable(payment)}<p class="note">{$t('pay.notReported', values)}</p>{/if}
+      </Action>
       {#if stage === 'reported'}
         <Action
           label={$t('pay.deny')}
@@ -104,7 +118,7 @@
       {#each [true, false].filter((each) => each !== vote?.isPaid) as isPaid (isPaid)}
         <Action
           label={$t(isPaid ? 'pay.votePaid' : 'pay.voteUnpaid')}
-          meaning={$t(contest?.reportedAgainAt ? 'pay.voteAgainMeans' : 'pay.voteMeans')}
+          meaning={$t(isReportedAgain ? 'pay.voteAgainMeans' : 'pay.voteMeans')}
           needs="money"
           act={() => submit('VotePayment', { isPaid })}
         />

@@ -100,6 +100,25 @@ export const t = texts({
     '{to} has not confirmed this payment.',
     '{to} ainda não confirmou este pagamento.',
   ],
+  'pay.withdraw': ['Mark as not paid', 'Marcar como não pago'],
+  'pay.withdrawMeans': [
+    'Use this if your bank returned or rejected the transfer. The payment of {amount} to {to} is '
+    + 'open again, with the same due date.',
+    'Use esta opção se o banco devolveu ou recusou a transferência. O pagamento de {amount} a '
+    + '{to} volta a ficar em aberto, com o mesmo vencimento.',
+  ],
+  'pay.withdrawLateMeans': [
+    'The payment of {amount} counts as overdue, which can block your drivers’ reservations at '
+    + 'other companies. After you pay again, it stays overdue until {to} confirms it or the other '
+    + 'members vote that it was paid.',
+    'O pagamento de {amount} conta como vencido, o que pode impedir seus motoristas de reservar '
+    + 'em outras empresas. Depois de pagar novamente, ele continua vencido até que {to} o confirme '
+    + 'ou os outros membros votem que foi pago.',
+  ],
+  'pay.notReported': [
+    '{from} has not marked this payment as paid. Check your bank statement for the reference.',
+    '{from} não marcou este pagamento como pago. Procure a referência no seu extrato bancário.',
+  ],
   'pay.awaitsReport': [
     'You can confirm this payment after {from} marks it as paid.',
     'Você poderá confirmar este pagamento depois que {from} o marcar como pago.',

@@ -1,7 +1,7 @@
 <script lang="ts">
   // The rules in force, and a form that proposes new ones.
   import { go } from '../../../shared/router';
-  import { changesOf, ruleName, ruleValue, type Rules } from '../../../shared/rules';
+  import { changesOf, ruleName, ruleValue, type Rules, type RuleValue } from '../../../shared/rules';
   import type { RulesAnswer } from '../answers';
   import Action from '../parts/Action.svelte';
   import { control, language, may } from '../world';
@@ -15,17 +15,33 @@
   /** The entries that the user changed; null while the form is closed. */
   let edits = $state<Record<string, Entry> | null>(null);
 
-  const entry = (field: Field) => edits?.[field.name] ?? entryOf(field, rules[field.name]);
+  /** The two rules that are not numbers, as they are typed. They need edition 3. */
+  let zone = $state('');
+  let reverseCharge = $state(false);
+
+  const entry = (field: Field) =>
+    edits?.[field.name] ?? entryOf(field, rules[field.name] as number | undefined);
   const edit = (field: Field, change: object) =>
     (edits = { ...edits, [field.name]: { ...entry(field), ...change } });
   const invalid = $derived(fields.filter((field) => valueOf(field, entry(field)) === null));
   const proposed: Rules = $derived({
     ...rules,
     ...Object.fromEntries(fields.map((field) => [field.name, valueOf(field, entry(field))])),
+    periodTimeZone: zone.trim() === '' ? undefined : zone.trim(),
+    reverseCharge: reverseCharge ? true : undefined,
     version: current.rules.version + 1,
   } as Rules);
-  const changes = $derived(invalid.length > 0 ? [] : changesOf(rules, proposed, $language));
-  const format = (field: Field, value: number) => ruleValue(field.name, value, $language);
+  const hasTwoPeriods = $derived(edits !== null
+    && proposed.periodTimeZone !== undefined && proposed.periodMs !== undefined);
+  const isValid = $derived(invalid.length === 0 && !hasTwoPeriods);
+  const changes = $derived(!isValid ? [] : changesOf(rules, proposed, $language));
+  const format = (field: Field, value: RuleValue) => ruleValue(field.name, value, $language);
+
+  function startEditing() {
+    edits = {};
+    zone = current.rules.periodTimeZone ?? '';
+    reverseCharge = current.rules.reverseCharge ?? false;
+  }
 
   async function propose() {
     await control.submit('SetRules', { rules: proposed });
@@ -43,7 +59,7 @@
     })}
   </p>
   {#if edits === null && $may('govern')}
-    <button type="button" class="button primary" onclick={() => (edits = {})}>{$t('rules.edit')}</button>
+    <button type="button" class="button primary" onclick={startEditing}>{$t('rules.edit')}</button>
   {/if}
 </div>
 
@@ -92,6 +108,41 @@
           {/if}
         </li>
       {/each}
+      {#if group === 'billing' && (current.rules.edition ?? 1) >= 3}
+        <li class="row spread">
+          <div class="name">
+            <p>{ruleName('periodTimeZone', $language)}</p>
+            <p class="soft small">{$t('help.periodTimeZone')}</p>
+            {#if hasTwoPeriods}<p class="bad small" role="alert">{$t('rules.twoPeriods')}</p>{/if}
+          </div>
+          {#if edits === null}
+            <strong>{current.rules.periodTimeZone ?? $t('notSet')}</strong>
+          {:else}
+            <span class="actions">
+              <input
+                maxlength="64"
+                autocapitalize="off"
+                spellcheck="false"
+                aria-label={ruleName('periodTimeZone', $language)}
+                aria-invalid={hasTwoPeriods}
+                placeholder={$t('notSet')}
+                bind:value={zone}
+              />
+            </span>
+          {/if}
+        </li>
+        <li class="row spread">
+          <div class="name">
+            <p>{ruleName('reverseCharge', $language)}</p>
+            <p class="soft small">{$t('help.reverseCharge')}</p>
+          </div>
+          {#if edits === null}
+            <strong>{ruleValue('reverseCharge', current.rules.reverseCharge ?? false, $language)}</strong>
+          {:else}
+            <input type="checkbox" aria-label={ruleName('reverseCharge', $language)} bind:checked={reverseCharge} />
+          {/if}
+        </li>
+      {/if}
     </ul>
   </section>
 {/each}
@@ -107,7 +158,7 @@
       act={propose}
     >
       {#if changes.length > 0}<Changes {changes} />
-      {:else}<p class="note">{$t(invalid.length > 0 ? 'rules.invalid' : 'rules.unchanged')}</p>{/if}
+      {:else}<p class="note">{$t(isValid ? 'rules.unchanged' : 'rules.invalid')}</p>{/if}
     </Action>
     <button type="button" class="button" onclick={() => (edits = null)}>{$t('rules.discard')}</button>
   </div>

@@ -175,9 +175,24 @@ export const t = texts({
     + 'contestação e para votar.',
   ],
   'help.periodMs': [
-    'A period closes automatically after this time. If not set, a member must close it.',
-    'O período fecha automaticamente após este tempo. Se não definida, um membro precisa '
-    + 'fechá-lo.',
+    'A period closes automatically after this time. Without it and without calendar months, a '
+    + 'member must close it.',
+    'O período fecha automaticamente após este tempo. Sem esta regra e sem meses civis, um membro '
+    + 'precisa fechá-lo.',
+  ],
+  'help.periodTimeZone': [
+    'A period closes when each month ends in this time zone, such as America/Sao_Paulo.',
+    'O período fecha ao fim de cada mês neste fuso horário, como America/Sao_Paulo.',
+  ],
+  'help.reverseCharge': [
+    'A company owes an operator in another country only the amount before tax. Drivers still see '
+    + 'prices with tax.',
+    'A empresa deve a uma operadora de outro país apenas o valor sem impostos. Os motoristas '
+    + 'continuam vendo os preços com impostos.',
+  ],
+  'rules.twoPeriods': [
+    'Clear either the settlement period or this time zone.',
+    'Apague a duração do período de liquidação ou este fuso horário.',
   ],
   'help.paymentMs': [
     'The time to pay after a period closes. If not set, the ledger enforces no deadline.',

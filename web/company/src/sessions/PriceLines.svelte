@@ -20,8 +20,8 @@
     : cdr.lines.map((line) => (
         { ...line, name: line.type, billed: line.volume * (line.type === 'TIME' ? 1_000 : 1) })));
   /** What taxes, price limits and rounding add to the lines. */
-  const adjustment = $derived(
-    cdr.total.amount - lines.reduce((sum, line) => sum + minor(line.costMicros), 0));
+  const adjustment = $derived(cdr.total.amount + (cdr.reverseChargedTax?.amount ?? 0)
+    - lines.reduce((sum, line) => sum + minor(line.costMicros), 0));
 
   const quantity = $derived(({ type, billed, priceMicros }: (typeof lines)[number]) => {
     const each = unitPrice(priceMicros, currency, $language);
@@ -46,6 +46,12 @@
     {#if adjustment !== 0}
       <li class="row spread">
         <span>{$t('price.adjustment')}</span>{$cash({ amount: adjustment, currency }, true)}
+      </li>
+    {/if}
+    {#if cdr.reverseChargedTax}
+      <li class="row spread">
+        <span>{$t('price.reverseCharge')}</span>
+        {$cash({ amount: 0 - cdr.reverseChargedTax.amount, currency })}
       </li>
     {/if}
     <li class="row spread"><strong>{$t('price.total')}</strong><strong>{$cash(cdr.total)}</strong></li>

@@ -109,6 +109,7 @@ export const t = texts({
     'Taxes, price limits and rounding',
     'Impostos, limites de preço e arredondamento',
   ],
+  'price.reverseCharge': ['Tax left out (reverse charge)', 'Imposto excluído (cobrança reversa)'],
   'price.total': ['CDR total', 'Total do CDR'],
   'line.ENERGY': ['Energy', 'Energia'],
   'line.TIME': ['Time', 'Tempo'],

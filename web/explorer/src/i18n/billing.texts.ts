@@ -35,6 +35,11 @@ export const t = texts({
   'bill.cap': ['Maximum cost of the reservation', 'Custo máximo da reserva'],
   'bill.voucher': ['Authorization (no reservation)', 'Autorização (sem reserva)'],
   'bill.voucherCap': ['Maximum authorized', 'Máximo autorizado'],
+  'bill.reverseCharge': ['Reverse charge', 'Cobrança reversa'],
+  'bill.taxLeftOut': [
+    'The total leaves out {amount} of tax.',
+    'O total não inclui {amount} de impostos.',
+  ],
   'bill.prices': ['Tariff hash', 'Hash da tarifa'],
   'bill.same': [
     '✓ Your browser recalculated the total from the agreed tariff and got the same amount.',
@@ -114,6 +119,7 @@ export const t = texts({
   'settlement.period': ['Period', 'Período'],
   'settlement.state': ['Status', 'Status'],
   'settlement.currency': ['Currency', 'Moeda'],
+  'settlement.month': ['Month', 'Mês'],
   'settlement.from': ['Start', 'Início'],
   'settlement.until': ['End', 'Fim'],
   'settlement.positions': ['Balances', 'Saldos'],

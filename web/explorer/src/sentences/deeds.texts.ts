@@ -237,6 +237,10 @@ export const t = texts({
     '{who} [reported|tried to report] sending payment {number} of period {period}',
     '{who} [informou|tentou informar] o envio do pagamento {number} do período {period}',
   ],
+  withdrawReport: [
+    '{who} [withdrew|tried to withdraw] its report of payment {number} of period {period}',
+    '{who} [retirou|tentou retirar] o aviso do pagamento {number} do período {period}',
+  ],
   confirmPayment: [
     '{who} [confirmed|tried to confirm] receiving payment {number} of period {period}',
     '{who} [confirmou|tentou confirmar] o recebimento do pagamento {number} do período {period}',

@@ -233,6 +233,7 @@ export const deeds: Record<string, Deed> = {
   ClosePeriod: deed(part<Contract['LedgerClosePeriod']>()({ period: integer }), ({ period }) =>
     ['closePeriod', { period }]),
   ReportPayment: ofPayment('reportPayment'),
+  WithdrawPaymentReport: ofPayment('withdrawReport'),
   ConfirmPayment: ofPayment('confirmPayment'),
   DenyPayment: ofPayment('denyPayment'),
   VotePayment: deed(

@@ -64,6 +64,10 @@ export const t = texts({
     '{debtor} owes {creditor} {amount} for {energy}',
     '{debtor} deve a {creditor} {amount} por {energy}',
   ],
+  cdrReversed: [
+    '{debtor} owes {creditor} {amount} before tax for {energy} (reverse charge)',
+    '{debtor} deve a {creditor} {amount} sem impostos por {energy} (cobrança reversa)',
+  ],
   ownCdrIssued: ['The session cost {amount} for {energy}', 'A recarga de {energy} custou {amount}'],
   cdrAccepted: ['The CDR for {stop} is accepted', 'O CDR da {stop} foi aceito'],
   nearLimit: [

@@ -86,13 +86,16 @@ export const effects: Record<string, Consequence> = {
   CdrIssued: effect(
     part<Contract['LedgerCdrIssued']>()({
       cdr: part<Contract['LedgerCdr']>()({
-        home: text, evse: text, energyWh: integer, total: money,
+        home: text, evse: text, energyWh: integer, total: money, reverseChargedTax: maybe(money),
       }),
     }),
-    ({ cdr }, tell) => tell.say(isOwn(cdr) ? 'ownCdrIssued' : 'cdrIssued', {
-      energy: tell.energy(cdr.energyWh), amount: tell.money(cdr.total),
-      debtor: tell.name(cdr.home), creditor: tell.name(cdr.evse.split('/')[0] ?? ''),
-    }),
+    ({ cdr }, tell) => {
+      const roaming = cdr.reverseChargedTax === null ? 'cdrIssued' : 'cdrReversed';
+      return tell.say(isOwn(cdr) ? 'ownCdrIssued' : roaming, {
+        energy: tell.energy(cdr.energyWh), amount: tell.money(cdr.total),
+        debtor: tell.name(cdr.home), creditor: tell.name(cdr.evse.split('/')[0] ?? ''),
+      });
+    },
   ),
   CdrAccepted: effect(part<Contract['LedgerCdrAccepted']>()({ session: text }), (body, tell) =>
     tell.say('cdrAccepted', { stop: tell.charge(body.session) })),

@@ -89,6 +89,10 @@
           <dd>{$during(cdr.period.from, cdr.period.until)}</dd>
           <dt>{$t('trip.energy')}</dt>
           <dd>{exactEnergy(cdr.energyWh, $language)}</dd>
+          {#if cdr.reverseChargedTax}
+            <dt>{$t('bill.reverseCharge')}</dt>
+            <dd>{$t('bill.taxLeftOut', { amount: money(cdr.reverseChargedTax, $language) })}</dd>
+          {/if}
           <dt>{$t('trip.state')}</dt>
           <dd><State state={cdr.state} /></dd>
           {#if cdr.voucher === null}

@@ -133,7 +133,7 @@
       {/if}
     </section>
     <section class="card" aria-labelledby="rules">
-      <h2 id="rules">{$t('governance.rules', { version: shown.rules.version ?? '—' })}</h2>
+      <h2 id="rules">{$t('governance.rules', { version: String(shown.rules.version ?? '—') })}</h2>
       <dl class="facts">
         {#each Object.entries(shown.rules) as [name, value] (name)}
           {#if name !== 'version' && value !== undefined}

@@ -56,6 +56,10 @@
             <dt>{$t('settlement.currency')}</dt>
             <dd>{visible(settlement.currencies.join(', '))}</dd>
           {/if}
+          {#if settlement.month}
+            <dt>{$t('settlement.month')}</dt>
+            <dd>{visible(`${settlement.month} (${settlement.timeZone ?? ''})`)}</dd>
+          {/if}
           <dt>{$t('settlement.from')}</dt>
           <dd><Time value={settlement.from} /></dd>
           <dt>{$t('settlement.until')}</dt>

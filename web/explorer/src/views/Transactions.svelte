@@ -40,6 +40,7 @@
     'SetCreditLimit',
     'ClosePeriod',
     'ReportPayment',
+    'WithdrawPaymentReport',
     'ConfirmPayment',
     'DenyPayment',
     'VotePayment',
