@@ -3341,6 +3341,15 @@ export interface components {
              */
             before: null | number;
         };
+        /** @description The price breakdown of a no-show fee, before the leg's price cap. */
+        FeePrice: {
+            /** @description The priced lines. */
+            lines: components["schemas"]["LedgerPriceLine"][];
+            /** @description The sum before taxes. */
+            beforeTaxes: components["schemas"]["Money"];
+            /** @description The sum including taxes. */
+            afterTaxes: components["schemas"]["Money"];
+        };
         /** @description The OCPP gateway of this company. */
         Gateway: {
             /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json) or SEPARATE (it has charging stations, but this node does not run it). */
@@ -3758,6 +3767,10 @@ export interface components {
             /** @enum {string} */
             kind: "VoteWriteOff";
             body: components["schemas"]["LedgerVoteWriteOff"];
+        } | {
+            /** @enum {string} */
+            kind: "WithdrawPaymentReport";
+            body: components["schemas"]["LedgerWithdrawPaymentReport"];
         };
         /** @description The CPO ends a confirmed leg before its session starts. The trip's other legs remain valid, and the CPO owes the eMSP the penalty that the network rules set. With the reason NOT_USED, the CPO instead frees the EVSE after a no-show and owes no penalty. */
         LedgerBreakLeg: {
@@ -3794,6 +3807,8 @@ export interface components {
             stoodAt?: components["schemas"]["Time"];
             /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee from edition 2 and for a CPO's penalty. True or false. */
             isPricedByOcpi?: boolean;
+            /** @description Present if a no-show fee is reverse-charged: the tariff's tax that was left out of the amount owed. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description The eMSP cancels a trip or one of its legs. Canceling before the lead time is free. A later cancellation can incur a no-show fee. */
         LedgerCancelTrip: {
@@ -3838,6 +3853,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description The id of the voucher that pays for an ad hoc session. Such a CDR has no trip, and its total is limited to the voucher's cap. */
             voucher?: components["schemas"]["Digest"];
+            /** @description Present if the CDR is reverse-charged: the tariff's tax that was left out of the total, which is then the amount before tax. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description One priced line of a CDR. */
         LedgerCdrLine: {
@@ -3868,7 +3885,7 @@ export interface components {
             /** @description The number of the open period. An integer from 1 to 1000000. */
             period: number;
         };
-        /** @description The creditor confirms that a payment has arrived. The reference must match the debtor's report. */
+        /** @description The creditor confirms that a payment has arrived. Before edition 3, the debtor must have reported the payment with the same reference hash. */
         LedgerConfirmPayment: {
             /** @description An integer from 1 to 1000000. */
             period: number;
@@ -4162,6 +4179,10 @@ export interface components {
             positions: components["schemas"]["LedgerPosition"][];
             /** @description The payments, numbered from 1. Those from netting come first, followed by those that were added when losses were shared. A list of 0 to 1000 items. */
             payments: components["schemas"]["LedgerPayment"][];
+            /** @description The calendar month whose end closed the period, such as 2026-11. Absent while the period is open, and if the rules did not set calendar months. Text of 7 to 7 UTF-8 bytes without control characters. */
+            month?: string;
+            /** @description The time zone of that month. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone?: string;
         };
         /** @description The net amount that a company owes (negative) or is owed (positive) after netting. */
         LedgerPosition: {
@@ -4477,7 +4498,7 @@ export interface components {
             idleCapPermille?: number;
             /** @description The edition (version of the ledger rules) that applies from the next block on. If absent, it is 1. A vote that omits it keeps the current edition. An integer from 2 to 1000. */
             edition?: number;
-            /** @description The length of a settlement period, after which it closes automatically. If absent, a member must close each period. An integer from 60000 to 31622400000. */
+            /** @description The length of a settlement period, after which it closes automatically. Without it and without a time zone for calendar months, a member must close each period. An integer from 60000 to 31622400000. */
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
@@ -4485,6 +4506,10 @@ export interface components {
             reportMs?: number;
             /** @description How long a member's new identity key or first recovery key waits before it takes effect. If absent, it is one day. It needs edition 3. An integer from 1000 to 518400000. */
             keyDelayMs?: number;
+            /** @description The IANA time zone in which settlement periods are calendar months. Each period then closes at the midnight that ends its month. It cannot be combined with a period length. It needs edition 3. Text of 1 to 64 UTF-8 bytes without control characters. */
+            periodTimeZone?: string;
+            /** @description Whether an eMSP owes a CPO in another country only the amount before tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition 3. True or false. */
+            reverseCharge?: boolean;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -4744,6 +4769,13 @@ export interface components {
         LedgerWithdrawLocation: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
+        };
+        /** @description The debtor withdraws its report of a payment, for example because the bank returned the transfer. It can report the payment again. */
+        LedgerWithdrawPaymentReport: {
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
+            number: number;
         };
         /** @description Removes one of the sender's tariffs. None of its EVSEs may still use the tariff. Existing reservations that pinned it are still priced by it. */
         LedgerWithdrawTariff: {
@@ -5766,7 +5798,7 @@ export interface components {
         StatementItem: {
             /** @description A charging session. */
             cdr?: components["schemas"]["LedgerCdr"];
-            /** @description The price breakdown of the CDR, if it has one. */
+            /** @description The price breakdown of the CDR or the credited CDR, if it has one. */
             price?: components["schemas"]["LedgerCdrPrice"];
             /** @description A penalty or a no-show fee. */
             broken?: components["schemas"]["LedgerBrokenLeg"];
@@ -5777,6 +5809,12 @@ export interface components {
              * @description The log index of the entry that created the claim; absent if it was pruned.
              */
             index?: number;
+            /** @description The CDR that the credit corrects. */
+            creditedCdr?: components["schemas"]["LedgerCdr"];
+            /** @description The penalty or no-show fee that the credit corrects. */
+            creditedLeg?: components["schemas"]["LedgerBrokenLeg"];
+            /** @description The price breakdown of the no-show fee or the credited no-show fee. */
+            fee?: components["schemas"]["FeePrice"];
         };
         /** @description A page of one company's claims in a settlement period, newest trip first. */
         StatementPage: {

@@ -1042,7 +1042,7 @@ export interface components {
             revokedAt?: components["schemas"]["Time"];
             /** @description The id of its session. */
             id: string;
-            /** @description The price, including taxes. */
+            /** @description The price, including taxes unless the CDR is reverse-charged. */
             total: components["schemas"]["Money"];
             /**
              * Format: int64
@@ -1053,6 +1053,8 @@ export interface components {
             state: string;
             /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
+            /** @description Present under reverse charge: the tax that was left out of the total. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description A page of a list. */
         CdrPage: {
@@ -1593,6 +1595,8 @@ export interface components {
             stoodAt?: components["schemas"]["Time"];
             /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee from edition 2 and for a CPO's penalty. True or false. */
             isPricedByOcpi?: boolean;
+            /** @description Present if a no-show fee is reverse-charged: the tariff's tax that was left out of the amount owed. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description The eMSP cancels a trip or one of its legs. Canceling before the lead time is free. A later cancellation can incur a no-show fee. */
         LedgerCancelTrip: {
@@ -1637,6 +1641,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description The id of the voucher that pays for an ad hoc session. Such a CDR has no trip, and its total is limited to the voucher's cap. */
             voucher?: components["schemas"]["Digest"];
+            /** @description Present if the CDR is reverse-charged: the tariff's tax that was left out of the total, which is then the amount before tax. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description A CDR was accepted, either by the eMSP or automatically at its deadline. */
         LedgerCdrAccepted: {
@@ -1722,7 +1728,7 @@ export interface components {
             /** @description The block time of the change. It applies from the next block on. */
             at: components["schemas"]["Time"];
         };
-        /** @description The creditor confirms that a payment has arrived. The reference must match the debtor's report. */
+        /** @description The creditor confirms that a payment has arrived. Before edition 3, the debtor must have reported the payment with the same reference hash. */
         LedgerConfirmPayment: {
             /** @description An integer from 1 to 1000000. */
             period: number;
@@ -2151,6 +2157,10 @@ export interface components {
             positions: components["schemas"]["LedgerPosition"][];
             /** @description The payments, numbered from 1. Those from netting come first, followed by those that were added when losses were shared. A list of 0 to 1000 items. */
             payments: components["schemas"]["LedgerPayment"][];
+            /** @description The calendar month whose end closed the period, such as 2026-11. Absent while the period is open, and if the rules did not set calendar months. Text of 7 to 7 UTF-8 bytes without control characters. */
+            month?: string;
+            /** @description The time zone of that month. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone?: string;
         };
         /** @description A settlement period was cut off and netted. */
         LedgerPeriodClosed: {
@@ -2502,7 +2512,7 @@ export interface components {
             idleCapPermille?: number;
             /** @description The edition (version of the ledger rules) that applies from the next block on. If absent, it is 1. A vote that omits it keeps the current edition. An integer from 2 to 1000. */
             edition?: number;
-            /** @description The length of a settlement period, after which it closes automatically. If absent, a member must close each period. An integer from 60000 to 31622400000. */
+            /** @description The length of a settlement period, after which it closes automatically. Without it and without a time zone for calendar months, a member must close each period. An integer from 60000 to 31622400000. */
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
@@ -2510,6 +2520,10 @@ export interface components {
             reportMs?: number;
             /** @description How long a member's new identity key or first recovery key waits before it takes effect. If absent, it is one day. It needs edition 3. An integer from 1000 to 518400000. */
             keyDelayMs?: number;
+            /** @description The IANA time zone in which settlement periods are calendar months. Each period then closes at the midnight that ends its month. It cannot be combined with a period length. It needs edition 3. Text of 1 to 64 UTF-8 bytes without control characters. */
+            periodTimeZone?: string;
+            /** @description Whether an eMSP owes a CPO in another country only the amount before tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition 3. True or false. */
+            reverseCharge?: boolean;
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -2845,6 +2859,13 @@ export interface components {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
         };
+        /** @description The debtor withdraws its report of a payment, for example because the bank returned the transfer. It can report the payment again. */
+        LedgerWithdrawPaymentReport: {
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
+            number: number;
+        };
         /** @description Removes one of the sender's tariffs. None of its EVSEs may still use the tariff. Existing reservations that pinned it are still priced by it. */
         LedgerWithdrawTariff: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
@@ -2897,7 +2918,7 @@ export interface components {
         LegCdr: {
             /** @description The id of its session. */
             id: string;
-            /** @description The price, including taxes. */
+            /** @description The price, including taxes unless the CDR is reverse-charged. */
             total: components["schemas"]["Money"];
             /**
              * Format: int64
@@ -2908,6 +2929,8 @@ export interface components {
             state: string;
             /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
+            /** @description Present under reverse charge: the tax that was left out of the total. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description A summary of a charging session. */
         LegSession: {
@@ -3126,7 +3149,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -3363,6 +3386,10 @@ export interface components {
             transaction?: components["schemas"]["Digest"];
             /** @description The debts before netting, by debtor, creditor and currency. Absent in lists, before the period is netted, and if the debts that this node computed do not add up to the positions. */
             debts?: components["schemas"]["Debt"][];
+            /** @description The calendar month whose end closed the period, such as 2026-11. Absent if the rules did not set calendar months. */
+            month?: string;
+            /** @description The time zone of that month. */
+            timeZone?: string;
         };
         /** @description A page of a list. */
         SettlementPage: {
@@ -3565,7 +3592,7 @@ export interface components {
             /** @description The time of its block. */
             time: components["schemas"]["Time"];
             /** @description The content, which depends on `kind`. */
-            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
             /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
         };

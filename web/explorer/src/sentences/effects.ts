@@ -1,7 +1,7 @@
 // What followed from a transaction, or from a deadline. Effects that say again what the deed said,
 // and those of bookkeeping, have no words here.
 import type { components } from '../api-types';
-import { integer, list, any, part, text, type Read } from '../reading';
+import { integer, list, any, maybe, part, text, type Read } from '../reading';
 import { money } from './shapes';
 import type { Phrase, Telling } from './telling';
 
