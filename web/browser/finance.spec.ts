@@ -224,12 +224,19 @@ test('staff propose a rule, and another member sees the change', async ({ page, 
   await delay.fill('7');
   await expect(page.getByRole('alert')).toContainText('from 1 second to 6 days');
   await delay.fill('2');
+  await page.getByRole('textbox', { name: 'Calendar months in time zone' }).fill('Europe/Berlin');
+  await page.getByRole('textbox', { name: 'Settlement period' }).fill('');
+  await page.getByRole('checkbox', { name: 'Reverse charge across borders' }).check();
   await glance(page, 'the rules');
   await act(page, 'Submit proposal');
 
   await open(page, companies[1], 'network/votes');
   await expect(page.getByRole('article')).toContainText(/Key change delay.*→ 2 days.*1 of \d votes/s);
+  await expect(page.getByRole('article')).toContainText(/→ Europe\/Berlin.*Reverse charge.*→ On/s);
   await expect(page.getByRole('button', { name: 'Vote in favor' })).toBeVisible();
+  await page.goto(`${companies[1].address}/#/governance`);
+  await expect(page.getByText(/Europe\/Berlin/).first()).toBeVisible();
+  await open(page, companies[1], 'network/votes');
   await page.getByRole('link', { name: 'Settings' }).click();
   await expect(page.getByRole('region', { name: 'All checks' })).toContainText('Free disk space');
   for (const path of isLong ? ['settings', 'network', 'network/votes', 'finance/periods'] : []) {

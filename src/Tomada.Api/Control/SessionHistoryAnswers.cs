@@ -34,6 +34,10 @@ public sealed record SessionRowAnswer(
     /// <summary>The price before a credit or a write-off; null if there was none.</summary>
     public Money? OriginalAmount { get; init; }
 
+    /// <summary>The tax in the amount that the eMSP does not owe the CPO, because of reverse
+    /// charge; null if the charge is not reverse-charged.</summary>
+    public Money? ReverseChargedTax { get; init; }
+
     /// <summary>The period that settled the original amount.</summary>
     public int? Period { get; init; }
 

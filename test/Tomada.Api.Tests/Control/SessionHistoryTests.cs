@@ -44,6 +44,28 @@ public sealed class SessionHistoryTests : IDisposable
     }
 
     [Fact]
+    public void A_reverse_charged_session_keeps_the_price_with_tax_for_billing_its_driver()
+    {
+        Cdr cdr = OwedByLedger().First().Cdr with
+        {
+            Total = Brl(10_000),
+            ReverseChargedTax = Brl(1_900),
+        };
+        Dispute credit = s_chain.SelectMany(each => each.After.Of(Tables.Disputes).Values)
+            .First(each => each.State == DisputeState.Credited);
+        SessionDescriber describer = new(new SessionSources(Index(s_chain), cdr.Home));
+
+        SessionRowAnswer whole = describer.Describe(cdr, null);
+        SessionRowAnswer half =
+            describer.Describe(cdr, credit with { Total = cdr.Total, Admitted = Brl(5_000) });
+
+        Assert.Equal((Brl(11_900), Brl(1_900)), (whole.Amount, whole.ReverseChargedTax));
+        Assert.Equal((Brl(5_950), Brl(950)), (half.Amount, half.ReverseChargedTax));
+
+        static Money Brl(long amount) => new(amount, Currency.Brl);
+    }
+
+    [Fact]
     public void Only_own_drivers_are_named_and_a_name_cannot_become_a_formula()
     {
         Cdr cdr = OwedByLedger().First(each => each.Cdr.Home != each.Cdr.Owner).Cdr;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseAmount } from '../src/finance/amounts';
 import { entryOf, fields, valueOf, type Field } from '../src/network/ruleFields';
-import { boundsOf, directionOf, loadPages, totalOf, type Row } from '../src/sessions/history';
+import { asOwed, boundsOf, directionOf, loadPages, totalOf, type Row } from '../src/sessions/history';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
 const row = (values: Partial<Row>) =>
@@ -27,6 +27,10 @@ test('a total counts what remains after a credit, omits estimates and keeps curr
     row({ state: 'HELD', amount: brl(900) }),
     row({ amount: { amount: 300, currency: 'EUR' } }),
   ])).toEqual([brl(1050), { amount: 300, currency: 'EUR' }]);
+});
+
+test('the companies owe each other a reverse-charged amount without its tax', () => {
+  expect(asOwed(row({ amount: brl(1190), reverseChargedTax: brl(190) })).amount).toEqual(brl(1000));
 });
 
 test('a month ends where the next one starts, in local time', () => {

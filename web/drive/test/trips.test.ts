@@ -86,6 +86,8 @@ describe('a trip', () => {
     const done = stop('a/1', 10, { state: 'FULFILLED' });
     expect(withRecord(empty, [{ ...done, cdr: { total: brl(7), energyWh: 3 } }], true).legs)
       .toEqual([{ ...done, price: brl(7), chargedWh: 3 }]);
+    const reversed = { total: brl(100), reverseChargedTax: brl(19), energyWh: 3 };
+    expect(withRecord(empty, [{ ...done, cdr: reversed }], true).legs[0]?.price).toEqual(brl(119));
   });
 });
 

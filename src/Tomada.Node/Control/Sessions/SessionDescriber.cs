@@ -38,9 +38,10 @@ internal sealed class SessionDescriber(SessionSources sources)
         SessionRowAnswer row = new(
             cdr.Session.ToString(), cdr.Voucher is null ? Reserved : AdHoc, state, cdr.Home.Value,
             cdr.Owner.Value, cdr.Evse.ToString(), cdr.Period.From, cdr.Period.Until, cdr.EnergyWh,
-            cdr.Total)
+            cdr.DriverTotal)
         {
             Period = cdr.SettledIn,
+            ReverseChargedTax = cdr.ReverseChargedTax,
         };
         return Name(Apply(row, dispute), cdr.Session.Leg);
     }
@@ -98,10 +99,22 @@ internal sealed class SessionDescriber(SessionSources sources)
     private static SessionRowAnswer Apply(SessionRowAnswer row, Dispute? dispute) => dispute switch
     {
         { IsOpen: true } => row with { State = "DISPUTED" },
-        { State: DisputeState.Credited } =>
-            row with { State = "CREDITED", Amount = dispute.Admitted, OriginalAmount = row.Amount },
+        { State: DisputeState.Credited } => Credit(row, dispute),
         _ => row,
     };
+
+    private static SessionRowAnswer Credit(SessionRowAnswer row, Dispute dispute)
+    {
+        Money left =
+            ReverseCharging.WithTax(dispute.Admitted, dispute.Total, row.ReverseChargedTax);
+        return row with
+        {
+            State = "CREDITED",
+            Amount = left,
+            OriginalAmount = row.Amount,
+            ReverseChargedTax = row.ReverseChargedTax is null ? null : left - dispute.Admitted,
+        };
+    }
 
     private string StateOf(CpoSession session) => session.State switch
     {
@@ -118,7 +131,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             running.Id.ToString(), Reserved, "CHARGING", running.Home.Value,
             running.Evse.Company.Value, running.Evse.ToString(), running.Start.At, running.LastAt,
             running.EnergyWh,
-            running.LastAt > running.Start.At ? CdrCheck.OwedFor(State, running) : null),
+            running.LastAt > running.Start.At ? CdrCheck.CostOf(State, running) : null),
         running.Id.Leg);
 
     private SessionRowAnswer Describe(BrokenLeg fee, RetiredTrip trip)
@@ -127,9 +140,10 @@ internal sealed class SessionDescriber(SessionSources sources)
         SessionRowAnswer row = new(
             fee.Leg.ToString(), fee.Reason == BreakReason.NotUsed ? "NO_SHOW" : "PENALTY",
             fee.SettledIn is null ? "ACCEPTED" : "SETTLED", fee.Home.Value, fee.Owner.Value,
-            leg.Evse.ToString(), leg.Window.From, fee.At, 0, fee.Penalty)
+            leg.Evse.ToString(), leg.Window.From, fee.At, 0, fee.DriverTotal)
         {
             Period = fee.SettledIn,
+            ReverseChargedTax = fee.ReverseChargedTax,
         };
         return Name(Apply(row, DisputeOf(trip, fee.Leg)), fee.Leg);
     }

@@ -14,8 +14,8 @@
   import { cash, control, facts, language, ledgerMs, named, when } from '../world';
   import Driver from './Driver.svelte';
   import {
-    boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths, sessionLink, toneOf,
-    totalOf, type Page, type Row,
+    asOwed, boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths, sessionLink,
+    toneOf, totalOf, type Page, type Row,
   } from './history';
   import { label as nameOf, t } from './sessions.texts';
 
@@ -56,8 +56,9 @@
     (direction === '' || directionOf(row, self) === direction)
     && (status === '' || row.state === status)));
   const states = $derived([...new Set([...all.map((row) => row.state), status])].filter(Boolean));
-  const total = $derived((isIncluded: (row: Row) => boolean) =>
-    totalOf(all.filter(isIncluded)).map((sum) => $cash(sum)).join(' + ') || '—');
+  const owed = $derived(all.map(asOwed));
+  const total = $derived((isIncluded: (row: Row) => boolean, from = all) =>
+    totalOf(from.filter(isIncluded)).map((sum) => $cash(sum)).join(' + ') || '—');
 
   const monthName = $derived((month: string) => new Intl.DateTimeFormat(
     $language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(month)));
@@ -115,8 +116,8 @@
     {:else}
       <div class="grid" style:--column="9.5rem">
         {#if fees}
-          <Stat label={$t('total.out')} value={total((row) => directionOf(row, self) === 'out')} />
-          <Stat label={$t('total.in')} value={total((row) => directionOf(row, self) === 'in')} />
+          <Stat label={$t('total.out')} value={total((row) => directionOf(row, self) === 'out', owed)} />
+          <Stat label={$t('total.in')} value={total((row) => directionOf(row, self) === 'in', owed)} />
         {:else}
           {@const count = all.filter((row) => row.kind !== 'NO_SHOW').length}
           {@const wh = all.reduce((sum, row) => sum + row.energyWh, 0)}
@@ -129,7 +130,7 @@
             {detail}
           />
           {#if !driver}
-            <Stat label={$t('total.visitors')} value={total((row) => row.emsp !== self)} {detail} />
+            <Stat label={$t('total.visitors')} value={total((row) => row.emsp !== self, owed)} {detail} />
           {/if}
         {/if}
       </div>

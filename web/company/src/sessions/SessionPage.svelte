@@ -12,7 +12,7 @@
   import DisputePanel from '../finance/DisputePanel.svelte';
   import { cash, control, during, language, named, when } from '../world';
   import Driver from './Driver.svelte';
-  import { isEstimate, toneOf, type Detail } from './history';
+  import { asOwed, isEstimate, toneOf, type Detail } from './history';
   import PriceLines from './PriceLines.svelte';
   import Readings from './Readings.svelte';
   import Review from './Review.svelte';
@@ -25,6 +25,7 @@
     10_000,
   );
   const row = $derived(detail.data?.session);
+  const owed = $derived(row && asOwed(row).amount);
   const explorer = $derived(facts.signIn.explorer);
 </script>
 
@@ -33,8 +34,8 @@
   subtitle={row && `${$label(`kind.${row.kind}`)} · ${$when(row.startedAt, 'minute')}`}
   back={{ href: '#/sessions', label: $t('title') }}
 >
-  {#if row?.amount && detail.data?.disputable}
-    <DisputeForm id={row.id} total={row.amount} isFee={!!detail.data.fee} done={detail.refresh} />
+  {#if row && owed && detail.data?.disputable}
+    <DisputeForm id={row.id} total={owed} isFee={!!detail.data.fee} done={detail.refresh} />
   {/if}
 </PageHeader>
 
@@ -65,6 +66,10 @@
           <dl class="facts">
             <dt>{$t('status')}</dt>
             <dd><Badge text={$label(`state.${session.state}`)} tone={toneOf(session.state)} /></dd>
+            {#if session.reverseChargedTax && owed}
+              <dt>{$t('owedBeforeTax')}</dt>
+              <dd>{$cash(owed)}</dd>
+            {/if}
             {#if fee}
               <dt>{$t('cause')}</dt>
               <dd>{$label(`cause.${fee.reason}`)}</dd>

@@ -38,6 +38,11 @@ export const isEstimate = (row: Row): boolean => ['CHARGING', 'ENDED', 'HELD'].i
 export const totalOf = (rows: readonly Row[]): Money[] =>
   sumsOf(rows.flatMap((row) => (isEstimate(row) || row.amount === null ? [] : [row.amount])));
 
+/** Returns the row with the amount that the companies owe each other. */
+export const asOwed = (row: Row): Row => (row.amount && row.reverseChargedTax
+  ? { ...row, amount: { ...row.amount, amount: row.amount.amount - row.reverseChargedTax.amount } }
+  : row);
+
 /**
  * Returns the bounds of a range in the user's time zone. A range is a number of days that end
  * today ("30"), a month ("2026-11") or "all".

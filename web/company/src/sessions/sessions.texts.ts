@@ -79,6 +79,7 @@ export const t = texts({
   'state.WRITTEN_OFF': ['Written off', 'Baixada'],
 
   details: ['Details', 'Detalhes'],
+  owedBeforeTax: ['Owed under reverse charge', 'Devido com cobrança reversa'],
   reducedFrom: ['Reduced from {amount}', 'Valor original: {amount}'],
   duration: ['Duration', 'Duração'],
   minutes: ['{n} min', '{n} min'],
