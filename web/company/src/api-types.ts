@@ -5593,6 +5593,8 @@ export interface components {
             amount: null | components["schemas"]["Money"];
             /** @description The price before a credit or a write-off; null if there was none. */
             originalAmount: null | components["schemas"]["Money"];
+            /** @description The tax in the amount that the eMSP does not owe the CPO, because of reverse charge; null if the charge is not reverse-charged. */
+            reverseChargedTax: null | components["schemas"]["Money"];
             /**
              * Format: int32
              * @description The period that settled the original amount.
