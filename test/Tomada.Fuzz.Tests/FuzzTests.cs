@@ -18,7 +18,7 @@ public class FuzzTests
     private static readonly ILookup<string, Target> s_groups =
         CodecTargets.All.Concat(TextTargets.All).Concat(DeviceTargets.All)
             .Concat(PeerTargets.All).Concat(RoadTargets.All)
-            .Concat(FeedTargets.All)
+            .Concat(FeedTargets.All).Concat(BankTargets.All)
             .ToLookup(target => target.Group);
 
     /// <summary>TOMADA_FUZZ_RUNS asks for more of them.</summary>

@@ -73,6 +73,7 @@ internal static class ControlServer
         routes.MapDriverSessions(status);
         routes.MapSessionHistory(status);
         routes.MapMoney(status);
+        new CompanyDetailsEndpoints(dataDirectory, status, wall).Map(routes);
         routes.MapDisputeStatements(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);

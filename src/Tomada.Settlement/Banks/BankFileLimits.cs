@@ -28,6 +28,9 @@ public static class BankFileLimits
     /// <summary>Maximum number of records in the accounts file.</summary>
     public const int AccountsMax = 1_000;
 
+    /// <summary>Days for which a partner's changed account causes a warning.</summary>
+    public const int ChangedAccountDays = 45;
+
     /// <summary>Largest accounts file.</summary>
     public const int AccountsBytesMax = 1_024 * 1_024;
 }

@@ -25,6 +25,8 @@ namespace Tomada.Settlement.Banks;
 /// <param name="Branch">The branch (agência).</param>
 /// <param name="Phone">The contact's phone number, for invoices.</param>
 /// <param name="Registration">The number in the company register, for invoices.</param>
+/// <param name="ChangedAt">When staff last entered or changed the account.</param>
+/// <param name="ChangedBy">The actor of that change, as in the audit log.</param>
 public sealed partial record PaymentAccount(
     CompanyId Company,
     string Name,
@@ -45,7 +47,9 @@ public sealed partial record PaymentAccount(
     string? BankCode = null,
     string? Branch = null,
     string? Phone = null,
-    string? Registration = null)
+    string? Registration = null,
+    Timestamp? ChangedAt = null,
+    string? ChangedBy = null)
 {
     public static Codec<PaymentAccount> Codec { get; } = RecordCodec<PaymentAccount>.Part()
         .Field(1, "company", x => x.Company, CompanyId.Codec)
@@ -71,7 +75,9 @@ public sealed partial record PaymentAccount(
         .Optional(17, "bankCode", x => x.BankCode, Codecs.Text(1, 35))
         .Optional(18, "branch", x => x.Branch, Codecs.Text(1, 35))
         .Optional(19, "phone", x => x.Phone, Codecs.Text(1, 35))
-        .Optional(20, "registration", x => x.Registration, Codecs.Text(1, 70));
+        .Optional(20, "registration", x => x.Registration, Codecs.Text(1, 70))
+        .OptionalValue(21, "changedAt", x => x.ChangedAt, Timestamp.Codec)
+        .Optional(22, "changedBy", x => x.ChangedBy, Codecs.Text(1, 1_024));
 
     /// <summary>Whether a pain.001 file can name the account.</summary>
     public bool HasAccount => Iban is not null || Number is not null;
@@ -85,6 +91,33 @@ public sealed partial record PaymentAccount(
         string given = Significant(account);
         return given.Length > 0 && Spellings().Any(each => Significant(each) == given);
     }
+
+    /// <summary>Checks whether money would go elsewhere than with an earlier record.</summary>
+    public bool RedirectsPayments(PaymentAccount? before) =>
+        (HasAccount || PixKey is not null || before is { HasAccount: true } or { PixKey: not null })
+        && Destination() != before?.Destination();
+
+    /// <summary>Names the account by its last characters, for logs.</summary>
+    public string MaskedAccount() => (Iban ?? Number, PixKey) switch
+    {
+        (null, null) => "none",
+        ({ } account, null) => Mask(account),
+        (null, { } key) => $"Pix {Mask(key)}",
+        ({ } account, { } key) => $"{Mask(account)} and Pix {Mask(key)}",
+    };
+
+    /// <summary>Asks for a second look at an account that was changed recently.</summary>
+    public string? ChangeWarning(DateTimeOffset now) =>
+        ChangedAt is { } at
+        && (now - at.ToDateTimeOffset()).TotalDays < BankFileLimits.ChangedAccountDays
+            ? $"The bank account of {Company} was entered or changed on {at.ToString()[..10]} "
+                + $"by {ChangedBy}. Confirm it with {Company} before you pay."
+            : null;
+
+    private static string Mask(string text) => $"…{text[^Math.Min(4, text.Length)..]}";
+
+    private string Destination() =>
+        string.Join('\n', Company, Currency, Iban, Number, Bic, BankCode, Branch, PixKey);
 
     private IEnumerable<string> Spellings()
     {

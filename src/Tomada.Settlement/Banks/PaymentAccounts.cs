@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using Tomada.Common;
 using Tomada.Primitives;
@@ -66,6 +67,30 @@ public sealed record PaymentAccounts(ImmutableArray<PaymentAccount> Accounts)
         {
             throw new FormatException(wrong.Message, wrong);
         }
+    }
+
+    /// <summary>Replaces a data directory's file. It is on disk when this returns.</summary>
+    /// <exception cref="FormatException">The file would exceed a limit.</exception>
+    /// <exception cref="IOException">The disk is full or failing.</exception>
+    public void SaveTo(string directory)
+    {
+        using MemoryStream file = new();
+        JsonWriterOptions readable =
+            new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+        if (Accounts.Length <= BankFileLimits.AccountsMax)
+        {
+            using Utf8JsonWriter json = new(file, readable);
+            Codec.WriteJson(json, this);
+        }
+
+        if (file.Length is 0 or > BankFileLimits.AccountsBytesMax)
+        {
+            throw new FormatException(
+                $"{FileName} is full with {Accounts.Length} records. Remove those that you no "
+                + "longer need.");
+        }
+
+        AtomicFile.Replace(Path.Combine(directory, FileName), file.ToArray());
     }
 
     /// <summary>Returns a company's account for a currency.</summary>

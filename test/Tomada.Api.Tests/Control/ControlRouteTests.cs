@@ -29,6 +29,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await PublishAsync();
         await UseDevicesAsync();
         await UseCardsAsync();
+        await CompanyDetailsTests.EditAsync(_node);
         await SetUpAsync();
         string trip = await ProposeRejectedTripAsync();
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));

@@ -20,6 +20,7 @@ public partial class LimitReferenceTests
         ("Dashboard and EVSE history", "Node", "EvseLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
+        ("Bank files and accounts", "Settlement", "BankFileLimits"),
         ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),

@@ -11,11 +11,12 @@ namespace Tomada.Settlement.Banks.Reading;
 /// </summary>
 internal sealed partial class BankText : TextReader
 {
-    private const int Windows1252 = 1_252;
-    private const int Latin9 = 28_605;
-
     // Parsers read ahead, so the limit of a value is enforced with this tolerance.
-    private const int ReadAheadMax = 16_384;
+    private const int ReadAheadMax = 4_096;
+
+    private static readonly EncodingProvider s_pages = CodePagesEncodingProvider.Instance;
+    private static readonly Encoding s_utf8OrWindows1252 = Utf8Or("windows-1252");
+    private static readonly Encoding s_utf8OrLatin9 = Utf8Or("iso-8859-15");
 
     private readonly StreamReader _reader;
     private int _sinceValue;
@@ -84,27 +85,22 @@ internal sealed partial class BankText : TextReader
         base.Dispose(disposing);
     }
 
-    private static Encoding Declared(string name)
-    {
-        string plain = name.ToUpperInvariant().Replace("-", "", StringComparison.Ordinal);
-        int? legacy = plain switch
+    private static Encoding Declared(string name) =>
+        name.ToUpperInvariant().Replace("-", "", StringComparison.Ordinal) switch
         {
             "" or "UTF8" or "UTF16" or "USASCII" or "ASCII" or "NONE" or "ISO88591" or "88591"
-                or "LATIN1" or "WINDOWS1252" or "CP1252" or "1252" => Windows1252,
-            "ISO885915" or "LATIN9" => Latin9,
-            _ => null,
+                or "LATIN1" or "WINDOWS1252" or "CP1252" or "1252" => s_utf8OrWindows1252,
+            "ISO885915" or "LATIN9" => s_utf8OrLatin9,
+            _ => s_pages.GetEncoding(name) ?? s_pages.GetEncoding($"windows-{name}")
+                ?? throw new FormatException(
+                    $"the encoding '{name}' is not supported; download the file as UTF-8"),
         };
-        EncodingProvider pages = CodePagesEncodingProvider.Instance;
-        if (legacy is { } page)
-        {
-            Encoding utf8 = (Encoding)new UTF8Encoding(false).Clone();
-            utf8.DecoderFallback = new LegacyFallback(pages.GetEncoding(page)!);
-            return utf8;
-        }
 
-        return pages.GetEncoding(name) ?? pages.GetEncoding($"windows-{name}")
-            ?? throw new FormatException(
-                $"the encoding '{name}' is not supported; download the file as UTF-8");
+    private static Encoding Utf8Or(string legacy)
+    {
+        Encoding utf8 = (Encoding)new UTF8Encoding(false).Clone();
+        utf8.DecoderFallback = new LegacyFallback(s_pages.GetEncoding(legacy)!);
+        return utf8;
     }
 
     [GeneratedRegex("""(?:<\?xml[^>]*encoding\s*=\s*["']|\sCHARSET:)([A-Za-z0-9_-]{1,40})""")]

@@ -29,7 +29,7 @@ public sealed record PainGroup(string Id, ImmutableArray<CreditTransfer> Transfe
 /// <param name="Content">The XML.</param>
 /// <param name="ExecutionDay">The day on which the bank is asked to pay.</param>
 /// <param name="Groups">The payments.</param>
-/// <param name="Warnings">A sentence for each name that had to be changed.</param>
+/// <param name="Warnings">The accounts that changed recently, and the respelled names.</param>
 public sealed record PainFile(
     string MessageId,
     byte[] Content,
@@ -111,7 +111,9 @@ public sealed class CreditTransfers(PaymentAccounts accounts, PainVersion versio
         ];
         DateOnly day = executionDay ?? NextWeekday(DateOnly.FromDateTime(now.UtcDateTime));
         byte[] content = new PainDocument(version, RouteOf).Write(id, groups, now, day);
-        return new PainFile(id, content, day, groups, [.. Warnings(transfers)]);
+        IEnumerable<string> changed =
+            transfers.Select(each => RouteOf(each).Payee.ChangeWarning(now)).OfType<string>();
+        return new PainFile(id, content, day, groups, [.. changed.Union(NameWarnings(transfers))]);
     }
 
     private static string? ObstacleIn(PaymentAccount account, TransferRoute route)
@@ -145,13 +147,13 @@ public sealed class CreditTransfers(PaymentAccounts accounts, PainVersion versio
         return $"TOMADA-{transfers[0].Reference.Network}-{hash[..IdDigits]}";
     }
 
-    private IEnumerable<string> Warnings(ImmutableArray<CreditTransfer> transfers) => (
+    private IEnumerable<string> NameWarnings(ImmutableArray<CreditTransfer> transfers) =>
         from route in transfers.Select(RouteOf)
         from account in new[] { route.Payer, route.Payee }
         let written = PainDocument.TextOf(account.Name, route.NeedsPlainText)
         where written != account.Name
         select $"'{account.Name}' is written as '{written}', because banks limit the characters "
-            + "of a name.").Distinct();
+            + "of a name.";
 
     private TransferRoute RouteOf(CreditTransfer transfer)
     {

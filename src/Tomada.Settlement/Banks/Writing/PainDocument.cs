@@ -33,7 +33,7 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
         string id, ImmutableArray<PainGroup> groups, DateTimeOffset now, DateOnly executionDay)
     {
         CreditTransfer[] all = [.. groups.SelectMany(each => each.Transfers)];
-        TransferRoute strictest = all.Select(routeOf).MaxBy(each => each.NeedsPlainText)!;
+        TransferRoute strictest = Strictest(all);
         XElement header = Part(
             "GrpHdr",
             Part("MsgId", id),
@@ -56,7 +56,7 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
 
     private XElement Group(PainGroup group, DateOnly executionDay)
     {
-        TransferRoute route = group.Transfers.Select(routeOf).MaxBy(each => each.NeedsPlainText)!;
+        TransferRoute route = Strictest(group.Transfers);
         string day = executionDay.ToString("O", Culture);
         return Part(
             "PmtInf",
@@ -67,7 +67,7 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
             Sums(group.Transfers),
             route.IsSepa ? Part("PmtTpInf", Part("SvcLvl", Part("Cd", "SEPA"))) : null,
             Part("ReqdExctnDt", version == PainVersion.V3 ? day : Part("Dt", day)),
-            Party("Dbtr", route.Payer, route.NeedsPlainText),
+            Party("Dbtr", route.Payer, route),
             Account("DbtrAcct", route.Payer),
             Bank("DbtrAgt", route.Payer)
                 ?? Part("DbtrAgt", Part("FinInstnId", Other("NOTPROVIDED"))),
@@ -86,7 +86,7 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
             Part("PmtId", Part("EndToEndId", transfer.Reference.ToString())),
             Part("Amt", Part("InstdAmt", currency, Digits(amount))),
             Bank("CdtrAgt", route.Payee),
-            Party("Cdtr", route.Payee, route.NeedsPlainText),
+            Party("Cdtr", route.Payee, route),
             Account("CdtrAcct", route.Payee),
             // A payee with an older version of Tomada recognizes only the long form.
             Part("RmtInf", Part("Ustrd", $"{transfer.Reference} {transfer.Reference.Short}")));
@@ -99,8 +99,18 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
         Part("CtrlSum", transfers.Sum(each => decimal.Parse(Digits(each.Payment.Amount), Culture))),
     ];
 
-    private XElement Party(string role, PaymentAccount account, bool isPlain) =>
-        Part(role, Part("Nm", TextOf(account.Name, isPlain)), Address(account, isPlain));
+    private TransferRoute Strictest(IEnumerable<CreditTransfer> transfers) =>
+        transfers.Select(routeOf).MaxBy(each => (each.NeedsAddresses, each.NeedsPlainText))!;
+
+    private XElement Party(string role, PaymentAccount account, TransferRoute route)
+    {
+        // The German banks' SEPA schema of version 3 rejects a structured address.
+        bool omitsAddress = version == PainVersion.V3 && route.IsSepa && !route.NeedsAddresses;
+        return Part(
+            role,
+            Part("Nm", TextOf(account.Name, route.NeedsPlainText)),
+            omitsAddress ? null : Address(account, route.NeedsPlainText));
+    }
 
     /// <summary>Builds a structured address, which needs at least a town and a country.</summary>
     private XElement? Address(PaymentAccount account, bool isPlain)

@@ -117,6 +117,8 @@ export const t = texts({
   'audit.newest': ['Newest entries', 'Registros mais recentes'],
   'audit.older': ['Older entries', 'Registros anteriores'],
   'action.submitTransaction': ['Submit transaction', 'Enviar transação'],
+  'action.saveCompanyDetails': ['Save company details', 'Salvar cadastro de empresa'],
+  'action.removeCompanyDetails': ['Remove company details', 'Remover cadastro de empresa'],
   'action.freeEvse': ['Release charge point', 'Liberar ponto de recarga'],
   'action.billSession': ['Bill session', 'Faturar sessão'],
   'action.writeOffSession': ['Write off session', 'Dar baixa em sessão'],

@@ -1,0 +1,110 @@
+<script lang="ts">
+  // The records of accounts.json, by company.
+  import type { ComponentProps } from 'svelte';
+  import { visible } from '../../../../shared/format';
+  import { resource } from '../../../../shared/resource.svelte';
+  import Badge from '../../../../shared/ui/Badge.svelte';
+  import Loaded from '../../../../shared/ui/Loaded.svelte';
+  import type { Facts } from '../../answers';
+  import Action from '../../parts/Action.svelte';
+  import { actorName } from '../../settings/actors';
+  import { control, may, named, wallMs, when } from '../../world';
+  import { t } from './accounts.texts';
+  import RecordForm from './RecordForm.svelte';
+  import { fields, grouped, type CompanyDetails, type CompanyRecord } from './records';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const self = $derived(facts.signIn.company);
+  const isAllowed = $derived($may('money'));
+  const details = resource((signal) =>
+    isAllowed ? control.get<CompanyDetails>('/company-details', signal) : Promise.resolve(null));
+  let editing = $state.raw<Omit<ComponentProps<typeof RecordForm>, 'close' | 'isOwn'> | null>(null);
+
+  /** A former member stays listed while it has a record. */
+  const companiesOf = (records: CompanyRecord[]) =>
+    [...new Set([self, ...facts.network.members, ...records.map((each) => each.company)])];
+  const hasAccount = (each: CompanyRecord) => Boolean(each.iban ?? each.number ?? each.pixKey);
+
+  function close() {
+    editing = null;
+    details.refresh();
+  }
+</script>
+
+{#snippet entry(record: CompanyRecord, index: number, { version, recentDays }: CompanyDetails)}
+  {#if record.changedAt}
+    {@const isRecent = $wallMs - Date.parse(record.changedAt) < recentDays * 86_400_000}
+    <p class={isRecent && record.company !== self ? 'note' : 'soft small'}>
+      {$t('changed', { actor: $actorName(record.changedBy ?? ''), when: $when(record.changedAt, 'minute') })}
+    </p>
+  {/if}
+  <dl class="facts">
+    {#each fields.filter((field) => record[field]) as field (field)}
+      <dt>{$t(`field.${field}`)}</dt>
+      <dd class:mono={field === 'iban'}>{visible(grouped(field, record[field] ?? ''))}</dd>
+    {/each}
+  </dl>
+  <div class="actions">
+    <button type="button" class="button" onclick={() => (editing = { record, index, version })}>
+      {$t('edit')}
+    </button>
+    <Action
+      label={$t('remove')}
+      meaning={$t('removeMeans', { company: $named(record.company) })}
+      needs="money"
+      danger
+      act={() => control.post('/company-details/removed', { version, index }).finally(details.refresh)}
+    />
+  </div>
+{/snippet}
+
+<div>
+  <h2>{$t('title')}</h2>
+  <p class="soft">{$t(isAllowed ? 'intro' : 'noRole')}</p>
+</div>
+<Loaded from={details}>
+  {#snippet children(all)}
+    {#if all !== null}
+      <div class="grid">
+        {#each companiesOf(all.records) as company (company)}
+          {@const own = [...all.records.entries()].filter(([, each]) => each.company === company)}
+          {@const record = { company, name: own[0]?.[1].name ?? facts.network.names[company] ?? '' }}
+          <section class="card stack" aria-label={$named(company)}>
+            <div class="row spread">
+              <h3>{$named(company)} <span class="soft small">{company}</span></h3>
+              {#if !own.some(([, each]) => hasAccount(each))}<Badge text={$t('noAccount')} tone="wait" />
+              {:else if company === self}<Badge text={$t('own')} />{/if}
+            </div>
+            {#each own as [index, each] (index)}
+              <div class="stack record">{@render entry(each, index, all)}</div>
+            {:else}
+              <p class="soft">{$t('none')}</p>
+            {/each}
+            <div class="actions">
+              <button
+                type="button"
+                class={own.length === 0 ? 'button' : 'link'}
+                onclick={() => (editing = { record, index: null, version: all.version })}
+              >{$t(own.length === 0 ? 'add' : 'addAccount')}</button>
+            </div>
+          </section>
+        {/each}
+      </div>
+    {/if}
+  {/snippet}
+</Loaded>
+{#if editing !== null}
+  <RecordForm {...editing} isOwn={editing.record.company === self} {close} />
+{/if}
+
+<style>
+  section {
+    align-content: start;
+  }
+
+  .record + .record {
+    padding-top: 0.8rem;
+    border-top: 1px solid var(--line);
+  }
+</style>
