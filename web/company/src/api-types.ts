@@ -664,6 +664,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/company-details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the details and bank accounts of the company and its partners.
+         * @description Role: `money`.
+         */
+        get: operations["getCompanyDetails"];
+        put?: never;
+        /**
+         * Add or replace a company's details and bank account.
+         * @description Role: `money`.
+         */
+        post: operations["saveCompanyDetails"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/company-details/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove a company's details and bank account.
+         * @description Role: `money`.
+         */
+        post: operations["removeCompanyDetails"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/dispute-statements": {
         parameters: {
             query?: never;
@@ -2899,6 +2943,65 @@ export interface components {
              * @default false
              */
             force: boolean;
+        };
+        /** @description The details and bank accounts of the company and its partners. */
+        CompanyDetails: {
+            /** @description Identifies this content. A change must quote it. */
+            version: string;
+            /** @description The records in the order of the file. */
+            records: components["schemas"]["CompanyRecord"][];
+            /**
+             * Format: int32
+             * @description For how many days a changed account is pointed out.
+             */
+            recentDays: number;
+        };
+        /** @description A record of accounts.json: a company's details, with one bank account or none. */
+        CompanyRecord: {
+            /** @description The company's ID. */
+            company: string;
+            /** @description The account holder's name at the bank. */
+            name: string;
+            /** @description The account's IBAN. */
+            iban: null | string;
+            /** @description The account's number, if it has no IBAN. */
+            number: null | string;
+            /** @description The bank's BIC. */
+            bic: null | string;
+            /** @description The only currency that the account is used for; null for any. */
+            currency: null | string;
+            /** @description The registered name. */
+            legalName: null | string;
+            /** @description The VAT ID or the CNPJ. */
+            taxId: null | string;
+            /** @description The street and the number. */
+            address: null | string;
+            /** @description The postal code. */
+            postcode: null | string;
+            /** @description The town. */
+            town: null | string;
+            /** @description The state or province. */
+            state: null | string;
+            /** @description The ISO 3166 code of two letters. */
+            country: null | string;
+            /** @description The e-mail address for invoices. */
+            email: null | string;
+            /** @description The Peppol endpoint as scheme:ID. */
+            peppol: null | string;
+            /** @description The account's Pix key. */
+            pixKey: null | string;
+            /** @description The national code of the bank. */
+            bankCode: null | string;
+            /** @description The bank's branch. */
+            branch: null | string;
+            /** @description The phone number for invoices. */
+            phone: null | string;
+            /** @description The number in the company register. */
+            registration: null | string;
+            /** @description When the account was last entered or changed. The node sets it. */
+            changedAt: null | components["schemas"]["Time"];
+            /** @description The actor of that change, as in the audit log. The node sets it. */
+            changedBy: null | string;
         };
         /** @description Confirms that credentials from a backup are still valid. */
         ConfirmRestoreRequest: {
@@ -5380,6 +5483,16 @@ export interface components {
             /** @description Its identity, in upper or lower case. */
             charger: string;
         };
+        /** @description Removes a record. */
+        RemoveCompanyRecordRequest: {
+            /** @description The version that the change is based on. */
+            version: string;
+            /**
+             * Format: int32
+             * @description The record's position, from 0.
+             */
+            index: number;
+        };
         /** @description A location whose power limit is removed. */
         RemovePowerLimitRequest: {
             /** @description The location, as COMPANY/LOCATION. */
@@ -5471,6 +5584,18 @@ export interface components {
             votesNeeded: number;
             /** @description The proposed changes. */
             asked: components["schemas"]["ProposedRules"][];
+        };
+        /** @description Adds or replaces a record. */
+        SaveCompanyRecordRequest: {
+            /** @description The version that the change is based on. */
+            version: string;
+            /** @description The complete record. */
+            record: components["schemas"]["CompanyRecord"];
+            /**
+             * Format: int32
+             * @description The position of the record to replace, from 0; null to add one.
+             */
+            index?: number;
         };
         /** @description A driver to add or rename. */
         SaveDriverRequest: {
@@ -6966,6 +7091,80 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CdrPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    saveCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SaveCompanyRecordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemoveCompanyRecordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
                 };
             };
             "4XX": components["responses"]["Problem"];

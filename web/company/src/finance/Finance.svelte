@@ -4,6 +4,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
   import SessionList from '../sessions/SessionList.svelte';
+  import CompanyDetails from './accounts/CompanyDetails.svelte';
   import Balances from './Balances.svelte';
   import Disputes from './Disputes.svelte';
   import { t } from './finance.texts';
@@ -14,7 +15,10 @@
 
   const { facts }: { facts: Facts } = $props();
 
-  const tabs = ['balances', 'payments', 'disputes', 'penalties', 'limits', 'periods'] as const;
+  const tabs = [
+    'balances', 'payments', 'disputes', 'penalties', 'limits', 'periods',
+    'accounts',
+  ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
   const accounts = $derived(facts.accounts);
   const self = $derived(facts.signIn.company);
@@ -34,6 +38,7 @@
 {:else}
   <Navigation {items} label={$t('title')} />
   {#if tab === 'payments'}<Payments {accounts} {self} />
+  {:else if tab === 'accounts'}<CompanyDetails {facts} />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />

@@ -12,6 +12,7 @@ export const t = texts({
     'Os saldos aparecem aqui depois que a rede for criada.',
   ],
   'tab.balances': ['Balances', 'Saldos'],
+  'tab.accounts': ['Bank accounts', 'Contas bancárias'],
   'tab.payments': ['Payments', 'Pagamentos'],
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],

@@ -11,14 +11,14 @@
   import { control, may, named, wallMs, when } from '../../world';
   import { t } from './accounts.texts';
   import RecordForm from './RecordForm.svelte';
-  import { fields, grouped, type CompanyDetails, type CompanyRecord } from './records';
+  import { fields, grouped, type Details, type CompanyRecord } from './records';
 
   const { facts }: { facts: Facts } = $props();
 
   const self = $derived(facts.signIn.company);
   const isAllowed = $derived($may('money'));
   const details = resource((signal) =>
-    isAllowed ? control.get<CompanyDetails>('/company-details', signal) : Promise.resolve(null));
+    isAllowed ? control.get<Details>('/company-details', signal) : Promise.resolve(null));
   let editing = $state.raw<Omit<ComponentProps<typeof RecordForm>, 'close' | 'isOwn'> | null>(null);
 
   /** A former member stays listed while it has a record. */
@@ -32,7 +32,7 @@
   }
 </script>
 
-{#snippet entry(record: CompanyRecord, index: number, { version, recentDays }: CompanyDetails)}
+{#snippet entry(record: CompanyRecord, index: number, { version, recentDays }: Details)}
   {#if record.changedAt}
     {@const isRecent = $wallMs - Date.parse(record.changedAt) < recentDays * 86_400_000}
     <p class={isRecent && record.company !== self ? 'note' : 'soft small'}>

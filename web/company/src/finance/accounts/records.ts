@@ -1,6 +1,6 @@
 import type { components } from '../../api-types';
 
-export type CompanyDetails = components['schemas']['CompanyDetails'];
+export type Details = components['schemas']['CompanyDetails'];
 export type CompanyRecord = components['schemas']['CompanyRecord'];
 
 /** The fields that decide where money goes. */
