@@ -112,6 +112,15 @@ public sealed class ControlClient : IDisposable
                 + (company is { } named ? $"&company={named}" : ""),
             stop);
 
+    /// <summary>Gets a page of the claims of a period and of those that ended since a time.
+    /// </summary>
+    public Task<StatementPageAnswer> StatementSinceAsync(
+        int period, Timestamp since, CompanyId? company, long? before, CancellationToken stop) =>
+        GetAsync<StatementPageAnswer>(
+            string.Create(CultureInfo.InvariantCulture, $"statements/{period}?{Before(before)}")
+                + $"&since={since}" + (company is { } named ? $"&company={named}" : ""),
+            stop);
+
     /// <summary>Gets a settlement period of any age.</summary>
     /// <exception cref="UserException">The node does not have that period.</exception>
     public async Task<Period> PeriodAsync(int period, CancellationToken stop) =>

@@ -133,6 +133,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(MeterKeyAnswer))]
 [JsonSerializable(typeof(MeterKeyRequest))]
 [JsonSerializable(typeof(StatementPageAnswer))]
+[JsonSerializable(typeof(StatementSummaryAnswer))]
+[JsonSerializable(typeof(ReconciliationAnswer))]
 [JsonSerializable(typeof(StationAnswer[]))]
 [JsonSerializable(typeof(StatusAnswer))]
 [JsonSerializable(typeof(SubmitAnswer))]

@@ -104,6 +104,8 @@ public sealed record CdrPageAnswer(
 /// <param name="Complete">False if this node's history does not reach back to the first
 /// block.</param>
 /// <param name="Before">The value of `before` for the next page; absent on the last page.</param>
+/// <param name="Earlier">The earlier periods whose claims are included; present only on the first
+/// page of a request with `since`.</param>
 public sealed record StatementPageAnswer(
     string Company,
     Period Period,
@@ -112,7 +114,8 @@ public sealed record StatementPageAnswer(
     StatementItemAnswer[] Items,
     string[] Disputable,
     bool Complete,
-    [property: JsonIgnore(Condition = WhenWritingNull)] long? Before);
+    [property: JsonIgnore(Condition = WhenWritingNull)] long? Before,
+    [property: JsonIgnore(Condition = WhenWritingNull)] Period[]? Earlier = null);
 
 /// <summary>The size and root of the log, for verifying the receipt of an entry.</summary>
 /// <param name="Size">The number of entries.</param>

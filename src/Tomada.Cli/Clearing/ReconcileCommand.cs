@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
+using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
@@ -25,17 +26,15 @@ internal static class ReconcileCommand
         It lists charges that are missing from your file, rows that the ledger does not have,
         different amounts and duplicates. It exits with code 1 if there is any difference.
 
-        The file is CSV with one row for each session. It needs an ID column (session or cdr) and
-        an amount column (total or amount), and can have a currency column. Portuguese names work
-        too. If some amounts are negative, those are the ones that you owe.
+        The file is CSV. It needs an ID column (session or cdr) and an amount column (total or
+        amount), or debit and credit columns. Portuguese names work too. Rows with the same ID, such
+        as an invoice and its credit note, are added up. Amounts can have a sign, a D or C mark and
+        a currency.
 
         Examples:
           tomada company reconcile 3 december.csv --data aratu
           tomada company reconcile 3 books.csv --data aratu --column id=Charge --column amount=Sum
         """;
-
-    /// <summary>Largest amount of a row: a million of them still have a sum.</summary>
-    private const decimal AmountMax = 1_000_000_000;
 
     private static readonly Argument<int> s_period = StatementCommand.PeriodArgument();
     private static readonly Argument<FileInfo> s_file =
@@ -45,7 +44,8 @@ internal static class ReconcileCommand
 
     private static readonly Option<KeyValuePair<string, string>[]> s_columns = new("--column")
     {
-        Description = "The name of a column: id=NAME, amount=NAME or currency=NAME. Repeatable.",
+        Description = "A column's name, as KEY=NAME. The keys are id, amount, currency, type, "
+            + "mark, debit and credit. Repeatable.",
         CustomParser = result =>
         [
             .. result.Tokens.Select(
@@ -59,11 +59,14 @@ internal static class ReconcileCommand
         Description = "The decimal separator. Default: detected from the amounts.",
     };
 
+    private static readonly Option<bool> s_json =
+        new("--json") { Description = "Print the result as JSON." };
+
     public static Command Create()
     {
         Command command = new("reconcile", Help)
         {
-            s_period, s_file, s_data, s_columns, s_decimal,
+            s_period, s_file, s_data, s_columns, s_decimal, s_json,
         };
         command.SetAction(RunAsync);
         return command;
@@ -72,17 +75,11 @@ internal static class ReconcileCommand
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         FileInfo file = parsed.GetRequiredValue(s_file);
-        byte[] saved = Files.ReadAll(file, BooksFile.BytesMax);
+        byte[] saved = Files.ReadAll(file, StatementLimits.BooksBytesMax);
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
         Statement statement = await StatementCommand.OpenAsync(
             control, parsed.GetRequiredValue(s_period), null, stop);
-        List<StatementLine> ledger = [];
-        await foreach (StatementLine line in statement.LinesAsync(stop))
-        {
-            ledger.Add(line);
-        }
-
-        statement.RequireWhole();
+        List<StatementLine> ledger = await statement.ReadAllAsync(stop);
         try
         {
             BookColumns columns = new((parsed.GetValue(s_columns) ?? [])
@@ -90,8 +87,12 @@ internal static class ReconcileCommand
                 .ToDictionary(each => each.Key, each => each.Last().Value, StringComparer.Ordinal));
             BookedRows rows = BooksFile.Read(saved, columns);
             Reconciliation found =
-                Compare(ledger, rows.Rows, statement.Company, parsed.GetValue(s_decimal));
-            foreach (string line in Lines(found, file.Name, rows))
+                Reconciliation.Of(ledger, rows.Rows, statement.Company, parsed.GetValue(s_decimal));
+            IEnumerable<string> lines = parsed.GetValue(s_json)
+                ? [JsonSerializer.Serialize(
+                    found.ToAnswer(rows, int.MaxValue), ControlJson.Default.ReconciliationAnswer)]
+                : Lines(found, file.Name, rows);
+            foreach (string line in lines)
             {
                 Console.WriteLine(line);
             }
@@ -102,35 +103,6 @@ internal static class ReconcileCommand
         {
             throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
         }
-    }
-
-    /// <summary>
-    /// Compares the two. Sessions at the company's own EVSEs move no money, so they are skipped.
-    /// </summary>
-    /// <exception cref="FormatException">A row cannot be read.</exception>
-    internal static Reconciliation Compare(
-        IReadOnlyList<StatementLine> ledger,
-        ImmutableArray<BookedRow> rows,
-        CompanyId company,
-        DecimalMark? mark)
-    {
-        AmountReader amounts = mark is { } given ? new(given) : AmountReader.For(rows);
-        Dictionary<string, StatementLine> known =
-            ledger.ToDictionary(each => each.Id, StringComparer.Ordinal);
-        Currency[] currencies = [.. ledger.Select(each => each.Total.Currency).Distinct()];
-        BookedClaim[] books =
-        [
-            .. from row in rows
-               let id = row.Id.ToLowerInvariant()
-               let line = known.GetValueOrDefault(id)
-               where line is null || line.Debtor != line.Creditor
-               select new BookedClaim(
-                   row.Line, id, MoneyOf(row, amounts.Read(row), line, currencies)),
-        ];
-        return Reconciliation.Of(
-            ledger.Where(each => each.Debtor != each.Creditor),
-            books,
-            books.Any(each => each.Amount.Amount < 0) ? company : null);
     }
 
     internal static IEnumerable<string> Lines(Reconciliation found, string file, BookedRows rows)
@@ -144,9 +116,18 @@ internal static class ReconcileCommand
             yield return $"  {each}";
         }
 
-        foreach (string each in Part($"Missing from {file}", found.Missing, line =>
-            $"{line.Id}\n    {Display.Time(line.Time)}: {line.Debtor} owes {line.Creditor} "
-            + $"{line.Total}")
+        if (found.Signs != SignConvention.ChargesPositive)
+        {
+            yield return found.Signs switch
+            {
+                SignConvention.PayablesNegative => "Negative amounts are those that you owe.",
+                SignConvention.PayablesDebited =>
+                    "Debits are amounts that you owe. Credits are shown as negative.",
+                _ => "Debits are amounts that you are owed. Credits are shown as negative.",
+            };
+        }
+
+        foreach (string each in Part($"Missing from {file}", found.Missing, Describe)
             .Concat(Part("Not on the ledger in this period", found.Unknown, booked =>
                 $"line {booked.Line}: {booked.Id}  {booked.Amount}"))
             .Concat(Part("Different amount", found.Other, other =>
@@ -169,6 +150,13 @@ internal static class ReconcileCommand
         yield return found.IsEqual ? "The books match the ledger." : "The books do not match.";
     }
 
+    private static string Describe(MissingCharge missing)
+    {
+        StatementLine line = missing.Line;
+        return $"{line.Id}\n    {Display.Time(line.Time)}: {line.Debtor} owes {line.Creditor} "
+            + line.Total + (line.IsCreditNote ? " (credit note)" : "");
+    }
+
     private static string Step(string what, Money money) =>
         money.Amount == 0 ? "" : what + StatementCsv.Plain(money);
 
@@ -177,49 +165,4 @@ internal static class ReconcileCommand
             ? []
             : found.Select(each => $"  {tell(each)}").Prepend(
                 string.Create(CultureInfo.InvariantCulture, $"{what} ({found.Length}):"));
-
-    private static Money MoneyOf(
-        BookedRow row, decimal amount, StatementLine? line, Currency[] currencies)
-    {
-        Currency currency = row.Currency is { Length: > 0 } named
-            ? CurrencyOf(row, named)
-            : line?.Total.Currency ?? (currencies is [var only] ? only
-                : throw new FormatException(
-                    $"line {row.Line}: the currency of '{row.Amount}' is unknown, because the "
-                    + $"ledger has no {row.Id}; add a currency column"));
-        if (Math.Abs(amount) > AmountMax)
-        {
-            throw new FormatException(
-                $"line {row.Line}: '{row.Amount}' is above the limit of {AmountMax}; correct it");
-        }
-
-        for (int i = 0; i < currency.Exponent; i++)
-        {
-            amount *= 10;
-        }
-
-        return amount == decimal.Truncate(amount)
-            ? new Money((long)amount, currency)
-            : throw new FormatException(
-                $"line {row.Line}: '{row.Amount}' has too many decimals; {currency} has "
-                + $"{currency.Exponent}");
-    }
-
-    private static Currency CurrencyOf(BookedRow row, string named)
-    {
-        try
-        {
-            return named switch
-            {
-                "R$" => Currency.Brl,
-                "€" => Currency.Eur,
-                _ => Currency.Parse(named.ToUpperInvariant()),
-            };
-        }
-        catch (FormatException)
-        {
-            throw new FormatException(
-                $"line {row.Line}: '{named}' is not a currency; use an ISO 4217 code such as BRL");
-        }
-    }
 }

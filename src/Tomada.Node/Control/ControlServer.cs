@@ -77,6 +77,7 @@ internal static class ControlServer
         routes.MapDisputeStatements(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);
+        routes.MapReconciliation(status);
         routes.MapDevices(status);
         routes.MapCards(status);
         routes.MapDriverApp(status);

@@ -1,42 +1,121 @@
+using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Primitives;
+using Tomada.Settlement.Books;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Control;
 
-/// <summary>Serves a statement as the file that <c>tomada company statement</c> writes.</summary>
+/// <summary>Serves the files of <c>tomada company statement</c>, and their totals.</summary>
 internal static class StatementFileEndpoint
 {
     private const int BufferBytes = 64 * 1024;
 
     private static readonly ControlParameter s_format =
-        new("format", typeof(string), "`csv`, `json` or `parquet`. Default: `csv`.");
+        new("format", typeof(string), "`csv`, `xlsx`, `json` or `parquet`. Default: `csv`.");
 
-    private static readonly Dictionary<string, (StatementFormat Format, string Type)> s_formats =
-        new(StringComparer.Ordinal)
-        {
-            ["csv"] = (StatementFormat.Csv, "text/csv"),
-            ["json"] = (StatementFormat.Json, "application/json"),
-            ["parquet"] = (StatementFormat.Parquet, "application/vnd.apache.parquet"),
-        };
+    private static readonly ControlParameter s_report = new(
+        "report", typeof(string),
+        "The table of a CSV file: `lines`, `totals` or `advice`. Default: `lines`.");
 
-    public static void MapStatementFile(this ControlRoutes routes, NodeStatus status) => routes.Map(
-        HttpMethods.Get,
-        new("/statements/{period:int}/file", "getStatementFile", StaffRole.Look,
-            "Download this company's statement for a settlement period.",
-            StatementEndpoints.PeriodNumber, s_format),
-        new ControlBodies(null, typeof(string), [.. s_formats.Values.Select(each => each.Type)]),
-        context => SendAsync(context, status));
+    private static readonly ControlParameter s_decimal = new(
+        "decimal", typeof(string),
+        "The decimal separator of a CSV file: `point` or `comma`. Default: `point`.");
 
-    private static async Task SendAsync(HttpContext context, NodeStatus status)
+    private static readonly ControlParameter s_from =
+        new("from", typeof(string), "Only lines at or after this RFC 3339 time.");
+
+    private static readonly ControlParameter s_until =
+        new("until", typeof(string), "Only lines before this RFC 3339 time.");
+
+    private static readonly Dictionary<StatementFormat, string> s_types = new()
     {
-        int period = (int)StatementEndpoints.PeriodNumber.Number(context)!;
-        string name = s_format.Text(context) ?? "csv";
-        if (!s_formats.TryGetValue(name, out (StatementFormat Format, string Type) format))
+        [StatementFormat.Csv] = "text/csv",
+        [StatementFormat.Json] = "application/json",
+        [StatementFormat.Parquet] = "application/vnd.apache.parquet",
+        [StatementFormat.Xlsx] =
+            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    };
+
+    public static void MapStatementFile(this ControlRoutes routes, NodeStatus status)
+    {
+        ControlParameter period = StatementEndpoints.PeriodNumber;
+        ControlBodies bodies = new(null, typeof(string), [.. s_types.Values]);
+        routes.Map(
+            HttpMethods.Get,
+            new("/statements/{period:int}/file", "getStatementFile", StaffRole.Look,
+                "Download this company's statement for a settlement period.",
+                period, s_format, s_report, s_decimal, s_from, s_until),
+            bodies,
+            context => SendAsync(context, status, (int)period.Number(context)!));
+        routes.Map(
+            HttpMethods.Get,
+            new("/statement-file", "getStatementFileByDate", StaffRole.Look,
+                "Download this company's statement for a date range. `from` is required.",
+                s_from, s_until, s_format, s_report, s_decimal),
+            bodies,
+            context => SendAsync(context, status, period: null));
+        routes.Get(
+            new("/statements/{period:int}/summary", "getStatementSummary", StaffRole.Look,
+                "Get this company's totals and remittance advice for a settlement period.", period),
+            context => SummarizeAsync(status, (int)period.Number(context)!, context.RequestAborted));
+    }
+
+    /// <summary>Reads a parameter whose values are the lowercase names of an enum.</summary>
+    internal static T? Choice<T>(ControlParameter parameter, HttpContext context)
+        where T : struct, Enum
+    {
+        string[] names = [.. Enum.GetNames<T>().Select(each => each.ToLowerInvariant())];
+        return parameter.Parse(
+            context,
+            text => names.Contains(text) ? Enum.Parse<T>(text, true) : throw new FormatException(),
+            $"{string.Join(", ", names[..^1])} or {names[^1]}");
+    }
+
+    internal static Task<Statement> OpenAsync(
+        NodeStatus status, int period, CancellationToken stop) => Statement.OpenAsync(
+        (before, stopped) =>
+            StatementEndpoints.ReadPageAsync(status, status.Company, period, before, stopped),
+        stop);
+
+    internal static ControlProblemException Conflict(Exception failed) => new(
+        StatusCodes.Status409Conflict, failed.Message,
+        (failed as ControlProblemException)?.Portuguese);
+
+    private static async Task<StatementSummaryAnswer> SummarizeAsync(
+        NodeStatus status, int period, CancellationToken stop)
+    {
+        try
         {
-            throw ControlProblem.Invalid("format", name, "csv, json or parquet");
+            Statement statement = await OpenAsync(status, period, stop);
+            await statement.LinesAsync(stop).CountAsync(stop);
+            statement.RequireWhole();
+            return new StatementSummaryAnswer(
+                statement.Partners.List(),
+                RemittanceAdvice.Of(statement, status.RequireLedger().State.Network.ToString()));
         }
+        catch (UserException failed)
+        {
+            throw Conflict(failed);
+        }
+    }
+
+    private static async Task SendAsync(HttpContext context, NodeStatus status, int? period)
+    {
+        LedgerState state = status.RequireLedger().State;
+        StatementOptions options =
+            new(Choice<StatementFormat>(s_format, context) ?? default, state.Network.ToString())
+            {
+                Report = Choice<StatementReport>(s_report, context) ?? default,
+                HasDecimalComma = Choice<DecimalMark>(s_decimal, context) == DecimalMark.Comma,
+                Names = state.Members.Values.ToDictionary(x => x.Company.Value, x => x.Name),
+            };
+        DateRange range = RangeOf(context, needsStart: period is null);
+        int last = period ?? state.Periods.Keys.Last();
+        Timestamp? since = period is null ? range.From : null;
 
         // The totals are checked after the last line, so nothing is sent before that.
         await using FileStream file = new(Path.GetTempFileName(), new FileStreamOptions
@@ -49,19 +128,38 @@ internal static class StatementFileEndpoint
         try
         {
             Statement statement = await Statement.OpenAsync(
-                (before, stop) =>
-                    StatementEndpoints.ReadPageAsync(status, status.Company, period, before, stop),
+                (before, stop) => StatementEndpoints.ReadPageAsync(
+                    status, status.Company, last, since, before, stop),
+                range,
                 context.RequestAborted);
-            await StatementWriter.WriteAsync(
-                statement, format.Format, file, context.RequestAborted);
+            await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
         }
         catch (Exception failed) when (failed is UserException or ControlProblemException)
         {
-            throw new ControlProblemException(StatusCodes.Status409Conflict, failed.Message);
+            throw Conflict(failed);
         }
 
         file.Position = 0;
-        await TypedResults.Stream(file, format.Type, $"{status.Company}-{period}.{name}")
+        string report = options.Report == StatementReport.Lines ? "" : $"-{options.Report}";
+        string name = $"{status.Company}-{(object?)period ?? $"{since}"[..10]}{report}";
+        await TypedResults
+            .Stream(file, s_types[options.Format], $"{name}.{options.Format}".ToLowerInvariant())
             .ExecuteAsync(context);
+    }
+
+    private static DateRange RangeOf(HttpContext context, bool needsStart)
+    {
+        DateRange range = new(
+            s_from.Parse(context, Timestamp.Parse, StatementEndpoints.TimeForm),
+            s_until.Parse(context, Timestamp.Parse, StatementEndpoints.TimeForm));
+        if (needsStart && range.From is null)
+        {
+            throw ControlProblem.Invalid("from", "", StatementEndpoints.TimeForm, "uma data");
+        }
+
+        return range.IsEmpty
+            ? throw ControlProblem.Invalid(
+                "until", $"{range.Until}", $"a time after {range.From}", "uma data após o início")
+            : range;
     }
 }

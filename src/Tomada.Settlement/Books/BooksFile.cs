@@ -5,40 +5,42 @@ using System.Text.Json;
 using CsvHelper;
 using CsvHelper.Configuration;
 using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Books;
 
-/// <summary>A row of a company's own books.</summary>
-/// <param name="Line">Of the file, from 1.</param>
-/// <param name="Id">The session or leg that it is for, as the ledger writes it.</param>
-/// <param name="Amount">As it was typed.</param>
-/// <param name="Currency">As it was typed; null without such a column.</param>
-public sealed record BookedRow(int Line, string Id, string Amount, string? Currency);
+/// <summary>A row of a company's own books, as it was typed.</summary>
+/// <param name="Line">Its line in the file, from 1.</param>
+/// <param name="Id">The session or leg that it is for.</param>
+/// <param name="Amount">The amount, with any sign, currency or mark.</param>
+/// <param name="Currency">The content of the currency column; null if there is none.</param>
+public sealed record BookedRow(int Line, string Id, string Amount, string? Currency)
+{
+    /// <summary>The debit or credit mark, if another column gives it.</summary>
+    public string? Mark { get; init; }
 
-/// <summary>What was found in a file of books.</summary>
-/// <param name="Rows">In their order.</param>
+    /// <summary>The currency in the name of the amount column, if any.</summary>
+    public string? HeaderCurrency { get; init; }
+
+    /// <summary>Whether the type column calls the row a credit note.</summary>
+    public bool IsCreditNote { get; init; }
+}
+
+/// <summary>The content of a file of books.</summary>
+/// <param name="Rows">The rows, in their order.</param>
 /// <param name="LeftOut">Rows with an amount but no ID, which are taken as totals.</param>
 public sealed record BookedRows(
     ImmutableArray<BookedRow> Rows, ImmutableArray<string> LeftOut);
 
 /// <summary>
-/// CSV as people save it: any of the usual separators, encodings and line ends, a title above the
-/// names of the columns, and the columns in any order.
+/// Reads CSV as people save it: with any of the usual separators, encodings and line ends, a title
+/// above the column names, and the columns in any order.
 /// </summary>
 public static class BooksFile
 {
-    /// <summary>Largest file.</summary>
-    public const int BytesMax = 64 * 1_024 * 1_024;
-
-    /// <summary>The header must be within this many rows.</summary>
-    public const int TitleRowsMax = 20;
-
-    /// <summary>Most rows with an id: a hundred times what a period nets.</summary>
-    public const int RowsMax = 1_000_000;
-
-    /// <summary>The longest field. A longer one usually means an unclosed quote.</summary>
-    private const int FieldMax = 10_000;
-
+    private const int TitleRowsMax = StatementLimits.BooksTitleRowsMax;
+    private const int RowsMax = StatementLimits.BooksRowsMax;
+    private const int FieldMax = StatementLimits.BooksFieldCharsMax;
     private const StringComparison Ignored = StringComparison.OrdinalIgnoreCase;
 
     // Words in the ID column that mark a row as a total.
@@ -49,9 +51,16 @@ public static class BooksFile
     /// <summary>Finds the rows.</summary>
     /// <param name="saved">The file.</param>
     /// <param name="columns">What the columns are called.</param>
-    /// <exception cref="FormatException">It has no such columns, or no rows.</exception>
+    /// <exception cref="BooksFormatException">It is not CSV, or lacks the columns.</exception>
     public static BookedRows Read(byte[] saved, BookColumns columns)
     {
+        if (saved is [0x50, 0x4B, 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
+        {
+            throw new BooksFormatException(
+                "the file is a workbook or an archive; save the sheet as CSV",
+                "o arquivo é uma pasta de trabalho ou um arquivo compactado; salve-o como CSV");
+        }
+
         string text = TextOf(saved);
         foreach (string separator in s_separators)
         {
@@ -61,11 +70,14 @@ public static class BooksFile
             }
         }
 
-        string first = text.Split('\n').FirstOrDefault(each => each.Trim().Length > 0, "").Trim();
-        throw new FormatException(
+        ReadOnlySpan<char> start = text.AsSpan().TrimStart();
+        start = start[..(start.IndexOfAny('\r', '\n') is >= 0 and var end ? end : start.Length)];
+        string first = start.Length > 100 ? $"{start[..100]}…" : start.ToString();
+        throw new BooksFormatException(
             $"none of the first {TitleRowsMax} rows has {columns.Missing}. The first row is "
-            + $"'{(first.Length > 100 ? first[..100] + "…" : first)}'; name the columns "
-            + "with --column id=NAME --column amount=NAME");
+            + $"'{first}'; name the columns (--column id=NAME --column amount=NAME)",
+            $"nenhuma das primeiras {TitleRowsMax} linhas tem {columns.MissingInPortuguese}. A "
+            + $"primeira linha é '{first}'; informe os nomes das colunas");
     }
 
     private static BookedRows? Read(string text, string separator, BookColumns columns)
@@ -90,9 +102,11 @@ public static class BooksFile
         }
         catch (MaxFieldSizeException)
         {
-            throw new FormatException(
+            throw new BooksFormatException(
                 $"line {rows.RawRow} has a field of more than {FieldMax} characters; check for an "
-                + "unclosed quote");
+                + "unclosed quote",
+                $"a linha {rows.RawRow} tem um campo com mais de {FieldMax} caracteres; verifique "
+                + "se há aspas sem fechar");
         }
 
         return null;
@@ -105,24 +119,41 @@ public static class BooksFile
         while (rows.Read())
         {
             string id = Field(places.Id) ?? "";
-            string amount = Field(places.Amount) ?? "";
-            if (id.Length > 0 && !s_sums.Any(each => id.StartsWith(each, Ignored)))
+            bool isTotal = id.Length == 0 || s_sums.Any(each => id.StartsWith(each, Ignored));
+
+            // Of a debit and a credit column, the unused one is empty, a dash or zero.
+            AmountColumn[] used =
+                [.. places.Amounts.Where(x => Field(x.Index).AsSpan().ContainsAnyInRange('1', '9'))];
+            foreach (AmountColumn column in used.DefaultIfEmpty(places.Amounts.MaxBy(
+                each => Field(each.Index)?.Length)!))
             {
-                found.Add(found.Count < RowsMax
-                    ? new BookedRow(rows.RawRow, id, amount, Field(places.Currency))
-                    : throw new FormatException(
-                        $"the file has more than {RowsMax} rows; export only one period"));
+                string amount = Field(column.Index) ?? "";
+                if (!isTotal)
+                {
+                    found.Add(new BookedRow(rows.RawRow, id, amount, Field(places.Currency))
+                    {
+                        Mark = column.Mark ?? Field(places.Mark),
+                        HeaderCurrency = column.Currency,
+                        IsCreditNote = BookColumns.IsCreditNote(Field(places.Type)),
+                    });
+                }
+                else if (amount.Length > 0)
+                {
+                    sums.Add(FormattableString.Invariant($"line {rows.RawRow}: {amount}"));
+                }
             }
-            else if (amount.Length > 0)
+
+            if (found.Count > RowsMax || sums.Count > RowsMax)
             {
-                sums.Add(FormattableString.Invariant($"line {rows.RawRow}: {amount}"));
+                throw new BooksFormatException(
+                    $"the file has more than {RowsMax} rows; export only one period",
+                    $"o arquivo tem mais de {RowsMax} linhas; exporte somente um período");
             }
         }
 
         return new BookedRows(found.ToImmutable(), sums.ToImmutable());
 
-        string? Field(int? at) =>
-            at is { } place && place < rows.Record!.Length ? rows.Record[place].Trim() : null;
+        string? Field(int? at) => at is { } place && place < rows.Count ? rows[place].Trim() : null;
     }
 
     /// <summary>UTF-8 or UTF-16, else what Windows saves in Western Europe and Brazil.</summary>

@@ -1,24 +1,45 @@
 using System.Collections.Immutable;
+using Tomada.Api.Control;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Books;
 
-/// <summary>What a company's own books say of a claim.</summary>
-/// <param name="Line">Of the file, from 1.</param>
+/// <summary>How books show the direction of an amount.</summary>
+public enum SignConvention
+{
+    /// <summary>Charges are positive in both directions, and credit notes reduce them.</summary>
+    ChargesPositive,
+
+    /// <summary>Amounts that the company owes are negative.</summary>
+    PayablesNegative,
+
+    /// <summary>Receivables are debits, as in the partners' accounts.</summary>
+    ReceivablesDebited,
+
+    /// <summary>Payables are debits, as in expense and revenue accounts.</summary>
+    PayablesDebited,
+}
+
+/// <summary>One or more rows of the books that have the same ID.</summary>
+/// <param name="Line">The first of their lines in the file, from 1.</param>
 /// <param name="Id">The session or leg.</param>
-/// <param name="Amount">In the currency's minor units.</param>
+/// <param name="Amount">Their sum. A debit is positive.</param>
 public sealed record BookedClaim(int Line, string Id, Money Amount);
 
-/// <summary>A claim whose amount is another one in the books.</summary>
+/// <summary>A charge that is not in the books, with the amount that they should have.</summary>
+public sealed record MissingCharge(StatementLine Line, Money Owed);
+
+/// <summary>A charge that has a different amount or currency in the books.</summary>
 public sealed record OtherAmount(BookedClaim Booked, StatementLine Line, Money Owed);
 
-/// <summary>How the books of one currency lead to the ledger's sum.</summary>
-/// <param name="Books">All that the file has.</param>
-/// <param name="Missing">What the file lacks.</param>
-/// <param name="Unknown">What the ledger lacks.</param>
-/// <param name="Other">What other amounts differ by.</param>
-/// <param name="Repeated">What was booked again.</param>
+/// <summary>The steps from the sum of the books to the ledger's sum, in one currency.</summary>
+/// <param name="Books">The sum of the file.</param>
+/// <param name="Missing">The charges that the file lacks.</param>
+/// <param name="Unknown">The rows that the ledger lacks.</param>
+/// <param name="Other">The differences between amounts.</param>
+/// <param name="Repeated">The duplicate rows.</param>
 public sealed record BooksTotal(
     Money Books, Money Missing, Money Unknown, Money Other, Money Repeated)
 {
@@ -26,78 +47,54 @@ public sealed record BooksTotal(
     public Money Ledger => Books + Missing - Unknown + Other - Repeated;
 }
 
-/// <summary>A company's own books beside a period on the ledger.</summary>
+/// <summary>The differences between a company's books and a period on the ledger.</summary>
 /// <param name="Missing">On the ledger and not in the books.</param>
 /// <param name="Unknown">In the books and not on the ledger.</param>
-/// <param name="Other">In both, with another amount.</param>
-/// <param name="Repeated">In the books once more.</param>
+/// <param name="Other">In both, with different amounts.</param>
+/// <param name="Repeated">Duplicate rows in the books.</param>
 /// <param name="Totals">One for each currency.</param>
+/// <param name="Signs">The convention that the books were found to use.</param>
 public sealed record Reconciliation(
-    ImmutableArray<StatementLine> Missing,
+    ImmutableArray<MissingCharge> Missing,
     ImmutableArray<BookedClaim> Unknown,
     ImmutableArray<OtherAmount> Other,
     ImmutableArray<BookedClaim> Repeated,
-    ImmutableArray<BooksTotal> Totals)
+    ImmutableArray<BooksTotal> Totals,
+    SignConvention Signs)
 {
-    public bool IsEqual =>
-        Missing.IsEmpty && Unknown.IsEmpty && Other.IsEmpty && Repeated.IsEmpty;
+    public int Count => Missing.Length + Unknown.Length + Other.Length + Repeated.Length;
 
-    /// <summary>Compares them.</summary>
-    /// <param name="ledger">Claims between two companies.</param>
-    /// <param name="books">As the file has them.</param>
-    /// <param name="company">Whose books they are, when what it owes is negative there; null when
-    /// every amount is positive.</param>
+    public bool IsEqual => Count == 0;
+
+    /// <summary>
+    /// Compares the two. Sessions at the company's own EVSEs move no money, so they are skipped.
+    /// </summary>
+    /// <param name="ledger">The lines of the company's statement.</param>
+    /// <param name="rows">The rows of its books.</param>
+    /// <param name="company">The company.</param>
+    /// <param name="mark">The decimal separator; null to detect it.</param>
+    /// <exception cref="BooksFormatException">A row cannot be read.</exception>
     public static Reconciliation Of(
-        IEnumerable<StatementLine> ledger, IEnumerable<BookedClaim> books, CompanyId? company)
+        IEnumerable<StatementLine> ledger, ImmutableArray<BookedRow> rows, CompanyId company,
+        DecimalMark? mark) => new BooksComparison(ledger, rows, company, mark).Run();
+
+    /// <summary>Converts the result for the control API and for <c>--json</c>.</summary>
+    public ReconciliationAnswer ToAnswer(BookedRows rows, int listedMax)
     {
-        Dictionary<string, StatementLine> open =
-            ledger.ToDictionary(each => each.Id, StringComparer.Ordinal);
-        HashSet<string> seen = new(StringComparer.Ordinal);
-        SortedDictionary<Currency, BooksTotal> totals = [];
-        ImmutableArray<BookedClaim>.Builder unknown = ImmutableArray.CreateBuilder<BookedClaim>();
-        ImmutableArray<BookedClaim>.Builder repeated = ImmutableArray.CreateBuilder<BookedClaim>();
-        ImmutableArray<OtherAmount>.Builder other = ImmutableArray.CreateBuilder<OtherAmount>();
-        foreach (BookedClaim each in books)
-        {
-            Add(each.Amount, total => total with { Books = total.Books + each.Amount });
-            if (!seen.Add(each.Id))
-            {
-                repeated.Add(each);
-                Add(each.Amount, total => total with { Repeated = total.Repeated + each.Amount });
-            }
-            else if (!open.Remove(each.Id, out StatementLine? line))
-            {
-                unknown.Add(each);
-                Add(each.Amount, total => total with { Unknown = total.Unknown + each.Amount });
-            }
-            else if (Owed(line) is var owed && owed != each.Amount)
-            {
-                other.Add(new OtherAmount(each, line, owed));
-                Add(each.Amount, total => total with { Other = total.Other - each.Amount });
-                Add(owed, total => total with { Other = total.Other + owed });
-            }
-        }
+        IEnumerable<BookDifferenceAnswer>[] kinds =
+        [
+            Other.Select(each => Describe("DIFFERENT", each.Booked, each.Owed)),
+            Repeated.Select(each => Describe("DUPLICATE", each, null)),
+            Unknown.Select(each => Describe("UNKNOWN", each, null)),
+            Missing.Select(
+                each => new BookDifferenceAnswer("MISSING", each.Line.Id, null, null, each.Owed)),
+        ];
+        return new ReconciliationAnswer(
+            IsEqual, rows.Rows.Length, rows.LeftOut.Length, EnumNames.UpperSnake(Signs.ToString()),
+            Count, [.. kinds.SelectMany(each => each).Take(listedMax)],
+            [.. Totals.Select(each => new BookTotalAnswer(each.Books, each.Ledger))]);
 
-        foreach (StatementLine line in open.Values)
-        {
-            Add(Owed(line), total => total with { Missing = total.Missing + Owed(line) });
-        }
-
-        return new Reconciliation(
-            [.. open.Values.OrderBy(each => each.Time)],
-            unknown.ToImmutable(),
-            other.ToImmutable(),
-            repeated.ToImmutable(),
-            [.. totals.Values]);
-
-        Money Owed(StatementLine line) =>
-            company is { } whose ? line.PositionOf(whose) : line.Total;
-
-        void Add(Money of, Func<BooksTotal, BooksTotal> change)
-        {
-            Money none = Money.Zero(of.Currency);
-            totals[of.Currency] = change(totals.GetValueOrDefault(
-                of.Currency, new BooksTotal(none, none, none, none, none)));
-        }
+        static BookDifferenceAnswer Describe(string kind, BookedClaim booked, Money? owed) =>
+            new(kind, booked.Id, booked.Line, booked.Amount, owed);
     }
 }

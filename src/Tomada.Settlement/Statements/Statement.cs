@@ -7,44 +7,73 @@ using Tomada.Primitives;
 
 namespace Tomada.Settlement.Statements;
 
-/// <summary>Every claim of a period that a company pays or is paid for, page by page.</summary>
+/// <summary>Selects lines by their time. The default selects all.</summary>
+/// <param name="From">The earliest time, if any.</param>
+/// <param name="Until">The first time that is left out, if any.</param>
+public readonly record struct DateRange(Timestamp? From, Timestamp? Until)
+{
+    public bool IsAll => this == default;
+
+    public bool IsEmpty => From >= Until;
+
+    public bool Contains(Timestamp time) => !(time < From) && !(time >= Until);
+}
+
+/// <summary>Reads the claims that a company pays or is paid for, page by page.</summary>
 public sealed class Statement
 {
     private readonly Func<long?, CancellationToken, Task<StatementPageAnswer>> _read;
     private readonly StatementPageAnswer _first;
     private readonly SortedDictionary<Currency, StatementTotal> _totals = [];
 
+    // Includes the lines outside the date range, to compare with the ledger.
+    private readonly Dictionary<(int Period, Currency Currency), long> _positions = [];
+
     private Statement(
-        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first)
+        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first,
+        DateRange range)
     {
-        (_read, _first) = (read, first);
+        (_read, _first, Range) = (read, first, range);
         Company = CompanyId.Parse(first.Company);
-        Period = first.Period;
-        Positions = first.Positions is { } positions ? [.. positions] : Period.Positions;
-        HeadSize = first.Head?.Size;
-        HeadRoot = first.Head?.Root.ToString();
+        Partners = new PartnerTotals(Company);
     }
 
     public CompanyId Company { get; }
 
-    public Period Period { get; }
+    /// <summary>The period, or the newest one if the statement spans several.</summary>
+    public Period Period => _first.Period;
 
-    /// <summary>Size of the log as the period left it; null where the node does not know.</summary>
-    public long? HeadSize { get; }
+    /// <summary>Whether the statement takes its lines from earlier periods too.</summary>
+    public bool SpansPeriods => _first.Earlier is not null;
+
+    public DateRange Range { get; }
+
+    /// <summary>The size of the log at the end of the period; null if it was pruned.</summary>
+    public long? HeadSize => _first.Head?.Size;
 
     /// <summary>The root hash of that log, for verifying receipts.</summary>
-    public string? HeadRoot { get; }
+    public string? HeadRoot => field ??= _first.Head?.Root.ToString();
 
     /// <summary>The sums of the lines that were read, by currency.</summary>
     public IReadOnlyDictionary<Currency, StatementTotal> Totals => _totals;
 
-    private ImmutableArray<Position> Positions { get; }
+    /// <summary>The sums of the lines that were read, by partner and tax rate.</summary>
+    public PartnerTotals Partners { get; }
 
-    /// <param name="read">Asks the node for the page before a log index.</param>
-    /// <param name="stop">Stops it.</param>
-    public static async Task<Statement> OpenAsync(
+    /// <summary>Whether the statement is one whole period whose payments are fixed.</summary>
+    public bool HasAdvice =>
+        Range.IsAll && !SpansPeriods && Period.State is PeriodState.Closed or PeriodState.Final;
+
+    /// <param name="read">Gets the page before a log index.</param>
+    /// <param name="stop">Cancels the request.</param>
+    public static Task<Statement> OpenAsync(
         Func<long?, CancellationToken, Task<StatementPageAnswer>> read, CancellationToken stop) =>
-        new(read, await read(null, stop));
+        OpenAsync(read, default, stop);
+
+    /// <summary>Opens a statement that has only the lines within a date range.</summary>
+    public static async Task<Statement> OpenAsync(
+        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, DateRange range,
+        CancellationToken stop) => new(read, await read(null, stop), range);
 
     /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>
     public async IAsyncEnumerable<StatementLine> LinesAsync(
@@ -56,10 +85,18 @@ public sealed class Statement
             {
                 StatementLine line = StatementLine.Of(each);
                 Currency currency = line.Total.Currency;
-                _totals[currency] = _totals
-                    .GetValueOrDefault(currency, StatementTotal.Zero(currency))
-                    .With(line, Company);
-                yield return line;
+                (int, Currency) key =
+                    ((SpansPeriods ? line.Period : null) ?? Period.Number, currency);
+                _positions[key] =
+                    _positions.GetValueOrDefault(key) + line.PositionOf(Company).Amount;
+                if (Range.Contains(line.Time))
+                {
+                    _totals[currency] = _totals
+                        .GetValueOrDefault(currency, StatementTotal.Zero(currency))
+                        .With(line, Company);
+                    Partners.Add(line);
+                    yield return line;
+                }
             }
 
             if (page.Before is not { } before)
@@ -76,22 +113,44 @@ public sealed class Statement
         }
     }
 
-    /// <summary>Checks that the totals equal the company's positions on the ledger.</summary>
+    /// <summary>Reads all lines into memory, and checks them against the ledger.</summary>
+    public async Task<List<StatementLine>> ReadAllAsync(CancellationToken stop)
+    {
+        List<StatementLine> lines = await LinesAsync(stop).ToListAsync(stop);
+        RequireWhole();
+        return lines;
+    }
+
+    /// <summary>
+    /// Checks that the lines of each period add up to the company's positions on the ledger. A
+    /// statement of several periods checks only the closed ones, because the open one changes.
+    /// </summary>
     /// <exception cref="UserException">They differ.</exception>
     public void RequireWhole()
     {
-        foreach (Currency currency in Positions
-            .Where(each => each.Company == Company).Select(each => each.Net.Currency)
-            .Union(_totals.Keys))
+        foreach (Period each in _first.Earlier ?? [])
         {
-            Money ledger = Positions.FirstOrDefault(each =>
-                each.Company == Company && each.Net.Currency == currency)?.Net
-                ?? Money.Zero(currency);
-            Money lines = _totals.GetValueOrDefault(currency)?.Position ?? Money.Zero(currency);
+            RequireWhole(each.Number, each.Positions);
+        }
+
+        if (!SpansPeriods || Period.Until is not null)
+        {
+            RequireWhole(Period.Number, _first.Positions is { } open ? [.. open] : Period.Positions);
+        }
+    }
+
+    private void RequireWhole(int period, ImmutableArray<Position> positions)
+    {
+        Dictionary<Currency, Money> own = positions.Where(each => each.Company == Company)
+            .ToDictionary(each => each.Net.Currency, each => each.Net);
+        foreach (Currency currency in own.Keys.Union(_positions.Keys.Select(key => key.Currency)))
+        {
+            Money ledger = own.GetValueOrDefault(currency, Money.Zero(currency));
+            Money lines = new(_positions.GetValueOrDefault((period, currency)), currency);
             if (lines != ledger)
             {
                 throw UserException.Failed(
-                    $"the lines of period {Period.Number} add up to {lines}, but the ledger's "
+                    $"the lines of period {period} add up to {lines}, but the ledger's "
                     + $"position is {ledger}. Either this node has pruned some of them, or the "
                     + "open period has more than one closing can net. Try again later, or ask a "
                     + $"member that keeps all blocks to export it with --company {Company}");

@@ -1,53 +1,92 @@
+using System.Globalization;
 using System.Text;
 using Tomada.Common;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Settlement.Statements;
 
 /// <summary>
-/// CSV (RFC 4180). It holds ids, times and numbers alone, never what somebody typed: nothing needs
-/// a quote, and no spreadsheet finds a formula.
+/// Writes one table of a statement as CSV (RFC 4180). With a decimal comma, it writes what a
+/// spreadsheet expects in Brazil and most of Europe: semicolons, a byte order mark and plain times.
 /// </summary>
 public sealed class StatementCsv : IStatementFile
 {
-    private const string Header =
-        "kind,id,trip,leg,debtor,creditor,evse,time,energyWh,net,tax,total,currency,position,"
-        + "entry,headSize,headRoot\r\n";
+    private const int BufferChars = 16 * 1_024;
 
     private readonly Statement _statement;
+    private readonly StatementOptions _options;
     private readonly StreamWriter _file;
+    private readonly StringBuilder _row = new();
 
-    public StatementCsv(Statement statement, Stream file)
+    internal StatementCsv(Statement statement, StatementOptions options, Stream file)
     {
-        _statement = statement;
-        _file = new StreamWriter(file, new UTF8Encoding(false), leaveOpen: true);
-        _file.Write(Header);
+        (_statement, _options) = (statement, options);
+        _file = new StreamWriter(file, new UTF8Encoding(false), BufferChars, leaveOpen: true);
+        _file.Write(options.HasDecimalComma ? "\uFEFF" : "");
+        if (options.Report == StatementReport.Lines)
+        {
+            _file.Write(Format(StatementTables.LineColumns));
+        }
     }
 
-    public async ValueTask WriteAsync(StatementLine line, CancellationToken stop) =>
-        await _file.WriteAsync(Csv.Row(
-            NameOf(line.Kind), line.Id, line.Leg.Trip, line.Leg.Number, line.Debtor, line.Creditor,
-            line.Evse, line.Time, line.EnergyWh, Plain(line.Net), Plain(line.Tax),
-            Plain(line.Total), line.Total.Currency, Plain(line.PositionOf(_statement.Company)),
-            line.Entry, _statement.HeadSize, _statement.HeadRoot).AsMemory(), stop);
+    /// <summary>Formats an amount without its currency.</summary>
+    public static string Plain(Money money) =>
+        StatementTables.Exact(money).ToString(CultureInfo.InvariantCulture);
 
-    public async ValueTask EndAsync(
-        IEnumerable<StatementTotal> totals, CancellationToken stop)
+    public async ValueTask WriteAsync(StatementLine line, CancellationToken stop)
     {
-        foreach (StatementTotal each in totals)
+        if (_options.Report == StatementReport.Lines)
         {
-            await _file.WriteAsync(Csv.Row(
-                "TOTAL", "", "", "", "", "", "", "", each.EnergyWh, Plain(each.Net),
-                Plain(each.Tax), Plain(each.Total), each.Total.Currency, Plain(each.Position), "",
-                _statement.HeadSize, _statement.HeadRoot).AsMemory(), stop);
+            await _file.WriteAsync(Format(StatementTables.Row(_statement, line)), stop);
         }
+    }
+
+    public async ValueTask EndAsync(CancellationToken stop)
+    {
+        IEnumerable<IReadOnlyList<object?>> rows = _options.Report switch
+        {
+            StatementReport.Totals => Whole(StatementTables.Totals(_statement, _options)),
+            StatementReport.Advice => Whole(StatementTables.Advice(_statement, _options)),
+            _ => _statement.Totals.Values.Select(each => StatementTables.Row(_statement, each)),
+        };
+        foreach (IReadOnlyList<object?> row in rows)
+        {
+            await _file.WriteAsync(Format(row), stop);
+        }
+
+        static IEnumerable<IReadOnlyList<object?>> Whole(StatementTable table) =>
+            [table.Columns, .. table.Rows];
     }
 
     public ValueTask DisposeAsync() => _file.DisposeAsync();
 
-    internal static string NameOf(LineKind kind) => EnumNames.UpperSnake(kind.ToString());
+    private StringBuilder Format(IReadOnlyList<object?> cells)
+    {
+        _row.Clear();
+        for (int i = 0; i < cells.Count; i++)
+        {
+            _row.Append(i == 0 ? "" : _options.HasDecimalComma ? ";" : ",").Append(Text(cells[i]));
+        }
 
-    /// <summary>An amount without its currency.</summary>
-    public static string Plain(Money money) => money.ToString().Split(' ')[0];
+        return _row.Append(Csv.LineEnd);
+    }
+
+    private string? Text(object? cell) => cell switch
+    {
+        Money money => Text(StatementTables.Exact(money)),
+        decimal number when _options.HasDecimalComma =>
+            number.ToString(CultureInfo.InvariantCulture).Replace('.', ','),
+        Timestamp time when _options.HasDecimalComma =>
+            time.ToDateTimeOffset().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
+        bool flag => flag ? "true" : "false",
+        TypedText typed => Quote(typed.Text),
+        _ => Convert.ToString(cell, CultureInfo.InvariantCulture),
+    };
+
+    /// <summary>Always quotes, because a spreadsheet may split at either separator.</summary>
+    private static string Quote(string text)
+    {
+        string field = Csv.GuardedRow(text)[..^Csv.LineEnd.Length];
+        return field.StartsWith('"') ? field : $"\"{field}\"";
+    }
 }

@@ -1,99 +1,141 @@
+using System.Globalization;
 using System.Text.Json;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Statements;
 
-/// <summary>One JSON document; amounts are integers of minor units, as everywhere.</summary>
+/// <summary>Writes a statement as one JSON document, with amounts in minor units.</summary>
 internal sealed class StatementJson : IStatementFile
 {
-    /// <summary>Bytes that wait before they are written.</summary>
-    private const int WaitingBytes = 64 * 1_024;
+    private const int BufferBytes = 64 * 1_024;
 
-    private readonly CompanyId _company;
+    private readonly Statement _statement;
+    private readonly StatementOptions _options;
     private readonly Utf8JsonWriter _json;
 
-    public StatementJson(Statement statement, Stream file)
+    public StatementJson(Statement statement, StatementOptions options, Stream file)
     {
-        _company = statement.Company;
+        (_statement, _options) = (statement, options);
         _json = new Utf8JsonWriter(file);
         _json.WriteStartObject();
-        _json.WriteString("company", _company.Value);
-        _json.WriteNumber("period", statement.Period.Number);
-        _json.WriteString("from", statement.Period.From.ToString());
-        if (statement.Period.Until is { } until)
-        {
-            _json.WriteString("until", until.ToString());
-        }
-
-        if (statement.HeadSize is { } size)
-        {
-            _json.WriteNumber("headSize", size);
-            _json.WriteString("headRoot", statement.HeadRoot);
-        }
-
+        StatementTable about = StatementTables.About(statement);
+        WriteFields(about.Columns, about.Rows.Single());
         _json.WriteStartArray("lines");
     }
 
     public async ValueTask WriteAsync(StatementLine line, CancellationToken stop)
     {
         _json.WriteStartObject();
-        _json.WriteString("kind", StatementCsv.NameOf(line.Kind));
-        _json.WriteString("id", line.Id);
-        _json.WriteString("trip", line.Leg.Trip.ToString());
-        _json.WriteNumber("leg", line.Leg.Number);
-        _json.WriteString("debtor", line.Debtor.Value);
-        _json.WriteString("creditor", line.Creditor.Value);
-        if (line.Evse is { } evse)
+        Write("kind", StatementTables.NameOf(line.Kind));
+        Write("id", line.Id);
+        Write("trip", line.Leg.Trip.ToString());
+        Write("leg", line.Leg.Number);
+        Write("debtor", line.Debtor.Value);
+        Write("creditor", line.Creditor.Value);
+        Write("evse", line.Evse?.ToString());
+        Write("time", line.Time);
+        WriteSums(line.EnergyWh, line.Net, line.Total);
+        Write("position", line.PositionOf(_statement.Company));
+        Write("entry", line.Entry);
+        Write("period", line.Period);
+        Write("type", StatementTables.TypeOf(line));
+        Write("reverseCharge", line.IsReverseCharged);
+        _json.WriteStartArray("taxes");
+        foreach (TaxPart each in line.Taxes)
         {
-            _json.WriteString("evse", evse.ToString());
+            _json.WriteStartObject();
+            Write("taxRate", each.RatePercent);
+            WriteSums(each.EnergyWh, each.Net, each.Total);
+            Write("energyNet", each.EnergyNet);
+            _json.WriteEndObject();
         }
 
-        _json.WriteString("time", line.Time.ToString());
-        WriteSums(line.EnergyWh, line.Net, line.Total, line.PositionOf(_company));
-        if (line.Entry is { } entry)
-        {
-            _json.WriteNumber("entry", entry);
-        }
-
+        _json.WriteEndArray();
+        Write("correctsId", line.Corrects is null ? null : line.Id);
+        Write("correctsPeriod", line.Corrects?.Period);
+        Write("correctsTotal", line.Corrects?.Total);
         _json.WriteEndObject();
-        if (_json.BytesPending > WaitingBytes)
+        if (_json.BytesPending > BufferBytes)
         {
             await _json.FlushAsync(stop);
         }
     }
 
-    public async ValueTask EndAsync(
-        IEnumerable<StatementTotal> totals, CancellationToken stop)
+    public async ValueTask EndAsync(CancellationToken stop)
     {
         _json.WriteEndArray();
         _json.WriteStartArray("totals");
-        foreach (StatementTotal each in totals)
+        foreach (StatementTotal each in _statement.Totals.Values)
         {
             _json.WriteStartObject();
-            _json.WriteNumber("lines", each.Lines);
-            WriteSums(each.EnergyWh, each.Net, each.Total, each.Position);
+            Write("lines", each.Lines);
+            WriteSums(each.EnergyWh, each.Net, each.Total);
+            Write("position", each.Position);
             _json.WriteEndObject();
         }
 
         _json.WriteEndArray();
+        WriteTable("partnerTotals", StatementTables.Totals(_statement, _options));
+        if (_statement.HasAdvice)
+        {
+            WriteTable("advice", StatementTables.Advice(_statement, _options));
+        }
+
         _json.WriteEndObject();
         await _json.FlushAsync(stop);
     }
 
     public ValueTask DisposeAsync() => _json.DisposeAsync();
 
-    private void WriteSums(long energyWh, Money net, Money total, Money position)
+    private void WriteTable(string name, StatementTable table)
     {
-        _json.WriteNumber("energyWh", energyWh);
+        _json.WriteStartArray(name);
+        foreach (object?[] row in table.Rows)
+        {
+            _json.WriteStartObject();
+            WriteFields(table.Columns, row);
+            _json.WriteEndObject();
+        }
+
+        _json.WriteEndArray();
+    }
+
+    private void WriteFields(string[] names, object?[] values)
+    {
+        for (int i = 0; i < names.Length; i++)
+        {
+            Write(names[i], values[i]);
+        }
+    }
+
+    private void WriteSums(long energyWh, Money net, Money total)
+    {
+        Write("energyWh", energyWh);
         Write("net", net);
         Write("tax", total - net);
         Write("total", total);
-        Write("position", position);
     }
 
-    private void Write(string name, Money money)
+    /// <summary>Writes a field, unless its value is null.</summary>
+    private void Write(string name, object? value)
     {
-        _json.WritePropertyName(name);
-        Money.Codec.WriteJson(_json, money);
+        switch (value)
+        {
+            case null:
+                break;
+            case Money money:
+                _json.WritePropertyName(name);
+                Money.Codec.WriteJson(_json, money);
+                break;
+            case int or long or decimal:
+                _json.WriteNumber(name, Convert.ToDecimal(value, CultureInfo.InvariantCulture));
+                break;
+            case bool flag:
+                _json.WriteBoolean(name, flag);
+                break;
+            default:
+                _json.WriteString(name, value is TypedText typed ? typed.Text : value.ToString());
+                break;
+        }
     }
 }

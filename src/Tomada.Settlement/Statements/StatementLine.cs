@@ -72,6 +72,9 @@ public sealed record StatementLine(
         init;
     }
 
+    /// <summary>The part of the net amount that pays for energy.</summary>
+    public Money EnergyNet => Net with { Amount = Taxes.Sum(each => each.EnergyNet.Amount) };
+
     /// <summary>Whether the total has no tax because the buyer accounts for it.</summary>
     public bool IsReverseCharged { get; init; }
 
@@ -110,25 +113,27 @@ public sealed record StatementLine(
 
     public static StatementLine Of(Cdr cdr, CdrPrice? price, long? entry)
     {
-        ImmutableArray<TaxPart> taxes = TaxSplit.Of(cdr, price, isReverseCharged: false);
+        ImmutableArray<TaxPart> taxes = TaxSplit.Of(cdr, price);
         return new(
             LineKind.Cdr, cdr.Session.ToString(), cdr.Session.Leg, cdr.Home, cdr.Owner, cdr.Evse,
             cdr.Period.Until, cdr.EnergyWh, NetOf(taxes), cdr.Total, entry)
         {
             Taxes = taxes,
+            IsReverseCharged = cdr.ReverseChargedTax is not null,
             Period = cdr.SettledIn,
         };
     }
 
     public static StatementLine Of(BrokenLeg broken, FeePriceAnswer? fee, long? entry)
     {
-        ImmutableArray<TaxPart> taxes = TaxSplit.Of(broken.Penalty, fee, isReverseCharged: false);
+        ImmutableArray<TaxPart> taxes = TaxSplit.Of(broken, fee);
         return new(
             broken.Reason == BreakReason.NotUsed ? LineKind.NoShow : LineKind.Penalty,
             broken.Leg.ToString(), broken.Leg, broken.Claim.Debtor, broken.Claim.Creditor, null,
             broken.At, 0, NetOf(taxes), broken.Penalty, entry)
         {
             Taxes = taxes,
+            IsReverseCharged = broken.ReverseChargedTax is not null,
             Period = broken.SettledIn,
         };
     }

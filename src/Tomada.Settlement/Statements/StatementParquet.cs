@@ -1,16 +1,16 @@
 using Parquet;
 using Parquet.Schema;
 using Tomada.Primitives;
+using static Tomada.Settlement.Statements.StatementTables;
 
 namespace Tomada.Settlement.Statements;
 
 /// <summary>
-/// Parquet with the columns of the CSV file, but no rows of totals: who reads it sums for himself.
-/// Amounts are exact decimals.
+/// Writes the lines of a statement as Parquet, without totals. Amounts are exact decimals.
 /// </summary>
 internal sealed class StatementParquet : IStatementFile
 {
-    /// <summary>Lines that wait before they are written together.</summary>
+    /// <summary>Lines in one row group.</summary>
     private const int LinesAGroup = 10_000;
 
     private static readonly DataField s_kind = new DataField<string>("kind");
@@ -31,9 +31,18 @@ internal sealed class StatementParquet : IStatementFile
     private static readonly DataField s_currency = new DataField<string>("currency");
     private static readonly DataField s_position = Amount("position");
     private static readonly DataField s_entry = new DataField<long>("entry", true);
+    private static readonly DataField s_period = new DataField<int>("period", true);
+    private static readonly DataField s_type = new DataField<string>("type");
+    private static readonly DataField s_rate = new DataField<string>("taxRate", true);
+    private static readonly DataField s_reverse = new DataField<bool>("reverseCharge");
+    private static readonly DataField s_energyNet = Amount("energyNet");
+    private static readonly DataField s_correctsId = new DataField<string>("correctsId", true);
+    private static readonly DataField s_correctsPeriod = new DataField<int>("correctsPeriod", true);
+    private static readonly DataField s_correctsTotal = Amount("correctsTotal", isNullable: true);
     private static readonly ParquetSchema s_schema = new(
         s_kind, s_id, s_trip, s_leg, s_debtor, s_creditor, s_evse, s_time, s_energy, s_net, s_tax,
-        s_total, s_currency, s_position, s_entry);
+        s_total, s_currency, s_position, s_entry, s_period, s_type, s_rate, s_reverse, s_energyNet,
+        s_correctsId, s_correctsPeriod, s_correctsTotal);
 
     private readonly CompanyId _company;
     private readonly ParquetWriter _file;
@@ -42,18 +51,10 @@ internal sealed class StatementParquet : IStatementFile
     private StatementParquet(Statement statement, ParquetWriter file)
     {
         (_company, _file) = (statement.Company, file);
-        Dictionary<string, string> told = new()
-        {
-            ["company"] = statement.Company.Value,
-            ["period"] = SettlementName(statement),
-        };
-        if (statement.HeadRoot is { } root)
-        {
-            told["headSize"] = FormattableString.Invariant($"{statement.HeadSize}");
-            told["headRoot"] = root;
-        }
-
-        _file.CustomMetadata = told;
+        StatementTable about = About(statement);
+        _file.CustomMetadata = about.Columns.Zip(about.Rows.Single())
+            .Where(each => each.Second is not null)
+            .ToDictionary(each => each.First, each => FormattableString.Invariant($"{each.Second}"));
     }
 
     public static async Task<StatementParquet> CreateAsync(
@@ -69,24 +70,13 @@ internal sealed class StatementParquet : IStatementFile
         }
     }
 
-    public async ValueTask EndAsync(IEnumerable<StatementTotal> totals, CancellationToken stop) =>
-        await WriteGroupAsync(stop);
+    public async ValueTask EndAsync(CancellationToken stop) => await WriteGroupAsync(stop);
 
     public ValueTask DisposeAsync() => _file.DisposeAsync();
 
-    private static string SettlementName(Statement statement) =>
-        FormattableString.Invariant($"{statement.Period.Number}");
-
     // Amounts have 16 digits at most, and 3 decimals.
-    private static DecimalDataField Amount(string name) => new(name, 22, 3, isNullable: false);
-
-    private static decimal Exact(Money money)
-    {
-        long amount = Math.Abs(money.Amount);
-        return new decimal(
-            unchecked((int)amount), (int)(amount >> 32), 0, money.Amount < 0,
-            (byte)money.Currency.Exponent);
-    }
+    private static DecimalDataField Amount(string name, bool isNullable = false) =>
+        new(name, 22, 3, isNullable: isNullable);
 
     private async Task WriteGroupAsync(CancellationToken stop)
     {
@@ -96,7 +86,7 @@ internal sealed class StatementParquet : IStatementFile
         }
 
         using ParquetRowGroupWriter group = _file.CreateRowGroup();
-        await TextsAsync(s_kind, each => StatementCsv.NameOf(each.Kind));
+        await TextsAsync(s_kind, each => NameOf(each.Kind));
         await TextsAsync(s_id, each => each.Id);
         await TextsAsync(s_trip, each => each.Leg.Trip.ToString());
         await ValuesAsync(s_leg, each => each.Leg.Number);
@@ -110,13 +100,25 @@ internal sealed class StatementParquet : IStatementFile
         await ValuesAsync(s_total, each => Exact(each.Total));
         await TextsAsync(s_currency, each => each.Total.Currency.Code);
         await ValuesAsync(s_position, each => Exact(each.PositionOf(_company)));
-        await group.WriteAsync<long>(
-            s_entry, _waiting.Select(each => each.Entry).ToArray(), cancellationToken: stop);
+        await OptionalAsync(s_entry, each => each.Entry);
+        await OptionalAsync(s_period, each => each.Period);
+        await TextsAsync(s_type, TypeOf);
+        await TextsAsync(s_rate, RatesOf);
+        await ValuesAsync(s_reverse, each => each.IsReverseCharged);
+        await ValuesAsync(s_energyNet, each => Exact(each.EnergyNet));
+        await TextsAsync(s_correctsId, each => each.Corrects is null ? null : each.Id);
+        await OptionalAsync(s_correctsPeriod, each => each.Corrects?.Period);
+        await OptionalAsync<decimal>(
+            s_correctsTotal, each => each.Corrects is { } charge ? Exact(charge.Total) : null);
         group.CompleteValidate();
         _waiting.Clear();
 
         Task TextsAsync(DataField field, Func<StatementLine, string?> value) =>
             group.WriteAsync(field, _waiting.Select(value).ToArray()!);
+
+        Task OptionalAsync<T>(DataField field, Func<StatementLine, T?> value)
+            where T : struct => group.WriteAsync<T>(
+                field, _waiting.Select(value).ToArray(), cancellationToken: stop);
 
         Task ValuesAsync<T>(DataField field, Func<StatementLine, T> value)
             where T : struct => group.WriteAsync<T>(

@@ -38,13 +38,13 @@ internal static class TaxSplit
 {
     private const int Million = 1_000_000;
 
-    public static ImmutableArray<TaxPart> Of(Cdr cdr, CdrPrice? price, bool isReverseCharged)
+    public static ImmutableArray<TaxPart> Of(Cdr cdr, CdrPrice? price)
     {
         if (price is not null)
         {
             return Split(
                 cdr.Total, cdr.EnergyWh, price.Lines, price.BeforeTaxes, price.AfterTaxes,
-                isReverseCharged);
+                isReverseCharged: cdr.ReverseChargedTax is not null);
         }
 
         long energy = Share(
@@ -54,10 +54,11 @@ internal static class TaxSplit
         return [Part(null, cdr.EnergyWh, energy, cdr.Total.Amount, 0, cdr.Total.Currency)];
     }
 
-    public static ImmutableArray<TaxPart> Of(
-        Money total, FeePriceAnswer? fee, bool isReverseCharged) => fee is null
-        ? [Part(null, 0, 0, total.Amount, 0, total.Currency)]
-        : Split(total, 0, [.. fee.Lines], fee.BeforeTaxes, fee.AfterTaxes, isReverseCharged);
+    public static ImmutableArray<TaxPart> Of(BrokenLeg broken, FeePriceAnswer? fee) => fee is null
+        ? [Part(null, 0, 0, broken.Penalty.Amount, 0, broken.Penalty.Currency)]
+        : Split(
+            broken.Penalty, 0, [.. fee.Lines], fee.BeforeTaxes, fee.AfterTaxes,
+            isReverseCharged: broken.ReverseChargedTax is not null);
 
     /// <summary>Scales the parts down to a smaller total.</summary>
     public static ImmutableArray<TaxPart> Reduce(ImmutableArray<TaxPart> parts, Money total)

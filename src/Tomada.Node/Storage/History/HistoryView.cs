@@ -65,6 +65,10 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
                 : null;
     }
 
+    /// <summary>Returns the content of an OCPI tariff from the state or the past, or null.</summary>
+    public OcpiTariff? OcpiTariff(Digest hash) => State.OcpiTariffs.GetValueOrDefault(hash)
+        ?? Retired(HistoryRows.OcpiTariff, hash.ToArray());
+
     /// <summary>The site of an EVSE, also of a withdrawn one; null when it has none.</summary>
     public string? SiteOf(EvseId id) => State.Evses.TryGetValue(id, out Evse? evse)
         ? evse.Published.Location.ToString()

@@ -1,0 +1,102 @@
+using System.Net.Mime;
+using Microsoft.AspNetCore.Http.Features;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Settlement.Books;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Node.Control;
+
+/// <summary>Compares uploaded books with a period. The node does not store the file.</summary>
+internal static class ReconciliationEndpoint
+{
+    private const int MebibytesMax = StatementLimits.BooksBytesMax >> 20;
+
+    private static readonly ControlParameter s_decimal = new(
+        "decimal", typeof(string),
+        "The decimal separator: `point` or `comma`. Default: detected from the amounts.");
+
+    private static readonly ControlParameter[] s_columns =
+    [
+        .. new[]
+        {
+            BookColumns.Id, BookColumns.Amount, BookColumns.Currency, BookColumns.Type,
+            BookColumns.Mark, BookColumns.Debit, BookColumns.Credit,
+        }.Select(each => new ControlParameter(
+            each, typeof(string), $"The name of the {each} column, if it is not a usual one.")),
+    ];
+
+    public static void MapReconciliation(this ControlRoutes routes, NodeStatus status)
+    {
+        // Large books need much memory, so the node compares one file at a time.
+        int readers = 0;
+        routes.Map(
+            HttpMethods.Post,
+            new("/statements/{period:int}/reconciliation", "reconcileBooks", StaffRole.Money,
+                "Compare this company's books, a CSV file, with a settlement period.",
+                [StatementEndpoints.PeriodNumber, s_decimal, .. s_columns]),
+            new ControlBodies(
+                typeof(string), typeof(ReconciliationAnswer), MediaTypeNames.Application.Json),
+            async context =>
+            {
+                try
+                {
+                    if (Interlocked.Increment(ref readers) > 1)
+                    {
+                        throw ControlProblem.Unprocessable(
+                            "The node is comparing another file. Try again in a minute.",
+                            "O nó está comparando outro arquivo. Tente novamente em um minuto.");
+                    }
+
+                    await context.Response.WriteAsJsonAsync(
+                        await CompareAsync(context, status),
+                        ControlJson.Default.ReconciliationAnswer,
+                        cancellationToken: context.RequestAborted);
+                }
+                finally
+                {
+                    Interlocked.Decrement(ref readers);
+                }
+            });
+    }
+
+    private static async Task<ReconciliationAnswer> CompareAsync(
+        HttpContext context, NodeStatus status)
+    {
+        CancellationToken stop = context.RequestAborted;
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
+            .MaxRequestBodySize = StatementLimits.BooksBytesMax;
+        DecimalMark? mark = StatementFileEndpoint.Choice<DecimalMark>(s_decimal, context);
+        BookColumns columns = new(s_columns.Where(each => each.Text(context) is { Length: > 0 })
+            .ToDictionary(each => each.Name, each => each.Text(context)!));
+        try
+        {
+            using MemoryStream body = new();
+            await context.Request.Body.CopyToAsync(body, stop);
+            BookedRows rows = BooksFile.Read(body.ToArray(), columns);
+            Statement statement = await StatementFileEndpoint.OpenAsync(
+                status, (int)StatementEndpoints.PeriodNumber.Number(context)!, stop);
+            return Reconciliation
+                .Of(await statement.ReadAllAsync(stop), rows.Rows, status.Company, mark)
+                .ToAnswer(rows, StatementLimits.DifferencesListedMax);
+        }
+        catch (BadHttpRequestException unreadable)
+        {
+            throw ControlProblem.BadRequest(
+                $"Cannot read the file. Send at most {MebibytesMax} MiB. {unreadable.Message}",
+                $"Não foi possível ler o arquivo. Envie até {MebibytesMax} MiB.");
+        }
+        catch (BooksFormatException invalid)
+        {
+            throw ControlProblem.BadRequest(
+                $"Cannot read the file: {invalid.Message}.",
+                $"Não foi possível ler o arquivo: {invalid.Portuguese}.");
+        }
+        catch (UserException failed)
+        {
+            throw StatementFileEndpoint.Conflict(failed);
+        }
+    }
+}
