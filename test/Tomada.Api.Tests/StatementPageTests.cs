@@ -46,6 +46,22 @@ public sealed class StatementPageTests(OneCompany company)
     }
 
     [Fact]
+    public async Task A_date_range_includes_the_earlier_periods_that_can_have_its_lines()
+    {
+        HistoryView history = await HistoryAsync();
+        Period open = history.State.Periods.Values.Last();
+        StatementPageAnswer all = Since(history.Period(1)!.From);
+        Assert.Equal(company.Session, Assert.Single(all.Items).Cdr!.Session);
+        Assert.Equal(1, all.Earlier![^1].Number);
+        StatementPageAnswer later = Since(open.From.Plus(TimeSpan.FromDays(1)));
+        Assert.Equal((0, 0), (later.Items.Length, later.Earlier!.Length));
+
+        StatementPageAnswer Since(Timestamp time) => StatementEndpoints.Page(
+            history, new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company,
+            open.Number, long.MaxValue, time);
+    }
+
+    [Fact]
     public async Task A_company_has_only_its_own_lines()
     {
         JsonElement page = await ReadAsync(CompanyId.Parse("br-zzz"), 1);

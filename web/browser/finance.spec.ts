@@ -74,6 +74,39 @@ async function breakReservation(nodes: Map<string, Company>) {
   return undefined;
 }
 
+/** Exports a paid period by date and by number, and compares it with books that have an error. */
+async function bookPeriod(page: Page, period: number, reference: string, statement: string) {
+  async function save(): Promise<string> {
+    const coming = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Download statement' }).click();
+    return readFile(await (await coming).path(), 'utf8');
+  }
+  async function compare(books: string) {
+    await page.getByLabel('Your books (CSV)')
+      .setInputFiles({ name: 'books.csv', mimeType: 'text/csv', buffer: Buffer.from(books) });
+    await page.getByRole('button', { name: 'Compare' }).click();
+  }
+
+  await page.getByLabel('First day').fill('2020-01-01');
+  await page.getByLabel('Last day').fill('2999-01-01');
+  await page.getByRole('combobox', { name: 'File' }).selectOption('Lines (CSV)');
+  expect(await save()).toContain(found(statement.split('\r\n')[1]).split(',', 13).join(','));
+
+  await page.getByRole('link', { name: `Period ${period}`, exact: true }).click();
+  await expect(page.getByRole('table', { name: 'Totals by partner' })).toContainText('R$');
+  await expect(page.getByRole('table', { name: 'Remittance advice' })).toContainText(reference);
+  await page.getByRole('combobox', { name: 'File' }).selectOption('Remittance advice (CSV)');
+  await page.getByRole('combobox', { name: 'Decimal separator' }).selectOption('comma');
+  expect(await save()).toMatch(new RegExp(`;PAYMENT;-?\\d+,\\d\\d;BRL;${reference};`));
+
+  await compare(statement);
+  await expect(page.getByRole('alert')).toHaveText('Your books match the ledger.');
+  await compare(`${statement},<b>x</b>,,,,,,,,,,7.00,EUR`);
+  await expect(page.getByRole('table', { name: 'Differences' }))
+    .toContainText(/Not in this period\s*<b>x<\/b>.*€7\.00/s);
+  await glance(page, 'a period and its differences');
+}
+
 // These tests change the same balances.
 test.describe.configure({ mode: 'default' });
 
@@ -204,8 +237,10 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
     await ask(found(nodes.get(to)), '/transactions', { kind: 'ConfirmPayment', body });
   }
 
-  await page.getByRole('link', { name: 'Periods' }).click();
-  expect(await download(page, `Statement of period ${period} as CSV`)).toMatch(/\n.*\d\.\d\d,BRL/);
+  await open(page, found(nodes.get(payment.to)), 'finance/periods');
+  const statement = await download(page, `Statement of period ${period} as CSV`);
+  expect(statement).toMatch(/\n.*\d\.\d\d,BRL/);
+  await bookPeriod(page, period, reference, statement);
   await page.getByRole('link', { name: 'Credit limits' }).click();
   // The limit is too high to stop any car.
   await act(page, 'Set limit', (dialog) => dialog.getByLabel('Amount').fill('900000'));

@@ -44,6 +44,7 @@ internal static class ClearingBench
             .. Closing(world, accepting.After, charges),
             Posting(world),
             .. ClearingPrices.Measure(world, PricedMin),
+            .. StatementBench.Measure(charges),
         ];
         BenchReport.PrintCriteria(console, criteria);
         console.WriteLine("accepting all CDRs at their deadline: "

@@ -126,7 +126,7 @@ internal static class StatementCommand
             ?? throw Usage($"--time-zone: '{zone}' is unknown; use a name such as America/Bahia");
         DateRange range = new(Parse("--from", from), Parse("--until", until));
         return range.IsEmpty
-            ? throw Usage($"--until {until} is not after --from {from}; give the day after the last")
+            ? throw Usage($"--until {until} is not after --from {from}; give a later date")
             : range;
 
         Timestamp? Parse(string option, string? text)

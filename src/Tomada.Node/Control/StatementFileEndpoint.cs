@@ -61,7 +61,8 @@ internal static class StatementFileEndpoint
         routes.Get(
             new("/statements/{period:int}/summary", "getStatementSummary", StaffRole.Look,
                 "Get this company's totals and remittance advice for a settlement period.", period),
-            context => SummarizeAsync(status, (int)period.Number(context)!, context.RequestAborted));
+            context =>
+                SummarizeAsync(status, (int)period.Number(context)!, context.RequestAborted));
     }
 
     /// <summary>Reads a parameter whose values are the lowercase names of an enum.</summary>

@@ -23,6 +23,8 @@ public sealed partial class AmountReader(DecimalMark mark)
     /// </summary>
     private const int AmountLengthMax = 100;
 
+    private const int AmountMax = StatementLimits.BooksAmountMax;
+
     // S and H are the German marks for debit and credit.
     private const string MarkPattern = "(?<mark>(?i:DR|DB|CR|[DCSH]))";
 
@@ -95,12 +97,12 @@ public sealed partial class AmountReader(DecimalMark mark)
     {
         decimal amount = Read(row);
         Currency currency = CurrencyOf(row, likely);
-        if (Math.Abs(amount) > StatementLimits.BooksAmountMax)
+        if (Math.Abs(amount) > AmountMax)
         {
             throw BooksFormatException.At(
                 row.Line,
-                $"'{row.Amount}' is above the limit of {StatementLimits.BooksAmountMax}; correct it",
-                $"'{row.Amount}' excede o limite de {StatementLimits.BooksAmountMax}; corrija-o");
+                $"'{row.Amount}' is above the limit of {AmountMax}; correct it",
+                $"'{row.Amount}' excede o limite de {AmountMax}; corrija-o");
         }
 
         for (int i = 0; i < currency.Exponent; i++)

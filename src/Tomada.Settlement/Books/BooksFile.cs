@@ -122,8 +122,8 @@ public static class BooksFile
             bool isTotal = id.Length == 0 || s_sums.Any(each => id.StartsWith(each, Ignored));
 
             // Of a debit and a credit column, the unused one is empty, a dash or zero.
-            AmountColumn[] used =
-                [.. places.Amounts.Where(x => Field(x.Index).AsSpan().ContainsAnyInRange('1', '9'))];
+            IEnumerable<AmountColumn> used =
+                places.Amounts.Where(x => Field(x.Index).AsSpan().ContainsAnyInRange('1', '9'));
             foreach (AmountColumn column in used.DefaultIfEmpty(places.Amounts.MaxBy(
                 each => Field(each.Index)?.Length)!))
             {

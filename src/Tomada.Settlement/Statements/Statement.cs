@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -135,11 +134,11 @@ public sealed class Statement
 
         if (!SpansPeriods || Period.Until is not null)
         {
-            RequireWhole(Period.Number, _first.Positions is { } open ? [.. open] : Period.Positions);
+            RequireWhole(Period.Number, _first.Positions ?? [.. Period.Positions]);
         }
     }
 
-    private void RequireWhole(int period, ImmutableArray<Position> positions)
+    private void RequireWhole(int period, IEnumerable<Position> positions)
     {
         Dictionary<Currency, Money> own = positions.Where(each => each.Company == Company)
             .ToDictionary(each => each.Net.Currency, each => each.Net);

@@ -54,7 +54,7 @@ internal sealed class StatementParquet : IStatementFile
         StatementTable about = About(statement);
         _file.CustomMetadata = about.Columns.Zip(about.Rows.Single())
             .Where(each => each.Second is not null)
-            .ToDictionary(each => each.First, each => FormattableString.Invariant($"{each.Second}"));
+            .ToDictionary(x => x.First, x => FormattableString.Invariant($"{x.Second}"));
     }
 
     public static async Task<StatementParquet> CreateAsync(

@@ -41,6 +41,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
                 "/cdrs", "/cdrs?before=5", "/statements/1?company=br-bbb", "/statements/2",
                 "/statements/1/file", "/statements/1/file?format=json",
                 "/statements/1/file?format=parquet", "/rules", "/network", "/sign-in",
+                "/statements/1/file?format=xlsx", "/statements/1/file?report=advice&decimal=comma",
+                "/statements/1/summary", "/statements/2?since=2020-01-01T00:00:00Z",
+                "/statement-file?from=2020-01-01T00:00:00Z",
             ])
         {
             await _node.CallAsync($"GET {path}");
@@ -67,6 +70,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
         await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);
+        await _node.CallAsync("POST /statements/1/reconciliation", "id,total\nx,1 EUR");
         await _node.CallAsync("GET /session-history");
         await _node.CallAsync("GET /session-history/file");
         await _node.CallAsync($"GET /session-history/detail?id={trip}/1/1", null, 404);
@@ -123,7 +127,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
             ("GET /cdrs?before=soon", null, 400, "Invalid before 'soon'. Use an integer."),
             ("GET /statements/7", null, 404, "There is no period 7."),
             ("GET /statements/7/file", null, 409, "There is no period 7."),
-            ("GET /statements/1/file?format=xls", null, 400, "'xls'. Use csv, json or parquet."),
+            ("GET /statements/1/file?format=xls", null, 400, "Use csv, json, parquet or xlsx."),
+            ("GET /statements/1/file?report=advice", null, 409, "it is not closed"),
+            ("GET /statement-file", null, 400, "Invalid from ''. Use a time"),
+            ("POST /statements/1/reconciliation", "id,total\nx,?", 400, "line 2: '?' is not an"),
             ("POST /devices", """{"kind":"boat","id":"a"}""", 400, "'boat'. Use 'car' or"),
             ("POST /devices", """{"kind":"car"}""", 400, "The field 'id' is missing."),
             ("POST /devices", """{"kind":"car","id":1}""", 400, "wrong type at $.id."),

@@ -79,7 +79,7 @@ public class ReconcileTests
             {s_penalty},5.00,BRL
             """));
         Assert.False(found.IsEqual);
-        Assert.Equal(s_small, Assert.Single(found.Missing).Id);
+        Assert.Equal(s_small, Assert.Single(found.Missing).Line.Id);
         Assert.Equal((4, unknown), (found.Unknown[0].Line, Assert.Single(found.Unknown).Id));
         Assert.Equal(
             new Money(2_000, Currency.Brl), Assert.Single(found.Other).Owed);
@@ -133,7 +133,7 @@ public class ReconcileTests
     [InlineData("session;total;currency\nx;1,50;Real", "'Real' is not a currency")]
     public async Task A_file_that_cannot_be_read_says_where_and_why(string file, string why)
     {
-        FormatException refused = await Assert.ThrowsAsync<FormatException>(
+        FormatException refused = await Assert.ThrowsAsync<BooksFormatException>(
             () => CompareAsync(Encoding.UTF8.GetBytes(file)));
         Assert.Contains(why, refused.Message, StringComparison.Ordinal);
     }
@@ -152,7 +152,7 @@ public class ReconcileTests
     }
 
     private static async Task<Reconciliation> CompareAsync(
-        byte[] file, BookColumns? columns = null) => ReconcileCommand.Compare(
+        byte[] file, BookColumns? columns = null) => Reconciliation.Of(
         await PeriodOfThree.LinesAsync(),
         BooksFile.Read(file, columns ?? new BookColumns(new Dictionary<string, string>())).Rows,
         PeriodOfThree.Company,

@@ -1,5 +1,4 @@
 using System.Text;
-using Tomada.Cli.Clearing;
 using Tomada.Demo.Scenario;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
@@ -20,7 +19,7 @@ public class SpoiledFileTests
         List<StatementLine> ledger = await PeriodOfThree.LinesAsync();
         string books = $"session;total;currency\n{PeriodOfThree.Id('a', "1/1")};\"1.020,00\";BRL\n"
             + $"{PeriodOfThree.Id('c', "1/1")};(15);JPY\n";
-        AssertReadOrRefused(Encoding.UTF8.GetBytes(books), file => ReconcileCommand.Compare(
+        AssertReadOrRefused(Encoding.UTF8.GetBytes(books), file => Reconciliation.Of(
             ledger,
             BooksFile.Read(file, new BookColumns(new Dictionary<string, string>())).Rows,
             PeriodOfThree.Company,

@@ -21,12 +21,12 @@ public class StatementTests
         string trip = new('a', 64);
         Assert.Equal(
             $"CDR,{trip}/1/1,{trip},1,br-aaa,br-bbb,br-bbb/dc-1,2026-12-23T10:30:00.000Z,20000,"
-            + $"16.00,4.00,20.00,BRL,-20.00,71,90,{PeriodOfThree.Root}",
+            + $"16.00,4.00,20.00,BRL,-20.00,71,90,{PeriodOfThree.Root},3,CHARGE,,false,0.00,,,",
             rows[1]);
         string broken = new('f', 64);
         Assert.Equal(
             $"PENALTY,{broken}/2,{broken},2,br-bbb,br-aaa,,2026-12-24T08:00:00.000Z,0,5.00,0.00,"
-            + $"5.00,BRL,5.00,55,90,{PeriodOfThree.Root}",
+            + $"5.00,BRL,5.00,55,90,{PeriodOfThree.Root},3,CHARGE,,false,0.00,,,",
             rows[5]);
         Assert.Equal(8, rows.Length);
     }
@@ -36,8 +36,8 @@ public class StatementTests
     {
         string text = Encoding.UTF8.GetString(await WriteAsync(StatementFormat.Csv));
         Assert.EndsWith(
-            $"TOTAL,,,,,,,,60000,33.40,4.00,37.40,BRL,-20.40,,90,{PeriodOfThree.Root}\r\n"
-            + $"TOTAL,,,,,,,,20000,1500,0,1500,JPY,-1500,,90,{PeriodOfThree.Root}\r\n",
+            $"TOTAL,,,,,,,,60000,33.40,4.00,37.40,BRL,-20.40,,90,{PeriodOfThree.Root},,,,,,,,\r\n"
+            + $"TOTAL,,,,,,,,20000,1500,0,1500,JPY,-1500,,90,{PeriodOfThree.Root},,,,,,,,\r\n",
             text,
             StringComparison.Ordinal);
     }
@@ -102,7 +102,7 @@ public class StatementTests
                 CompanyId.Parse("br-bbb"), DisputeReason.LessEnergy, Digest.Zero,
                 new Money(1_000, Currency.Brl), new Money(300, Currency.Brl),
                 DisputeState.Credited, new Timestamp(0), corrects, null, [], ended, 3),
-            StatementLine.Of(PeriodOfThree.Charge('a', "br-bbb/dc-1", 1_000, Currency.Brl), null, 1),
+            StatementLine.Of(new(PeriodOfThree.Charge('a', "br-bbb/dc-1", 1_000, Currency.Brl))),
             80);
         Assert.Equal(
             (LineKind.Credit, debtor, creditor, amount, ended, 80L),
@@ -116,7 +116,7 @@ public class StatementTests
         Statement statement = await PeriodOfThree.OpenAsync(ledgerBrl: -2_041);
         UserException refused = await Assert.ThrowsAsync<UserException>(
             () => StatementWriter.WriteAsync(
-                statement, StatementFormat.Csv, new MemoryStream(), Stop));
+                statement, new(StatementFormat.Csv, Claims.Network), new MemoryStream(), Stop));
         Assert.Equal(ExitCodes.Failed, refused.ExitCode);
         Assert.Contains("-20.40 BRL", refused.Message, StringComparison.Ordinal);
         Assert.Contains("-20.41 BRL", refused.Message, StringComparison.Ordinal);
@@ -147,7 +147,7 @@ public class StatementTests
     {
         using MemoryStream file = new();
         await StatementWriter.WriteAsync(
-            await PeriodOfThree.OpenAsync(), format, file, Stop);
+            await PeriodOfThree.OpenAsync(), new(format, Claims.Network), file, Stop);
         return file.ToArray();
     }
 }

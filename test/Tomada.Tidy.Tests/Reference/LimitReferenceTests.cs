@@ -33,6 +33,7 @@ public partial class LimitReferenceTests
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),
         ("Session list", "Node", "SessionHistoryLimits"),
+        ("Statements and reconciliation", "Settlement", "StatementLimits"),
         ("Statements in disputes", "Node", "DisputeLimits"),
         ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),

@@ -65,7 +65,7 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
                 : null;
     }
 
-    /// <summary>Returns the content of an OCPI tariff from the state or the past, or null.</summary>
+    /// <summary>Returns an OCPI tariff from the state or the past, or null.</summary>
     public OcpiTariff? OcpiTariff(Digest hash) => State.OcpiTariffs.GetValueOrDefault(hash)
         ?? Retired(HistoryRows.OcpiTariff, hash.ToArray());
 

@@ -6,6 +6,7 @@
   import SessionList from '../sessions/SessionList.svelte';
   import CompanyDetails from './accounts/CompanyDetails.svelte';
   import Balances from './Balances.svelte';
+  import PeriodBooks from './books/PeriodBooks.svelte';
   import Disputes from './Disputes.svelte';
   import { t } from './finance.texts';
   import Limits from './Limits.svelte';
@@ -20,6 +21,7 @@
     'accounts',
   ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
+  const period = $derived(Number($address.parts[2]));
   const accounts = $derived(facts.accounts);
   const self = $derived(facts.signIn.company);
   const counts = $derived<Record<string, number | undefined>>({
@@ -42,6 +44,7 @@
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />
+  {:else if tab === 'periods' && period > 0}{#key period}<PeriodBooks {period} />{/key}
   {:else if tab === 'periods'}<Periods {accounts} {self} />
   {:else}<Balances {accounts} {self} />{/if}
 {/if}

@@ -8,6 +8,8 @@
   import type { Accounts } from '../answers';
   import type { components } from '../api-types';
   import { cash, control, during, when } from '../world';
+  import { t as books } from './books/books.texts';
+  import StatementDownload from './books/StatementDownload.svelte';
   import ClosePeriod from './ClosePeriod.svelte';
   import { label, t } from './finance.texts';
 
@@ -57,7 +59,8 @@
             {@const positions = number === open ? accounts.positions : period?.positions ?? []}
             <tr>
               <td data-name={$t('periodColumn')}>
-                <strong>{$t('period', { n: number })}</strong><br />
+                <a href="#/finance/periods/{number}"><strong>{$t('period', { n: number })}</strong></a>
+                {#if period?.month}({period.month}){/if}<br />
                 <span class="soft small">
                   {#if period?.until}{$during(period.from, period.until)}
                   {:else if period}{$t('period.since', { time: $when(period.from, 'minute') })}{/if}
@@ -75,7 +78,7 @@
               </td>
               <td data-name={$t('statement')}>
                 <span class="row">
-                  {#each period ? ['CSV', 'JSON', 'Parquet'] : [] as format (format)}
+                  {#each period ? ['XLSX', 'CSV', 'JSON', 'Parquet'] : [] as format (format)}
                     <a
                       href="/control/v1/statements/{number}/file?format={format.toLowerCase()}"
                       download
@@ -100,4 +103,10 @@
       </button>
     </div>
   {/if}
+</section>
+
+<section class="card stack" aria-label={$books('download.range')}>
+  <h2>{$books('download.range')}</h2>
+  <p class="soft">{$books('download.rangeHint')}</p>
+  <StatementDownload />
 </section>

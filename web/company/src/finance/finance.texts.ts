@@ -69,8 +69,10 @@ export const t = texts({
   ],
   statement: ['Statement', 'Extrato'],
   'statement.hint': [
-    'A statement lists your charges, penalties and credits in a period.',
-    'O extrato lista suas cobranças, multas e estornos em um período.',
+    'A statement lists your charges, penalties and credits in a period. Select a period for its '
+    + 'totals and remittance advice, or to compare it with your books.',
+    'O extrato lista suas cobranças, multas e estornos em um período. Selecione um período para '
+    + 'ver os totais e o aviso de pagamento, ou para conciliá-lo.',
   ],
   'statement.file': ['Statement of period {n} as {format}', 'Extrato do período {n} em {format}'],
   newer: ['Newer periods', 'Períodos mais recentes'],
