@@ -159,7 +159,7 @@ internal static class StatementCommand
         StatementFormat format = parsed.GetValue(s_format) ?? FormatOf(to);
         if (format is StatementFormat.Parquet or StatementFormat.Xlsx && to is null)
         {
-            throw Usage($"{format} is a binary format; name a file with --out");
+            throw Usage("xlsx and parquet are binary formats; name a file with --out");
         }
 
         DateRange range =

@@ -788,6 +788,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/statement-file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download this company's statement for a date range. `from` is required.
+         * @description Role: `look`.
+         */
+        get: operations["getStatementFileByDate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/statements/{period}/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get this company's totals and remittance advice for a settlement period.
+         * @description Role: `look`.
+         */
+        get: operations["getStatementSummary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/statements/{period}/reconciliation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Compare this company's books, a CSV file, with a settlement period.
+         * @description Role: `money`.
+         */
+        post: operations["reconcileBooks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/devices": {
         parameters: {
             query?: never;
@@ -2524,6 +2584,36 @@ export interface components {
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
         };
+        /** @description A payment in a remittance advice. */
+        AdvicePayment: {
+            /** @description The payment reference. */
+            reference: string;
+            /** @description The same reference in the form of ISO 11649. */
+            shortReference: string;
+            /** @description The company that pays. */
+            from: string;
+            /** @description The company that is paid. */
+            to: string;
+            /** @description The whole payment. */
+            amount: components["schemas"]["Money"];
+            /** @description The state of the payment on the ledger, such as CONFIRMED. */
+            state: string;
+        };
+        /** @description One part of an open item, and what clears it. An open item is everything that the company charged a partner in the period, or everything that the partner charged it. Amounts are positive if the company is owed them. */
+        AdviceRow: {
+            /** @description The other company. */
+            partner: string;
+            /** @description RECEIVABLE or PAYABLE. */
+            side: string;
+            /** @description The whole open item; null for LOSS_SHARING. */
+            itemTotal: null | components["schemas"]["Money"];
+            /** @description OFFSET against the same partner, NETTING against other partners, a PAYMENT, or LOSS_SHARING for a payment that was added because another was not made. */
+            clearedBy: string;
+            /** @description The part that is cleared. */
+            amount: components["schemas"]["Money"];
+            /** @description The payment; null for OFFSET and NETTING. */
+            payment: null | components["schemas"]["AdvicePayment"];
+        };
         /** @description A named API token. */
         ApiToken: {
             /** @description Its name. */
@@ -2599,6 +2689,29 @@ export interface components {
             end?: components["schemas"]["Time"];
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+        };
+        /** @description A difference between the books and the ledger. */
+        BookDifference: {
+            /** @description MISSING from the books, UNKNOWN to the ledger, DIFFERENT or DUPLICATE. */
+            kind: string;
+            /** @description The session or leg. */
+            id: string;
+            /**
+             * Format: int32
+             * @description The first line of the file; null for MISSING.
+             */
+            line: null | number;
+            /** @description The amount in the books; null for MISSING. */
+            books: null | components["schemas"]["Money"];
+            /** @description The amount on the ledger; null for UNKNOWN and DUPLICATE. */
+            ledger: null | components["schemas"]["Money"];
+        };
+        /** @description The sums of one currency. */
+        BookTotal: {
+            /** @description The sum of the books. */
+            books: components["schemas"]["Money"];
+            /** @description The sum of the ledger, with the same signs. */
+            ledger: components["schemas"]["Money"];
         };
         /** @description A connected company that is not a member. */
         Candidate: {
@@ -5228,6 +5341,44 @@ export interface components {
             /** @description The tariffs. */
             tariffs: components["schemas"]["OwnTariff"][];
         };
+        /** @description The sum of a statement's lines for one partner and tax rate. Credit notes are negative. */
+        PartnerTotal: {
+            /** @description The other company. */
+            partner: string;
+            /** @description RECEIVABLE, PAYABLE, or OWN for sessions at the company's own EVSEs. */
+            side: string;
+            /** @description What was charged: CDR, NO_SHOW or PENALTY. */
+            kind: string;
+            /** @description Whether the lines return amounts of earlier periods. */
+            creditNote: boolean;
+            /**
+             * Format: double
+             * @description The tax rate in percent; null if there is none.
+             */
+            taxRate: null | number;
+            /** @description Whether the buyer accounts for the tax. */
+            reverseCharge: boolean;
+            /**
+             * Format: int32
+             * @description The number of lines. A line with several rates counts for each.
+             */
+            lines: number;
+            /**
+             * Format: int64
+             * @description The energy.
+             */
+            energyWh: number;
+            /** @description The part of the net amount that pays for energy. */
+            energyNet: components["schemas"]["Money"];
+            /** @description The amount without tax. */
+            net: components["schemas"]["Money"];
+            /** @description The tax. */
+            tax: components["schemas"]["Money"];
+            /** @description The amount with tax. */
+            total: components["schemas"]["Money"];
+            /** @description The effect on the company's position: negative if it owes. */
+            position: components["schemas"]["Money"];
+        };
         /** @description A company that no longer votes. */
         Party: {
             /** @description Its ID. */
@@ -5407,6 +5558,32 @@ export interface components {
             id: string;
             /** @description The company whose claim stands at this node. */
             holder: string;
+        };
+        /** @description The result of comparing a company's books with a settlement period. */
+        Reconciliation: {
+            /** @description Whether there is no difference. */
+            matches: boolean;
+            /**
+             * Format: int32
+             * @description The number of rows that were read.
+             */
+            rows: number;
+            /**
+             * Format: int32
+             * @description The number of rows that were skipped as totals.
+             */
+            skipped: number;
+            /** @description How the amounts were read: CHARGES_POSITIVE, PAYABLES_NEGATIVE, RECEIVABLES_DEBITED or PAYABLES_DEBITED. A debit is positive. */
+            signs: string;
+            /**
+             * Format: int32
+             * @description The number of differences, including any that are not listed.
+             */
+            differenceCount: number;
+            /** @description The differences. */
+            differences: components["schemas"]["BookDifference"][];
+            /** @description The sums for each currency. */
+            totals: components["schemas"]["BookTotal"][];
         };
         /** @description The progress of a recovery from a lost quorum. */
         Recovery: {
@@ -5964,6 +6141,15 @@ export interface components {
              * @description The value of `before` for the next page; absent on the last page.
              */
             before?: number;
+            /** @description The earlier periods whose claims are included; present only on the first page of a request with `since`. */
+            earlier?: components["schemas"]["LedgerPeriod"][];
+        };
+        /** @description The totals and the remittance advice of this company for a settlement period. */
+        StatementSummary: {
+            /** @description The totals for each partner and tax rate. */
+            totals: components["schemas"]["PartnerTotal"][];
+            /** @description The remittance advice; empty until the period is closed. */
+            advice: components["schemas"]["AdviceRow"][];
         };
         /** @description A charging station of this company. */
         Station: {
@@ -7230,6 +7416,8 @@ export interface operations {
             query?: {
                 /** @description The company's ID. Default: this company. */
                 company?: string;
+                /** @description Also list the claims of the earlier periods that can have lines from this time on. */
+                since?: string;
                 /** @description The `before` field of the previous page. Omit it for the first. */
                 before?: number;
             };
@@ -7258,8 +7446,16 @@ export interface operations {
     getStatementFile: {
         parameters: {
             query?: {
-                /** @description `csv`, `json` or `parquet`. Default: `csv`. */
+                /** @description `csv`, `xlsx`, `json` or `parquet`. Default: `csv`. */
                 format?: string;
+                /** @description The table of a CSV file: `lines`, `totals` or `advice`. Default: `lines`. */
+                report?: string;
+                /** @description The decimal separator of a CSV file: `point` or `comma`. Default: `point`. */
+                decimal?: string;
+                /** @description Only lines at or after this RFC 3339 time. */
+                from?: string;
+                /** @description Only lines before this RFC 3339 time. */
+                until?: string;
             };
             header?: never;
             path: {
@@ -7279,6 +7475,114 @@ export interface operations {
                     "text/csv": string;
                     "application/json": Record<string, unknown>;
                     "application/vnd.apache.parquet": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getStatementFileByDate: {
+        parameters: {
+            query?: {
+                /** @description Only lines at or after this RFC 3339 time. */
+                from?: string;
+                /** @description Only lines before this RFC 3339 time. */
+                until?: string;
+                /** @description `csv`, `xlsx`, `json` or `parquet`. Default: `csv`. */
+                format?: string;
+                /** @description The table of a CSV file: `lines`, `totals` or `advice`. Default: `lines`. */
+                report?: string;
+                /** @description The decimal separator of a CSV file: `point` or `comma`. Default: `point`. */
+                decimal?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                    "application/json": Record<string, unknown>;
+                    "application/vnd.apache.parquet": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getStatementSummary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a settlement period, closed or open. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StatementSummary"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    reconcileBooks: {
+        parameters: {
+            query?: {
+                /** @description The decimal separator: `point` or `comma`. Default: detected from the amounts. */
+                decimal?: string;
+                /** @description The name of the id column, if it is not a usual one. */
+                id?: string;
+                /** @description The name of the amount column, if it is not a usual one. */
+                amount?: string;
+                /** @description The name of the currency column, if it is not a usual one. */
+                currency?: string;
+                /** @description The name of the type column, if it is not a usual one. */
+                type?: string;
+                /** @description The name of the mark column, if it is not a usual one. */
+                mark?: string;
+                /** @description The name of the debit column, if it is not a usual one. */
+                debit?: string;
+                /** @description The name of the credit column, if it is not a usual one. */
+                credit?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The number of a settlement period, closed or open. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reconciliation"];
                 };
             };
             "4XX": components["responses"]["Problem"];
