@@ -6,7 +6,7 @@
   import Table from '../../../../shared/ui/Table.svelte';
   import type { components } from '../../api-types';
   import { cash, control } from '../../world';
-  import { label, t } from './books.texts';
+  import { label as nameOf, t } from './books.texts';
 
   type Result = components['schemas']['Reconciliation'];
   type Row = Result['differences'][number] & { index: number };
@@ -86,7 +86,7 @@
     </p>
     <p class="soft">
       {$t('books.read', { rows: result.rows, skipped: result.skipped })}
-      {$label(`signs.${result.signs}`)}
+      {$nameOf(`signs.${result.signs}`)}
     </p>
     {#each result.totals as { books, ledger } (books.currency)}
       <p>{$t('books.sum', { books: $cash(books), ledger: $cash(ledger) })}</p>
@@ -97,7 +97,7 @@
 {#if rows.length > 0}
   <Table label={$t('differences')} {rows} {columns} idOf={(row) => String(row.index)} searchText={(row) => row.id}>
     {#snippet cell(row, key)}
-      {#if key === 'kind'}{$label(`difference.${row.kind}`)}
+      {#if key === 'kind'}{$nameOf(`difference.${row.kind}`)}
       {:else if key === 'id'}<code class="small">{visible(row.id)}</code>
       {:else if key === 'line'}{row.line ?? '—'}
       {:else}
