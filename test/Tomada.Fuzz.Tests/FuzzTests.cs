@@ -87,7 +87,7 @@ public class FuzzTests
             Kept.Write(group, keepers);
         }
 
-        Assert.Empty(findings);
+        Assert.True(findings.Count == 0, string.Join('\n', findings));
     }
 
     [Fact]

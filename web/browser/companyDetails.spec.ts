@@ -2,7 +2,9 @@
 import { ask } from './control';
 import { expect, glance, hasNoViolation, test } from './test';
 
-test('a changed bank account must be confirmed, and stays marked', async ({ page, companies }) => {
+test('a changed bank account must be confirmed, and stays marked', async ({
+  page, companies, complaints,
+}) => {
   const { company } = await ask(companies[1], '/sign-in') as { company: string };
   const { address } = await ask(companies[0], '/links', { roles: ['money'] }) as { address: string };
   await page.goto(address);
@@ -26,7 +28,6 @@ test('a changed bank account must be confirmed, and stays marked', async ({ page
   await save.click();
   await expect(card).toContainText('<b>Baobá</b> Ltda');
   await expect(card).toContainText('This account was entered or changed by');
-  await page.screenshot({ path: '/tmp/w/shots/files/list.png', fullPage: true });
   await glance(page, 'the company details');
 
   await card.getByRole('button', { name: 'Edit' }).last().click();
@@ -36,7 +37,6 @@ test('a changed bank account must be confirmed, and stays marked', async ({ page
   await expect(dialog).toContainText('Before: DE89 3704 0044 0532 0130 00');
   await expect(dialog).toContainText('After: DE79 0000 0000 0000 0000 02');
   await dialog.getByRole('checkbox').check();
-  await page.screenshot({ path: '/tmp/w/shots/files/form.png' });
   await hasNoViolation(page, 'a changed account');
   await save.click();
   await expect(card).toContainText('DE79 0000');
@@ -44,4 +44,5 @@ test('a changed bank account must be confirmed, and stays marked', async ({ page
   await card.getByRole('button', { name: 'Remove' }).last().click();
   await dialog.getByRole('button', { name: 'Remove' }).click();
   await expect(card).not.toContainText('DE79 0000');
+  expect(complaints.splice(0).filter((each) => !each.includes('400 (Bad Request)'))).toEqual([]);
 });

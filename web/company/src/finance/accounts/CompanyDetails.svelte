@@ -99,6 +99,11 @@
 {/if}
 
 <style>
+  /* An IBAN fits on one line. */
+  .grid {
+    grid-template-columns: repeat(auto-fill, minmax(min(28rem, 100%), 1fr));
+  }
+
   section {
     align-content: start;
   }
