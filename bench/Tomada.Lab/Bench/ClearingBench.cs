@@ -37,6 +37,7 @@ internal static class ClearingBench
         string size = charges.ToString("N0", CultureInfo.InvariantCulture);
         console.WriteLine($"{ClearingWorld.Companies} companies, {size} CDRs; "
             + "CPU time of one member");
+        Criterion[] bank = BankImportBench.Measure(charges);
         ClearingWorld world = new(charges);
         Blocks accepting = Accept(world);
         Criterion[] criteria =
@@ -45,6 +46,7 @@ internal static class ClearingBench
             Posting(world),
             .. ClearingPrices.Measure(world, PricedMin),
             .. StatementBench.Measure(charges),
+            .. bank,
         ];
         BenchReport.PrintCriteria(console, criteria);
         console.WriteLine("accepting all CDRs at their deadline: "

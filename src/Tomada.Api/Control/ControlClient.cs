@@ -246,15 +246,11 @@ public sealed class ControlClient : IDisposable
     public async Task<ImportCardsAnswer> ImportCardsAsync(
         Stream csv, CardImportOptions options, CancellationToken stop)
     {
-        using ControlClient patient = Open(_directory);
-        patient._http.Timeout = Timeout.InfiniteTimeSpan;
         string path = $"cards/import?replace={(options.Replace ? "true" : "false")}"
             + $"&ignoreOtherColumns={(options.IgnoreOtherColumns ? "true" : "false")}"
             + (options.DateOrder is { } order ? $"&dateOrder={Uri.EscapeDataString(order)}" : "");
         using StreamContent content = new(csv) { Headers = { ContentType = new("text/csv") } };
-        using HttpResponseMessage response =
-            await patient.SendContentAsync(HttpMethod.Post, path, content, stop);
-        return await ReadAsync<ImportCardsAnswer>(response, ExitCodes.Failed, stop);
+        return await UploadAsync<ImportCardsAnswer>(path, content, stop);
     }
 
     public Task<CardPageAnswer> CardsAsync(ListCardsRequest request, CancellationToken stop) =>
@@ -304,6 +300,24 @@ public sealed class ControlClient : IDisposable
     {
         using HttpResponseMessage response = await SendAsync(HttpMethod.Post, path, json, stop);
         return await ReadAsync<T>(response, ExitCodes.Failed, stop);
+    }
+
+    /// <summary>Posts files, without a timeout.</summary>
+    internal async Task<T> UploadAsync<T>(string path, HttpContent files, CancellationToken stop)
+    {
+        using ControlClient patient = Open(_directory);
+        patient._http.Timeout = Timeout.InfiniteTimeSpan;
+        using HttpResponseMessage response =
+            await patient.SendContentAsync(HttpMethod.Post, path, files, stop);
+        return await ReadAsync<T>(response, ExitCodes.Failed, stop);
+    }
+
+    internal async Task<byte[]> GetBytesAsync(string path, CancellationToken stop)
+    {
+        using HttpResponseMessage response = await SendAsync(HttpMethod.Get, path, null, stop);
+        return response.IsSuccessStatusCode
+            ? await response.Content.ReadAsByteArrayAsync(stop)
+            : await ReadAsync<byte[]>(response, ExitCodes.Failed, stop);
     }
 
     /// <summary>Posts a request that becomes a transaction, and waits for its result.</summary>

@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using System.CommandLine;
+using System.Text;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Demo.Cars;
-using Tomada.Ledger;
-using Tomada.Primitives;
 using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Writing;
 
 namespace Tomada.Cli.Clearing;
 
@@ -19,12 +18,12 @@ internal static class PaymentsCommand
         """
         List your open payments, or exchange them with your bank.
 
-        With --pain001, it writes the payments that you owe as ISO 20022 credit transfers. With
-        --camt054, it reads the bank's notifications, and reports or confirms each payment that was
-        booked in full. Partial payments are added up, so give all their notifications together.
+        With --pain001, it writes the payments that you owe as ISO 20022 credit transfers. Your node
+        remembers the file. A payment goes into another file only after the bank has returned it, or
+        after 'tomada company bank release'. The exit code is 1 if a payment that is left out needs
+        your attention.
 
-        It exits with code 1 if a booking needs your attention: a wrong amount or currency, a
-        duplicate, or an unknown reference.
+        --camt054 does the same as 'tomada company bank import'.
 
         Examples:
           tomada company payments --data aratu
@@ -61,21 +60,33 @@ internal static class PaymentsCommand
 
     private static readonly Option<FileInfo?> s_accounts = new("--accounts")
     {
-        Description = "The file with the bank accounts. "
+        Description = "The file with the bank accounts for --pain001. "
             + $"Default: {PaymentAccounts.FileName} in the data directory.",
     };
 
     private static readonly Option<FileInfo[]> s_camt = new("--camt054")
     {
-        Description = "Read the bank's notifications from these camt.054 files.",
+        Description = "Import these bank statements: camt.052, camt.053, camt.054, OFX or zip.",
         AllowMultipleArgumentsPerToken = true,
+    };
+
+    private static readonly Option<string?> s_date = new("--execution-date")
+    {
+        HelpName = "date",
+        Description = "The day on which the bank pays, as YYYY-MM-DD. Default: today, or "
+            + "Monday after a weekend.",
+    };
+
+    private static readonly Option<bool> s_dryRun = new("--dry-run")
+    {
+        Description = "With --pain001 or --camt054, show the result but change nothing.",
     };
 
     public static Command Create()
     {
         Command command = new("payments", Help)
         {
-            s_period, s_data, s_pain, s_version, s_accounts, s_camt,
+            s_period, s_data, s_pain, s_version, s_date, s_accounts, s_camt, s_dryRun,
         };
         command.SetAction(RunAsync);
         return command;
@@ -100,13 +111,33 @@ internal static class PaymentsCommand
         string folder = parsed.GetRequiredValue(s_data).FullName;
         using ControlClient control = ControlClient.Open(folder);
         CompanyNode node = await CompanyNode.ReadAsync(control, stop);
+        bool isDryRun = parsed.GetValue(s_dryRun);
         if (notifications.Length > 0)
         {
-            BankNotifications bank = Read(notifications);
-            return await TakeAsync(control, node.Self, node.Status.Network, bank, stop);
+            return await new BankExchange(node).ImportAsync(notifications, isDryRun);
         }
 
         int? only = parsed.GetValue(s_period);
+        if (parsed.GetValue(s_pain) is not { } file)
+        {
+            return await ListAsync(node, only);
+        }
+
+        PaymentAccounts accounts = PaymentAccounts.Load(
+            parsed.GetValue(s_accounts)
+            ?? new FileInfo(Path.Combine(folder, PaymentAccounts.FileName)));
+        return await new BankExchange(node).WriteAsync(file, new PaymentFileRequest(
+            only,
+            (int)parsed.GetValue(s_version),
+            parsed.GetValue(s_date),
+            parsed.GetValue(s_accounts) is null
+                ? null
+                : Encoding.UTF8.GetString(PaymentAccounts.Codec.EncodeJson(accounts)),
+            isDryRun));
+    }
+
+    private static async Task<int> ListAsync(CompanyNode node, int? only)
+    {
         UnpaidPayment[] open =
         [
             .. from each in (await MoneyView.ReadAsync(node)).Unpaid
@@ -114,15 +145,6 @@ internal static class PaymentsCommand
                where each.Payment.From == node.Self || each.Payment.To == node.Self
                select each,
         ];
-        if (parsed.GetValue(s_pain) is { } file)
-        {
-            PaymentAccounts accounts = PaymentAccounts.Load(
-                parsed.GetValue(s_accounts)
-                ?? new FileInfo(Path.Combine(folder, PaymentAccounts.FileName)));
-            CreditTransfers writer = new(accounts, parsed.GetValue(s_version));
-            return await OrderAsync(file, writer, [.. Owed(open, node)], node.Names);
-        }
-
         foreach (UnpaidPayment each in open)
         {
             Screen.Write(
@@ -131,88 +153,5 @@ internal static class PaymentsCommand
 
         Console.WriteLine($"You have {Display.Count(open.Length, "open payment")}.");
         return ExitCodes.Passed;
-    }
-
-    private static IEnumerable<CreditTransfer> Owed(UnpaidPayment[] open, CompanyNode node) =>
-        from each in open
-        where each.Payment.From == node.Self && each.Payment.ReferenceHash is null
-        select new CreditTransfer(
-            PaymentReference.Of(node.Status.Network, each.Period, each.Payment.Number),
-            each.Payment);
-
-    private static async Task<int> OrderAsync(
-        FileInfo file,
-        CreditTransfers writer,
-        ImmutableArray<CreditTransfer> transfers,
-        CompanyNames names)
-    {
-        if (transfers.IsEmpty)
-        {
-            Console.WriteLine("You have nothing to pay, so no file was written.");
-            return ExitCodes.Passed;
-        }
-
-        byte[] content = writer.Write(transfers, TimeProvider.System.GetUtcNow());
-        await AtomicFile.WriteAsync(file, to => to.WriteAsync(content).AsTask());
-        foreach (CreditTransfer each in transfers)
-        {
-            Screen.Write(MoneyCommand.Line(each.Reference, each.Payment, names));
-        }
-
-        Screen.Write(
-            $"Wrote {Display.Count(transfers.Length, "payment")} to {file}.\n"
-            + "Send this file to your bank once. Until a payment is reported, every new file "
-            + "contains it again.");
-        return ExitCodes.Passed;
-    }
-
-    private static BankNotifications Read(FileInfo[] files)
-    {
-        BankNotifications bank = new();
-        foreach (FileInfo file in files)
-        {
-            try
-            {
-                bank.Add(Files.ReadAll(file, BankNotifications.BytesMax));
-            }
-            catch (FormatException wrong)
-            {
-                throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
-            }
-        }
-
-        return bank;
-    }
-
-    private static async Task<int> TakeAsync(
-        ControlClient control,
-        CompanyId company,
-        string network,
-        BankNotifications bank,
-        CancellationToken stop)
-    {
-        ImmutableArray<BankFinding> found =
-            await BankFindings.FindAsync(control, company, network, bank.Entries, stop);
-        bool isWhole = found.All(each => !each.NeedsCare);
-        foreach (BankFinding each in found)
-        {
-            Screen.Write(BankFindings.Words(each));
-            if (BankFindings.BodyOf(each) is { } body)
-            {
-                SubmitAnswer end = await control.SubmitAsync(body, stop);
-                isWhole &= end.IsApplied();
-                string done = body is ReportPayment ? "Reported" : "Confirmed";
-                Screen.Write(end.IsApplied()
-                    ? $"  {done} on the ledger."
-                    : $"  Not {done.ToLowerInvariant()}: {end.Message()}");
-            }
-        }
-
-        int others = bank.Entries.Count(each =>
-            each.Reference?.Network != network[..PaymentReference.NetworkDigits]);
-        Console.WriteLine(
-            $"Read {Display.Count(bank.Entries.Count, "booking")}."
-            + (others > 0 ? $" Skipped {others} without a reference of this network." : ""));
-        return isWhole ? ExitCodes.Passed : ExitCodes.Failed;
     }
 }

@@ -37,6 +37,7 @@ internal static class CompanyCommand
             StatementCommand.Create(),
             ReconcileCommand.Create(),
             PaymentsCommand.Create(),
+            BankCommand.Create(),
             .. PaymentCommands.All(),
             .. DisputeCommands.All(),
             EvidenceCommands.Seal(),

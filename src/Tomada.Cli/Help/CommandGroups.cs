@@ -39,7 +39,7 @@ internal static class CommandGroups
                 + "set-availability free-evse withdraw-evse retire"),
             ("Settlement", "money cdrs statement reconcile close-period set-credit-limit"),
             ("Payments",
-                "payments report-payment confirm-payment deny-payment vote-payment "
+                "payments bank report-payment confirm-payment deny-payment vote-payment "
                 + "withdraw-payment-report vote-write-off"),
             ("Disputes",
                 "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute seal-evidence "

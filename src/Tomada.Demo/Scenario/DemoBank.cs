@@ -4,7 +4,7 @@ using System.Text;
 using System.Xml;
 using System.Xml.Linq;
 using Tomada.Primitives;
-using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Reading;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Demo.Scenario;
@@ -13,8 +13,8 @@ namespace Tomada.Demo.Scenario;
 internal sealed record BankTransfer(string Reference, Money Amount);
 
 /// <summary>
-/// The bank of all companies of the demo. It takes credit transfers as pain.001, and tells payer
-/// and payee what it booked as camt.054.
+/// The bank of all companies of the demo. It reads credit transfers as pain.001, and notifies payer
+/// and payee with camt.054.
 /// </summary>
 internal sealed class DemoBank(TimeProvider time)
 {
@@ -22,7 +22,7 @@ internal sealed class DemoBank(TimeProvider time)
 
     private int _bookings;
 
-    /// <summary>Reads what it shall pay.</summary>
+    /// <summary>Reads the transfers of a payment file.</summary>
     public static ImmutableArray<BankTransfer> Take(byte[] pain001)
     {
         using XmlReader xml = XmlReader.Create(
@@ -36,11 +36,11 @@ internal sealed class DemoBank(TimeProvider time)
                let amount = transfer.Element(asked + "Amt")!.Element(asked + "InstdAmt")!
                select new BankTransfer(
                    transfer.Element(asked + "PmtId")!.Element(asked + "EndToEndId")!.Value,
-                   BankNotifications.MoneyOf(amount)),
+                   BankAmounts.Parse(amount.Value, amount.Attribute("Ccy")!.Value)),
         ];
     }
 
-    /// <summary>What it booked for one account.</summary>
+    /// <summary>Writes the notification for one account.</summary>
     /// <param name="account">Its number.</param>
     /// <param name="booked">One entry each.</param>
     /// <param name="isCredit">Whether the money came.</param>

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
+using System.Text;
+using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Writing;
 
 namespace Tomada.Demo.Scenario;
 
@@ -22,27 +25,20 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
     public const long LossAfterMs = 90L * 24 * 60 * 60 * 1_000;
 
     private readonly DemoBank _bank = new(TimeProvider.System);
-    private readonly Dictionary<CompanyId, BankNotifications> _notifications = [];
-    private string _network = "";
 
     public async Task RunAsync(CancellationToken stop)
     {
-        _network = (await world.A.Control.StatusAsync(stop)).Network;
+        string network = (await world.A.Control.StatusAsync(stop)).Network;
         Period closed = await world.A.Control.PeriodAsync(period, stop);
         ImmutableArray<CreditTransfer> all =
         [
             .. closed.Payments.Select(each => new CreditTransfer(
-                PaymentReference.Of(_network, closed.Number, each.Number), each)),
+                PaymentReference.Of(network, closed.Number, each.Number), each)),
         ];
-        foreach (DemoCompany company in world.Companies)
-        {
-            _notifications[company.Id] = new BankNotifications();
-        }
-
         Dictionary<string, BankTransfer> asked = [];
-        foreach (var payer in all.GroupBy(each => each.Payment.From))
+        foreach (CompanyId payer in all.Select(each => each.Payment.From).Distinct())
         {
-            foreach (BankTransfer each in await OrderAsync(payer.Key, [.. payer], stop))
+            foreach (BankTransfer each in await OrderAsync(payer, stop))
             {
                 asked[each.Reference] = each;
             }
@@ -58,20 +54,25 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
 
     /// <summary>The payer writes its file, and the bank reads it.</summary>
     private async Task<ImmutableArray<BankTransfer>> OrderAsync(
-        CompanyId payer, ImmutableArray<CreditTransfer> transfers, CancellationToken stop)
+        CompanyId payer, CancellationToken stop)
     {
         PaymentAccounts accounts = new(
         [
             .. world.Companies.Select(each =>
                 new PaymentAccount(each.Id, each.Name, null, each.Id.Value, null, null)),
         ]);
-        string file = Path.Combine(Company(payer).Folder, "pay.xml");
-        await File.WriteAllBytesAsync(
-            file,
-            new CreditTransfers(accounts, PainVersion.V9)
-                .Write(transfers, TimeProvider.System.GetUtcNow()),
+        BankClient bank = new(Company(payer).Control);
+        PaymentFileRequest request = new(
+            period, Accounts: Encoding.UTF8.GetString(PaymentAccounts.Codec.EncodeJson(accounts)));
+        NewPaymentFileAnswer created = await world.UntilAsync(
+            $"{Company(payer).Name} to write its payment file",
+            () => bank.CreateFileAsync(request, stop),
+            answer => answer.File is not null,
             stop);
-        return DemoBank.Take(await File.ReadAllBytesAsync(file, stop));
+        byte[] content = await bank.DownloadAsync(created.File!.Id, stop);
+        string file = Path.Combine(Company(payer).Folder, "pay.xml");
+        await File.WriteAllBytesAsync(file, content, stop);
+        return DemoBank.Take(content);
     }
 
     /// <summary>Books the payments, and returns how many mistakes the payees noticed.</summary>
@@ -87,17 +88,17 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             Money part = whole.Amount with { Amount = whole.Amount.Amount / 2 };
             if (i == 0)
             {
-                Book(all[i], whole with { Amount = part });
+                await BookAsync(all[i], [whole with { Amount = part }], stop);
             }
 
-            ImmutableArray<BankFinding> first = await FindAsync(all[i], all[i].Payment.To, stop);
-            seen += first.Length == 0 || first.Any(each => each.Word == BankWord.TooLittle) ? 1 : 0;
+            BankPaymentAnswer first = await FindAsync(all[i], all[i].Payment.To, stop);
+            seen += first.Result == (i == 0 ? "UNDERPAID" : "NONE") ? 1 : 0;
             if (i == 0)
             {
                 world.Display.Step(
                     $"A simulated bank pays {Company(all[i].Payment.To).Name} only {part} at "
                     + "first, and the rest later.");
-                Book(all[i], whole with { Amount = whole.Amount - part });
+                await BookAsync(all[i], [whole with { Amount = whole.Amount - part }], stop);
                 await SettleAsync(all[i], stop);
                 continue;
             }
@@ -107,9 +108,9 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
                 await LetBeLateAsync(all[i].Payment, stop);
             }
 
-            Book(all[i], whole, whole);
-            ImmutableArray<BankFinding> then = await FindAsync(all[i], all[i].Payment.To, stop);
-            seen += then.Any(each => each.Word == BankWord.Twice) ? 1 : 0;
+            await BookAsync(all[i], [whole, whole], stop);
+            BankPaymentAnswer then = await FindAsync(all[i], all[i].Payment.To, stop);
+            seen += then.Result == "OVERPAID" ? 1 : 0;
             world.Display.Step(
                 $"The bank then pays {Company(all[i].Payment.To).Name} {whole.Amount} twice.");
             await SettleAsync(all[i], stop);
@@ -144,40 +145,44 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
     private async Task SettleAsync(CreditTransfer transfer, CancellationToken stop)
     {
         Payment payment = transfer.Payment;
-        await SubmitAsync(transfer, payment.From, BankWord.ToReport, stop);
-        await SubmitAsync(transfer, payment.To, BankWord.ToConfirm, stop);
+        await SubmitAsync(transfer, payment.From, stop);
+        await SubmitAsync(transfer, payment.To, stop);
     }
 
+    /// <summary>Retries, because the payee's node may not have the payer's report yet.</summary>
     private async Task SubmitAsync(
-        CreditTransfer transfer, CompanyId company, BankWord word, CancellationToken stop)
-    {
-        ImmutableArray<BankFinding> found = await world.UntilAsync(
+        CreditTransfer transfer, CompanyId company, CancellationToken stop) =>
+        await world.UntilAsync(
             $"{Company(company).Name} to match a payment",
-            () => FindAsync(transfer, company, stop),
-            all => all.Any(each => each.Word == word),
+            () => new BankClient(Company(company).Control)
+                .SubmitAsync(new BankSubmitRequest([$"{transfer.Reference}"]), stop),
+            answer => answer.Submitted is [{ Failure: null }],
             stop);
-        await Company(company).SubmitAsync(
-            BankFindings.BodyOf(found.First(each => each.Word == word))!,
-            world.Decisions,
+
+    private async Task<BankPaymentAnswer> FindAsync(
+        CreditTransfer transfer, CompanyId company, CancellationToken stop)
+    {
+        BankReviewAnswer review = await world.UntilAsync(
+            $"{Company(company).Name} to list a payment",
+            () => new BankClient(Company(company).Control).ReviewAsync(stop),
+            answer => answer.Payments.Any(IsIt),
             stop);
+        return review.Payments.First(IsIt);
+
+        bool IsIt(BankPaymentAnswer each) => each.Reference == $"{transfer.Reference}";
     }
 
-    private async Task<ImmutableArray<BankFinding>> FindAsync(
-        CreditTransfer transfer, CompanyId company, CancellationToken stop) =>
-        await BankFindings.FindAsync(
-            Company(company).Control,
-            company,
-            _network,
-            [.. _notifications[company].Entries
-                .Where(each => each.Reference == transfer.Reference)],
-            stop);
-
-    /// <summary>Books a transfer on both accounts, and notifies both companies.</summary>
-    private void Book(CreditTransfer transfer, params BankTransfer[] booked)
+    /// <summary>Books a transfer on both accounts. Both companies import their notification.
+    /// </summary>
+    private async Task BookAsync(
+        CreditTransfer transfer, BankTransfer[] booked, CancellationToken stop)
     {
-        Payment payment = transfer.Payment;
-        _notifications[payment.From].Add(_bank.Tell(payment.From.Value, booked, isCredit: false));
-        _notifications[payment.To].Add(_bank.Tell(payment.To.Value, booked, isCredit: true));
+        foreach (CompanyId company in (CompanyId[])[transfer.Payment.From, transfer.Payment.To])
+        {
+            byte[] file = _bank.Tell(company.Value, booked, company == transfer.Payment.To);
+            await new BankClient(Company(company).Control)
+                .ImportAsync([(file.Length, () => new MemoryStream(file))], isDryRun: false, stop);
+        }
     }
 
     private DemoCompany Company(CompanyId id) => world.Company(id);

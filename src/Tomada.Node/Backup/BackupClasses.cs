@@ -67,6 +67,7 @@ public static class BackupClasses
         ("accounts.json", BackupClass.Essential),
         ("keys/*", BackupClass.Essential),
         ("node.db", BackupClass.Essential),
+        ("bank.db", BackupClass.Essential),
         ("cards.db", BackupClass.Essential),
         ("drivers.db", BackupClass.Essential),
         ("staff.db", BackupClass.Essential),

@@ -2,6 +2,7 @@ using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control.Bank;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;
@@ -74,6 +75,7 @@ internal static class ControlServer
         routes.MapSessionHistory(status);
         routes.MapMoney(status);
         new CompanyDetailsEndpoints(dataDirectory, status, wall).Map(routes);
+        routes.MapBank(status, dataDirectory);
         routes.MapDisputeStatements(status);
         routes.MapStatements(status);
         routes.MapStatementFile(status);

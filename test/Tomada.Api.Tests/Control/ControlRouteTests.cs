@@ -88,6 +88,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
         await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
         await _node.CallAsync("DELETE /sign-in", null, 204);
+        await UseBankAsync();
         await ManageStaffAsync();
         await ChangeMembershipAsync();
         await RecoverAsync();
@@ -207,6 +208,19 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /sign-in/passkey", """{"ticket":"a","credential":{}}""", 401);
         await _node.CallAsync("POST /sign-in/oidc/start", "{}", 422);
         await _node.CallAsync("POST /sign-in/oidc", """{"code":"a","state":"b"}""", 422);
+    }
+
+    private async Task UseBankAsync()
+    {
+        await _node.CallAsync("POST /bank/imports?dryRun=true", "not a statement");
+        await _node.CallAsync("POST /bank/imports?sizes=3,4", "too long for its sizes", 400);
+        await _node.CallAsync("GET /bank/review");
+        await _node.CallAsync("POST /bank/decisions", """{"action":"UNDO","subject":"x"}""", 404);
+        await _node.CallAsync("POST /bank/submissions", "{}");
+        await _node.CallAsync("POST /bank/payment-files", "{}");
+        await _node.CallAsync("GET /bank/payment-files");
+        await _node.CallAsync("GET /bank/payment-files/x", null, 404);
+        await _node.CallAsync("POST /bank/pix-codes", """{"reference":"x"}""", 404);
     }
 
     private async Task PublishAsync()

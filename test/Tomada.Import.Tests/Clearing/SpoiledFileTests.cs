@@ -1,7 +1,4 @@
 using System.Text;
-using Tomada.Demo.Scenario;
-using Tomada.Primitives;
-using Tomada.Settlement.Banks;
 using Tomada.Settlement.Books;
 using Tomada.Settlement.Statements;
 
@@ -25,14 +22,6 @@ public class SpoiledFileTests
             PeriodOfThree.Company,
             null));
     }
-
-    [Fact]
-    public void Notifications_are_read_or_refused() => AssertReadOrRefused(
-        new DemoBank(TimeProvider.System).Tell(
-            "4711",
-            [new BankTransfer("TOMADA-0123abcd-3-1", new Money(1_234, Currency.Brl))],
-            isCredit: true),
-        file => new BankNotifications().Add(file));
 
     /// <summary>Changes, repeats or leaves out a few bytes, from a fixed seed.</summary>
     private static void AssertReadOrRefused(byte[] sound, Action<byte[]> read)

@@ -21,6 +21,7 @@ public partial class LimitReferenceTests
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
         ("Bank files and accounts", "Settlement", "BankFileLimits"),
+        ("Bank journal", "Settlement", "BankJournalLimits"),
         ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),

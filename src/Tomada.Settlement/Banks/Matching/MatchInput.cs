@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Settlement.Banks.Matching;
+
+/// <summary>A payment that this company makes or receives.</summary>
+/// <param name="Reference">Its reference.</param>
+/// <param name="Payment">The ledger's record.</param>
+/// <param name="IsIncoming">Whether this company is the payee.</param>
+/// <param name="ClosedOn">The day on which its period closed.</param>
+public sealed record OwnPayment(
+    PaymentReference Reference, Payment Payment, bool IsIncoming, DateOnly ClosedOn)
+{
+    public PaymentId Id => new(Reference.Period, Reference.Number);
+
+    public CompanyId Partner => IsIncoming ? Payment.From : Payment.To;
+
+    /// <summary>The partner's name on the ledger.</summary>
+    public string? PartnerName { get; init; }
+
+    /// <summary>Whether the payer reported it again after it was found unpaid.</summary>
+    public bool IsReportedAgain { get; init; }
+
+    /// <summary>The time of a restore from a backup that ran after the period closed.</summary>
+    public long? RestoredAtMs { get; init; }
+
+    /// <summary>Whether the ledger has a report that was not found to be wrong.</summary>
+    public bool IsReported => Payment.ReferenceHash is not null
+        && (Payment.State != PaymentState.Overdue || IsReportedAgain);
+}
+
+/// <summary>A payment in a payment file or a Pix code that the node has issued.</summary>
+/// <param name="Payment">The payment.</param>
+/// <param name="File">The file's MsgId, or the Pix code's ID.</param>
+/// <param name="Group">The PmtInfId; null for a Pix code.</param>
+/// <param name="Amount">The ordered amount in minor units.</param>
+/// <param name="ReturnsBefore">The returns that the journal had for the payment then.</param>
+public sealed record PaymentOrder(
+    PaymentId Payment, string File, string? Group, long Amount, int ReturnsBefore);
+
+/// <summary>What the journal remembers about a payment.</summary>
+/// <param name="Reported">The outgoing transfers that a report on the ledger has covered.</param>
+/// <param name="Dismissed">The <see cref="PaymentMatch.Evidence"/> that a person reviewed.</param>
+/// <param name="Released">The <see cref="PaymentMatch.Situation"/> in which a person allowed
+/// another transfer.</param>
+public sealed record PaymentNotes(
+    int Reported = 0, string? Dismissed = null, string? Released = null);
+
+/// <summary>The queries that matching needs. None of them reads the whole journal.</summary>
+public interface IJournalReader
+{
+    /// <summary>Lists the entries that have a decision or pass
+    /// <see cref="JournalEntry.IsLinked"/>.</summary>
+    IReadOnlyList<JournalEntry> Linked();
+
+    /// <summary>Lists the entries that transferred or instructed an amount, with either sign.
+    /// </summary>
+    IReadOnlyList<JournalEntry> WithAmount(long amount);
+
+    /// <summary>Lists the entries from or to an account.</summary>
+    IReadOnlyList<JournalEntry> WithCounterparty(string account);
+
+    /// <summary>Lists all orders, the oldest first.</summary>
+    IReadOnlyList<PaymentOrder> Orders();
+
+    PaymentNotes NotesOf(PaymentId payment);
+}
+
+/// <summary>What matching needs to know about the company and the ledger.</summary>
+/// <param name="Network">The network's ID.</param>
+/// <param name="Company">The company that owns the journal.</param>
+/// <param name="Accounts">The known bank accounts.</param>
+/// <param name="Open">The company's open payments.</param>
+/// <param name="Find">Finds one of the company's payments of any age.</param>
+/// <param name="ConfirmsWithoutReport">Whether a payee can confirm before the report.</param>
+public sealed record MatchInput(
+    string Network,
+    CompanyId Company,
+    PaymentAccounts Accounts,
+    ImmutableArray<OwnPayment> Open,
+    Func<PaymentId, OwnPayment?> Find,
+    bool ConfirmsWithoutReport)
+{
+    /// <summary>Whether the company has listed an account with which to compare files.</summary>
+    public bool ChecksAccount { get; } =
+        Accounts.Accounts.Any(each => each.Company == Company && each.HasAccount);
+}

@@ -1,0 +1,116 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Settlement.Banks.Reading;
+
+namespace Tomada.Settlement.Banks.Matching;
+
+/// <summary>Adds up all entries of one payment, in both directions.</summary>
+internal static class PaymentEvidence
+{
+    public static PaymentMatch Weigh(OwnPayment own, IReadOnlyList<EntryShare> shares)
+    {
+        Money nothing = Money.Zero(own.Payment.Amount.Currency);
+        if (shares.Count > BankJournalLimits.PaymentEntriesMax)
+        {
+            return new PaymentMatch(own, MatchResult.TooManyEntries, nothing);
+        }
+
+        EntryShare[] booked = [.. shares.Where(each => !each.Entry.Bank.IsPending)];
+        EntryShare[] clear = [.. booked.Where(each => each.Problem is null)];
+        var forward = Duplicates.Count([.. clear.Where(each => each.Amount > 0)]);
+        var back = Duplicates.Count([.. clear.Where(each => each.Amount < 0)]);
+        EntryShare[] pending =
+            [.. shares.Where(each => each.Entry.Bank.IsPending && !IsBookedSince(each, booked))];
+
+        // A file can state more than any company has paid.
+        long net = (long)Math.Clamp(
+            forward.Counted.Concat(back.Counted).Sum(each => (decimal)each.Amount),
+            -Money.AmountMax,
+            Money.AmountMax);
+        IEnumerable<EntryShare> listed =
+            [.. forward.Counted, .. back.Counted, .. booked.Except(clear), .. pending];
+        if (net >= own.Payment.Amount.Amount)
+        {
+            // The payment looks complete, so whatever could still reduce it needs a decision.
+            listed = listed.Concat(clear.Where(each => back.IsUncertain && each.Amount < 0))
+                .Distinct()
+                .Select(each => MayReduce(each, back.IsUncertain)
+                    ? each with { Problem = EntryProblem.PossibleReturn }
+                    : each);
+        }
+
+        PaymentMatch match = new(own, MatchResult.None, nothing with { Amount = net })
+        {
+            Shares =
+            [
+                .. listed.OrderBy(each => each.Entry.Bank.Day).ThenBy(each => each.Amount < 0)
+                    .ThenBy(each => each.Entry.Id, StringComparer.Ordinal),
+            ],
+            Transfers = forward.Counted.Count,
+            Returns = back.Counted.Count,
+            IsCountUncertain = forward.IsUncertain || back.IsUncertain,
+            HasPending = pending.Length > 0,
+        };
+        return match with { Result = ResultOf(match) };
+    }
+
+    private static MatchResult ResultOf(PaymentMatch match)
+    {
+        Payment payment = match.Own.Payment;
+        long net = match.Booked.Amount;
+        if (match.Shares.Any(each => each.Problem is not null))
+        {
+            return MatchResult.Unclear;
+        }
+
+        if (match.Transfers + match.Returns == 0)
+        {
+            return match.HasPending ? MatchResult.Pending : MatchResult.None;
+        }
+
+        if (net != 0 && payment.State is PaymentState.WrittenOff or PaymentState.Returned)
+        {
+            return payment.State == PaymentState.WrittenOff
+                ? MatchResult.WrittenOff
+                : MatchResult.Replaced;
+        }
+
+        if (net >= payment.Amount.Amount)
+        {
+            MatchResult full =
+                net == payment.Amount.Amount ? MatchResult.Paid : MatchResult.Overpaid;
+            return match.Own.IsIncoming && match.Shares.Any(LostFee)
+                ? MatchResult.FeeDeducted
+                : full;
+        }
+
+        if (match.Shares.Any(each => each.Entry.Bank is { IsReversal: true, IsPending: false }))
+        {
+            return MatchResult.Returned;
+        }
+
+        if (match.Transfers == 0)
+        {
+            return MatchResult.WrongDirection;
+        }
+
+        return net <= 0 ? MatchResult.Returned : MatchResult.Underpaid;
+    }
+
+    private static bool MayReduce(EntryShare share, bool isCountUncertain) =>
+        share.Amount < 0 && share.Problem is null && share.Entry.Assigned is null
+        && (isCountUncertain || share.Entry.Bank.IsPending);
+
+    private static bool LostFee(EntryShare share)
+    {
+        BankEntry bank = share.Entry.Bank;
+        return share.Amount > 0 && share.Entry.Assigned is null && !bank.IsPending
+            && bank.Booked.Amount < bank.Amount.Amount;
+    }
+
+    private static bool IsBookedSince(EntryShare pending, EntryShare[] booked) =>
+        booked.Any(each => each.Amount == pending.Amount
+            && !each.Entry.Sources.Any(pending.Entry.Sources.Contains)
+            && !(each.Entry.Bank.Day?.DayNumber
+                < pending.Entry.Bank.Day?.DayNumber - BankJournalLimits.BookingLagDays));
+}

@@ -1,0 +1,142 @@
+using System.Collections.Immutable;
+using Tomada.Ledger;
+
+namespace Tomada.Settlement.Banks.Matching;
+
+/// <summary>
+/// Compares the bank journal with the ledger. The result depends on the journal's content, and not
+/// on the order in which files were imported.
+/// </summary>
+public static class PaymentMatching
+{
+    public static BankMatches Match(MatchInput input, IJournalReader journal)
+    {
+        IReadOnlyList<PaymentOrder> orders = journal.Orders();
+        EntryAllocation allocation = new(input, orders);
+        allocation.Allocate(journal.Linked());
+        EntrySuggestions suggestions = new(input, journal, allocation);
+        suggestions.AddPossibleReturns();
+
+        ILookup<PaymentId, PaymentOrder> ordersOf = orders.ToLookup(each => each.Payment);
+        PaymentMatch[] weighed =
+        [
+            .. from own in input.Open.Union(allocation.Shares.Keys)
+               orderby own.Id
+               let match = PaymentEvidence.Weigh(own, allocation.Shares.GetValueOrDefault(own, []))
+               select match with { Orders = [.. ordersOf[own.Id]] },
+        ];
+        ImmutableArray<UnmatchedEntry> unmatched = suggestions.List(weighed, orders);
+        HashSet<PaymentId> suggested =
+        [
+            .. from entry in unmatched
+               from suggestion in entry.Suggestions
+               from payment in suggestion.Payments
+               select payment.Id,
+        ];
+        return new BankMatches(
+            [
+                .. weighed.Select(each => Decide(
+                    each, journal.NotesOf(each.Own.Id), suggested.Contains(each.Own.Id), input)),
+            ],
+            unmatched);
+    }
+
+    /// <summary>Returns why an entry cannot pay some payments, or null if it can.</summary>
+    public static EntryProblem? CheckAssignment(JournalEntry entry, OwnPayment[] payments)
+    {
+        if (payments.DistinctBy(x => (x.IsIncoming, x.Payment.Amount.Currency)).Count() > 1)
+        {
+            return EntryProblem.SharedTransfer;
+        }
+
+        return EntryAllocation.ValueOf(entry.Bank, payments[0].Payment.Amount.Currency) is null
+            ? EntryProblem.OtherCurrency
+            : null;
+    }
+
+    private static PaymentMatch Decide(
+        PaymentMatch match, PaymentNotes notes, bool isSuggested, MatchInput input)
+    {
+        // The transfers that a withdrawn or refuted report covered do not justify another report.
+        if (IsPaid(match) && match is { IsOwed: true, Own.IsReported: false }
+            && match.Transfers <= notes.Reported)
+        {
+            match = match with { Result = MatchResult.NotOnLedger };
+        }
+
+        bool isReleased = notes.Released == match.Situation;
+        return match with
+        {
+            Step = isReleased ? MatchStep.None : StepOf(match, input),
+            Hold = match.IsOwed && !isReleased ? HoldOf(match, isSuggested) : null,
+            NeedsReview = NeedsReview(match) && !isReleased && notes.Dismissed != match.Evidence,
+        };
+    }
+
+    private static bool IsPaid(PaymentMatch match) =>
+        match.Result is MatchResult.Paid or MatchResult.Overpaid;
+
+    private static MatchStep StepOf(PaymentMatch match, MatchInput input)
+    {
+        OwnPayment own = match.Own;
+        if (!IsPaid(match) || !own.Payment.IsOpen)
+        {
+            return MatchStep.None;
+        }
+
+        if (!own.IsIncoming)
+        {
+            return own.IsReported ? MatchStep.None : MatchStep.Report;
+        }
+
+        return own.Payment.ReferenceHash is not null || input.ConfirmsWithoutReport
+            ? MatchStep.Confirm
+            : MatchStep.AwaitReport;
+    }
+
+    private static bool NeedsReview(PaymentMatch match) => match.Result switch
+    {
+        MatchResult.None or MatchResult.Pending or MatchResult.Paid => false,
+
+        // Sending the money back is right for a payment that was written off or replaced.
+        MatchResult.Returned =>
+            match.Own.Payment.State is not (PaymentState.WrittenOff or PaymentState.Returned)
+            && !(match.IsOwed && match.Orders is [.., var last]
+                && last.ReturnsBefore >= match.Returns),
+        _ => true,
+    };
+
+    private static PaymentHold? HoldOf(PaymentMatch match, bool isSuggested)
+    {
+        if (match.Own.IsReported)
+        {
+            return PaymentHold.Reported;
+        }
+
+        if (IsPaid(match) || match.Result == MatchResult.NotOnLedger || match.HasPending)
+        {
+            return PaymentHold.Paid;
+        }
+
+        bool isBack = match is
+        { Result: MatchResult.Returned, Booked.Amount: <= 0, IsCountUncertain: false };
+        if (isSuggested || !(isBack || match.Result == MatchResult.None))
+        {
+            return PaymentHold.NeedsReview;
+        }
+
+        // Every order needs its own return, and one of them must be newer than the last order.
+        if (match.Orders is [.., var last]
+            && (match.Returns < match.Orders.Length || match.Returns <= last.ReturnsBefore))
+        {
+            return last.Group is null ? PaymentHold.InPixCode : PaymentHold.InFile;
+        }
+
+        if (match.Own.RestoredAtMs is not null)
+        {
+            return PaymentHold.Restored;
+        }
+
+        return match.Own.Payment.ReferenceHash is null || isBack ? null : PaymentHold.FoundUnpaid;
+    }
+}
