@@ -7,6 +7,7 @@
   import CompanyDetails from './accounts/CompanyDetails.svelte';
   import Balances from './Balances.svelte';
   import PeriodBooks from './books/PeriodBooks.svelte';
+  import Bank from './bank/Bank.svelte';
   import Disputes from './Disputes.svelte';
   import { t } from './finance.texts';
   import Limits from './Limits.svelte';
@@ -17,7 +18,7 @@
   const { facts }: { facts: Facts } = $props();
 
   const tabs = [
-    'balances', 'payments', 'disputes', 'penalties', 'limits', 'periods',
+    'balances', 'payments', 'bank', 'disputes', 'penalties', 'limits', 'periods',
     'accounts',
   ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
@@ -41,6 +42,7 @@
   <Navigation {items} label={$t('title')} />
   {#if tab === 'payments'}<Payments {accounts} {self} />
   {:else if tab === 'accounts'}<CompanyDetails {facts} />
+  {:else if tab === 'bank'}<Bank />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />

@@ -14,6 +14,7 @@ export const t = texts({
   'tab.balances': ['Balances', 'Saldos'],
   'tab.accounts': ['Bank accounts', 'Contas bancárias'],
   'tab.payments': ['Payments', 'Pagamentos'],
+  'tab.bank': ['Bank', 'Banco'],
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],

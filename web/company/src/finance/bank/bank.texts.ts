@@ -5,6 +5,10 @@ export const t = texts({
   from: ['{amount} from {company}', '{amount} de {company}'],
   to: ['{amount} to {company}', '{amount} para {company}'],
   period: ['Period {n}', 'Período {n}'],
+  noRole: [
+    'Only staff who handle payments can see bank statements. Ask your administrator for the role.',
+    'Somente quem cuida dos pagamentos pode ver os extratos. Peça acesso ao administrador.',
+  ],
   noAccount: [
     'Your own bank account is not listed, so the statement of any account counts.',
     'A conta da sua empresa não está cadastrada, então o extrato de qualquer conta é aceito.',

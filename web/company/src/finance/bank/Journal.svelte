@@ -1,0 +1,66 @@
+<script lang="ts">
+  // Imports bank statements, shows what they prove, and creates payment files.
+  import { resource } from '../../../../shared/resource.svelte';
+  import Loaded from '../../../../shared/ui/Loaded.svelte';
+  import { control } from '../../world';
+  import type { Decide, Review, Schemas } from './api';
+  import { t } from './bank.texts';
+  import EntryItem from './EntryItem.svelte';
+  import MatchItem from './MatchItem.svelte';
+  import PaymentFiles from './PaymentFiles.svelte';
+  import Ready from './Ready.svelte';
+  import ToPay from './ToPay.svelte';
+  import Upload from './Upload.svelte';
+
+  const bank = resource((signal) => Promise.all([
+    control.get<Review>('/bank/review', signal),
+    control.get<Schemas['PaymentFile'][]>('/bank/payment-files', signal),
+  ]));
+
+  const decide: Decide = async (action, subject, references) => {
+    await control.post('/bank/decisions', { action, subject, references });
+    bank.refresh();
+  };
+</script>
+
+<Upload changed={bank.refresh} />
+<Loaded from={bank}>
+  {#snippet children([review, files])}
+    {@const doubts = review.payments.filter((each) => each.needsReview)}
+    {#if !review.checksAccount}
+      <p class="note">{$t('noAccount')} <a href="#/finance/accounts">{$t('noAccount.add')}</a></p>
+    {/if}
+    <Ready {review} changed={bank.refresh} />
+    {#if doubts.length + review.unmatched.length > 0}
+      <section class="card stack" aria-label={$t('review')}>
+        <h2>{$t('review')}</h2>
+        <p class="soft">{$t('review.hint')}</p>
+        {#each doubts as match (match.reference)}
+          <MatchItem {match} {review} {decide} changed={bank.refresh} />
+        {/each}
+        {#each review.unmatched as entry (entry.id)}<EntryItem {entry} {review} {decide} />{/each}
+        {#if review.omitted > 0}<p class="note">{$t('omitted', { n: review.omitted })}</p>{/if}
+      </section>
+    {/if}
+    <ToPay {review} {decide} changed={bank.refresh} />
+    {#if files.length > 0}<PaymentFiles {files} />{/if}
+    {#if review.decided.length > 0}
+      <details class="card">
+        <summary>{$t('decided', { n: review.decided.length })}</summary>
+        <div class="stack">
+          {#each review.decided as entry (entry.id)}<EntryItem {entry} {review} {decide} />{/each}
+        </div>
+      </details>
+    {/if}
+  {/snippet}
+</Loaded>
+
+<style>
+  summary {
+    cursor: pointer;
+  }
+
+  details[open] summary {
+    margin-bottom: 0.75rem;
+  }
+</style>
