@@ -708,6 +708,150 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/bank/imports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add the entries of camt, OFX or zip files to the bank journal.
+         * @description Role: `money`.
+         */
+        post: operations["importBankFiles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Match the bank journal with the company's payments.
+         * @description Role: `money`.
+         */
+        get: operations["getBankReview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept or dismiss a bank entry, or release a payment for another transfer.
+         * @description Role: `money`.
+         */
+        post: operations["decideBankMatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Report or confirm the payments that the bank journal proves.
+         * @description Role: `money`.
+         */
+        post: operations["submitBankMatches"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/payment-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the latest payment files, newest first.
+         * @description Role: `money`.
+         */
+        get: operations["listPaymentFiles"];
+        put?: never;
+        /**
+         * Create a pain.001 file with the payments that are not ordered or paid yet.
+         * @description Role: `money`.
+         */
+        post: operations["createPaymentFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/payment-files/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a payment file exactly as it was created.
+         * @description Role: `money`.
+         */
+        get: operations["getPaymentFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/pix-codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a payment's Pix code, and keep the payment out of new payment files.
+         * @description Role: `money`.
+         */
+        post: operations["createPixCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/dispute-statements": {
         parameters: {
             query?: never;
@@ -2677,6 +2821,149 @@ export interface components {
              * @description Pass it as `before` to get the next page; null on the last.
              */
             before: null | number;
+        };
+        /** @description A person's decision on an entry or a payment. */
+        BankDecisionRequest: {
+            /** @description `ACCEPT` assigns an entry to payments. `DISMISS` ignores an entry, or marks a payment as reviewed. `RELEASE` allows another transfer for a payment. `UNDO` removes the decision. */
+            action: string;
+            /** @description An entry's ID or a payment's reference. */
+            subject: string;
+            /** @description For `ACCEPT`: the payments, in the order in which the entry pays them. */
+            references?: string[];
+        };
+        /** @description An entry of the bank journal. */
+        BankEntry: {
+            /** @description Its ID. */
+            id: string;
+            /** @description The booking day, such as `2026-12-28`. */
+            day: null | string;
+            /** @description The transferred amount; negative for a debit. */
+            amount: components["schemas"]["Money"];
+            /** @description The account of its statement. */
+            account: null | string;
+            /** @description The other party's name and account. */
+            counterparty: null | string;
+            /** @description The start of its reference and remittance text. */
+            text: string;
+            /** @description Whether the bank has not booked it yet. */
+            isPending: boolean;
+            /** @description Whether the bank marked it as a return or a reversal. */
+            isReversal: boolean;
+            /** @description The reason for a return, or a contradiction in the file. */
+            remark: null | string;
+            /** @description Why it needs a decision: `OTHER_ACCOUNT`, `OTHER_PAYEE`, `OTHER_CURRENCY`, `SHARED_TRANSFER`, `AMBIGUOUS_REFERENCE`, `REVERSAL_SIGN`, `POSSIBLE_RETURN`, `CONTRADICTORY`, `NO_REFERENCE`, `DAMAGED_REFERENCE` or `UNKNOWN_REFERENCE`. */
+            problem: null | string;
+            /** @description The payments that it may have paid, the best first. */
+            suggestions: components["schemas"]["BankSuggestion"][];
+            /** @description The payments to which a person assigned it. It is empty if the entry was dismissed, and null without a decision. */
+            assigned: null | string[];
+        };
+        /** @description The result of an import into the bank journal. */
+        BankImport: {
+            /** @description Each file, and each member of a zip archive. */
+            files: components["schemas"]["BankImportFile"][];
+            /** @description The result of matching, including these files. */
+            review: components["schemas"]["BankReview"];
+        };
+        /** @description A file of an import. */
+        BankImportFile: {
+            /**
+             * Format: int32
+             * @description Its position in the request, from 0.
+             */
+            index: number;
+            /** @description Its name in a zip archive. */
+            member: null | string;
+            /**
+             * Format: int32
+             * @description The number of its entries.
+             */
+            entries: number;
+            /**
+             * Format: int32
+             * @description The number of entries that the journal did not have.
+             */
+            added: number;
+            /** @description Why the file cannot be read. */
+            rejection: null | string;
+        };
+        /** @description A payment, and what the bank's entries show about it. */
+        BankPayment: {
+            /** @description Its reference. */
+            reference: string;
+            /**
+             * Format: int32
+             * @description Its settlement period.
+             */
+            period: number;
+            /** @description The ledger's record. */
+            payment: components["schemas"]["LedgerPayment"];
+            /** @description Whether this company is the payee. */
+            isIncoming: boolean;
+            /** @description `NONE`, `PENDING`, `PAID`, `OVERPAID`, `UNDERPAID`, `RETURNED`, `FEE_DEDUCTED`, `WRONG_DIRECTION`, `NOT_ON_LEDGER`, `WRITTEN_OFF`, `REPLACED`, `UNCLEAR` or `TOO_MANY_ENTRIES`. */
+            result: string;
+            /** @description The sum of the entries that count, from the payer to the payee. */
+            booked: components["schemas"]["Money"];
+            /** @description The transaction that the entries justify: `NONE`, `REPORT`, `CONFIRM`, or `AWAIT_REPORT` if the ledger needs the payer's report first. */
+            step: string;
+            /** @description Whether a person must look at it. */
+            needsReview: boolean;
+            /** @description Whether entries of different files counted as one transfer, but may be two. */
+            isCountUncertain: boolean;
+            /** @description Its entries, oldest first. */
+            entries: components["schemas"]["BankEntry"][];
+            /** @description The amount that a new payment file would order; null if none. */
+            toPay: null | components["schemas"]["Money"];
+            /** @description Why a payment that this company owes stays out of new payment files: `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID` or `RESTORED`. */
+            hold: null | string;
+            /** @description The ID of the latest payment file that has it. */
+            file: null | string;
+            /** @description Whether the node can return a Pix code for it. */
+            offersPix: boolean;
+        };
+        /** @description The result of comparing the bank journal with the ledger. */
+        BankReview: {
+            /** @description The company's open payments, and closed ones that need review. */
+            payments: components["schemas"]["BankPayment"][];
+            /** @description The entries that need a decision and belong to no payment. */
+            unmatched: components["schemas"]["BankEntry"][];
+            /** @description The entries that a person accepted or dismissed, newest first. */
+            decided: components["schemas"]["BankEntry"][];
+            /**
+             * Format: int32
+             * @description The payments and unmatched entries that did not fit the lists.
+             */
+            omitted: number;
+            /** @description Whether the company has listed its own account. If not, entries of any account count. */
+            checksAccount: boolean;
+            /** @description Whether the ledger's edition lets a payer withdraw a report. */
+            canWithdraw: boolean;
+        };
+        /** @description A report or a confirmation. */
+        BankSubmission: {
+            /** @description The payment before the transaction. */
+            payment: components["schemas"]["BankPayment"];
+            /** @description Why the transaction was not applied; null if it was. */
+            failure: null | string;
+        };
+        /** @description The reports and confirmations that the node submitted. */
+        BankSubmit: {
+            /** @description Each transaction. */
+            submitted: components["schemas"]["BankSubmission"][];
+            /** @description The result of matching afterward. */
+            review: components["schemas"]["BankReview"];
+        };
+        /** @description Selects the payments to report or confirm. */
+        BankSubmitRequest: {
+            /** @description Default: all whose step is `REPORT` or `CONFIRM`. */
+            references?: string[];
+        };
+        /** @description Payments that an entry may have paid. */
+        BankSuggestion: {
+            /** @description Their references. */
+            references: string[];
+            /** @description What agrees: `AMOUNT`, `ACCOUNT` or `NAME`. */
+            reasons: string[];
         };
         /** @description Bills a session, or corrects its CDR. */
         BillSessionRequest: {
@@ -4998,6 +5285,13 @@ export interface components {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
         };
+        /** @description A payment that is not in a new payment file. */
+        LeftOutPayment: {
+            /** @description The payment, with its `hold` if it has one. */
+            payment: components["schemas"]["BankPayment"];
+            /** @description What the bank accounts lack for it. */
+            obstacle: null | string;
+        };
         /** @description A sign-in link or an invitation for the staff app. */
         Link: {
             /** @description The link. It works once. */
@@ -5195,6 +5489,17 @@ export interface components {
             token: components["schemas"]["ApiToken"];
             /** @description The bearer token. It is returned only once. */
             secret: string;
+        };
+        /** @description The result of a request for a payment file. */
+        NewPaymentFile: {
+            /** @description The new file; null after a dry run, or if there is nothing to pay. */
+            file: null | components["schemas"]["PaymentFile"];
+            /** @description The payments in it. */
+            included: components["schemas"]["BankPayment"][];
+            /** @description The other payments that the company owes. */
+            leftOut: components["schemas"]["LeftOutPayment"][];
+            /** @description What the bank may object to. */
+            warnings: string[];
         };
         /** @description An EVSE whose driver has not arrived. */
         NoShowRequest: {
@@ -5403,6 +5708,57 @@ export interface components {
             ticket: string;
             /** @description The JSON form of the `PublicKeyCredential`. */
             credential: unknown;
+        };
+        /** @description A pain.001 file that the node has created. */
+        PaymentFile: {
+            /** @description Its `MsgId`. */
+            id: string;
+            /** @description When it was created. */
+            createdAt: components["schemas"]["Time"];
+            /** @description The day on which the bank is asked to pay. */
+            executionDate: string;
+            /** @description Its payments. */
+            references: string[];
+            /** @description Their sum in each currency. */
+            totals: components["schemas"]["Money"][];
+            /** @description Whether one of them has been paid, returned or released since. Do not send such a file to the bank. */
+            isOutdated: boolean;
+        };
+        /** @description Requests a pain.001 file with the payments that the company can pay now. */
+        PaymentFileRequest: {
+            /**
+             * Format: int32
+             * @description Only payments of this period. Default: all periods.
+             */
+            period?: number;
+            /**
+             * Format: int32
+             * @description The pain.001 version, 3 or 9. Default: 9.
+             */
+            version?: number;
+            /** @description The day on which the bank pays, such as `2026-12-28`. Default: the next possible day. */
+            executionDate?: string;
+            /** @description The content of an accounts file. Default: the node's `accounts.json`. */
+            accounts?: string;
+            /**
+             * @description Whether to list the payments without creating a file.
+             * @default false
+             */
+            dryRun: boolean;
+        };
+        /** @description A Pix code that pays one payment. */
+        PixCode: {
+            /** @description The copy-and-paste text, which is also the content of the QR code. */
+            payload: string;
+            /** @description The amount. */
+            amount: components["schemas"]["Money"];
+            /** @description Whether the node has returned this code before. */
+            isRepeated: boolean;
+        };
+        /** @description Requests the Pix code of a payment. */
+        PixCodeRequest: {
+            /** @description The payment's reference. */
+            reference: string;
         };
         /** @description The power limit of a location. */
         PowerLimit: {
@@ -7351,6 +7707,210 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importBankFiles: {
+        parameters: {
+            query?: {
+                /** @description If the body is several files in a row, their sizes in bytes, separated by commas. */
+                sizes?: string;
+                /** @description Whether to return the result without storing anything. */
+                dryRun?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankImport"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getBankReview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankReview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    decideBankMatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankDecisionRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankReview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    submitBankMatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankSubmitRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankSubmit"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listPaymentFiles: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentFile"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createPaymentFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentFileRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewPaymentFile"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getPaymentFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The ID of a payment file, which is its `MsgId`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/xml": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createPixCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PixCodeRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PixCode"];
                 };
             };
             "4XX": components["responses"]["Problem"];
