@@ -1,5 +1,6 @@
 // Staff bill their drivers, dispute charges, pay each other and vote on rules.
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ask } from './control';
 import type { Company } from './network';
@@ -250,6 +251,45 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await page.goto(`${companies[0].address}/#/settlements/${period}`);
   await expect(page.getByText('Your browser verified the balances and payments')).toBeVisible();
   await expect(page.getByText('These debts add up to the balances.')).toBeVisible();
+});
+
+test('staff issue an invoice once the company details are complete', async ({ page, companies }) => {
+  interface List { items: { number: string; buyer: string; issuedOn: string | null }[] }
+  const nodes = await byId(companies);
+  const { period, self, node, number, buyer } = await eventually('a draft', async () => {
+    const money = await ask(companies[0], '/money') as { period: number; payments: unknown[] };
+    if (money.period === 1 && money.payments.length > 0) {
+      await ask(companies[0], '/transactions', { kind: 'ClosePeriod', body: { period: 1 } });
+    }
+    const period = money.period - 1;
+    const drafts = await Promise.all([...nodes].map(async ([self, node]) => {
+      const list = await ask(node, `/invoices/${period}`).catch(() => ({ items: [] })) as List;
+      return list.items.filter((each) => each.issuedOn === null).map((each) => ({ ...each, period, self, node }));
+    }));
+    return drafts.flat()[0];
+  });
+
+  const file = join(node.data, 'accounts.json');
+  const known = JSON.parse(await readFile(file, 'utf8').catch(() => '{"accounts": []}')) as { accounts: object[] };
+  const details = [self, buyer].map((company) => ({
+    company, name: `${company} Ltda.`, taxId: '11.222.333/0001-81', address: 'Rua Chile, 10',
+    postcode: '40020-000', town: 'Salvador', state: 'BA',
+  }));
+  await open(page, node, `finance/invoices?period=${period}`);
+  const row = page.getByRole('listitem', { name: number });
+  await expect(row).toContainText(/Cannot be issued|Draft/);
+  await expect(row.getByRole('link', { name: 'UBL' })).toHaveCount(0);
+  await writeFile(file, JSON.stringify({ ...known, accounts: [...known.accounts, ...details] }));
+  await page.reload();
+  await expect(row).toContainText('Draft');
+  await act(page, 'Issue invoices', async (dialog) => {
+    await dialog.getByLabel('Language').selectOption('en');
+    await expect(dialog).toContainText(number);
+  });
+  await expect(row).toContainText('Issued on');
+  expect(await download(page, `UBL of ${number}`)).toMatch(new RegExp(`<cbc:ID>${number}<.*Do not pay it`, 's'));
+  expect(await download(page, `PDF of ${number}`)).toMatch(/^%PDF/);
+  await glance(page, 'the invoices');
 });
 
 test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {

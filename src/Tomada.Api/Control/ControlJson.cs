@@ -45,6 +45,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(CompanyDetailsAnswer))]
 [JsonSerializable(typeof(RemoveCompanyRecordRequest))]
 [JsonSerializable(typeof(SaveCompanyRecordRequest))]
+[JsonSerializable(typeof(InvoiceListAnswer))]
+[JsonSerializable(typeof(IssueInvoicesRequest))]
 [JsonSerializable(typeof(ConfirmRestoreRequest))]
 [JsonSerializable(typeof(RestoreAnswer))]
 [JsonSerializable(typeof(ShippingAnswer))]

@@ -36,6 +36,7 @@ internal static class CompanyCommand
             PeriodCommands.Close(),
             StatementCommand.Create(),
             ReconcileCommand.Create(),
+            InvoicesCommand.Create(),
             PaymentsCommand.Create(),
             BankCommand.Create(),
             .. PaymentCommands.All(),

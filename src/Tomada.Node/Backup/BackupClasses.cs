@@ -65,6 +65,7 @@ public static class BackupClasses
         ("tomada.json", BackupClass.Essential),
         ("control.token", BackupClass.Essential),
         ("accounts.json", BackupClass.Essential),
+        ("invoices/*", BackupClass.Essential),
         ("keys/*", BackupClass.Essential),
         ("node.db", BackupClass.Essential),
         ("bank.db", BackupClass.Essential),

@@ -80,6 +80,7 @@ internal static class ControlServer
         routes.MapStatements(status);
         routes.MapStatementFile(status);
         routes.MapReconciliation(status);
+        routes.MapInvoices(status, dataDirectory);
         routes.MapDevices(status);
         routes.MapCards(status);
         routes.MapDriverApp(status);

@@ -60,6 +60,12 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
+        await _node.CallAsync("GET /invoices/1");
+        await _node.CallAsync("GET /invoices/2", null, 422);
+        await _node.CallAsync("POST /invoices/1/issued", "{}");
+        await _node.CallAsync("POST /invoices/1/issued", """{"language":"de"}""", 400);
+        await _node.CallAsync("GET /invoices/1/file");
+        await _node.CallAsync("GET /invoices/1/file?name=index.json", null, 404);
         await _node.CallAsync("GET /shipping");
         await _node.CallAsync("GET /fault-reports?open=true");
         await _node.CallAsync("POST /fault-reports/resolved", """{"number":1}""", 404);

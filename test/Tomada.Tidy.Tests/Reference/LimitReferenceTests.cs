@@ -36,6 +36,7 @@ public partial class LimitReferenceTests
         ("Session list", "Node", "SessionHistoryLimits"),
         ("Statements and reconciliation", "Settlement", "StatementLimits"),
         ("Statements in disputes", "Node", "DisputeLimits"),
+        ("Invoices", "Settlement", "InvoiceLimits"),
         ("Managing OCPP stations", "Ocpp", "ManagementLimits"),
         ("MQTT broker", "Node", "BrokerLimits"),
         ("Car and station clients", "Devices", "ClientLimits"),

@@ -992,6 +992,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/invoices/{period}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List this company's invoices and drafts for a closed period.
+         * @description Role: `look`.
+         */
+        get: operations["listInvoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/invoices/{period}/issued": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Issue the drafts that have no problems. This cannot be undone.
+         * @description Role: `money`.
+         */
+        post: operations["issueInvoices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/invoices/{period}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download one or all files of a period's invoices and drafts.
+         * @description Role: `look`.
+         */
+        get: operations["getInvoiceFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/devices": {
         parameters: {
             query?: never;
@@ -3799,6 +3859,15 @@ export interface components {
              */
             uptimePermille: null | number;
         };
+        /** @description An invoice or credit note that another company should send. */
+        ExpectedInvoice: {
+            /** @description The ID of that company. */
+            seller: string;
+            /** @description Whether it holds the charges that have no tax rate. */
+            untaxed: boolean;
+            /** @description Its sums. */
+            amounts: components["schemas"]["InvoiceAmounts"];
+        };
         /** @description A fault that a driver reported. */
         FaultReport: {
             /**
@@ -4062,6 +4131,66 @@ export interface components {
             roles?: string[];
             /** @description Whether to delete the account's passkeys, its link to the OpenID Connect provider and its sign-ins. */
             reset?: boolean;
+        };
+        /** @description An invoice, or a credit note if its total is negative. */
+        Invoice: {
+            /** @description The document's number. A draft has the number that it will get. */
+            number: string;
+            /** @description The ID of the company that receives it. */
+            buyer: string;
+            /** @description Whether it holds the charges that have no tax rate. */
+            untaxed: boolean;
+            /** @description The issue date, such as 2027-01-04; null for a draft. */
+            issuedOn: null | string;
+            /** @description Its sums. */
+            amounts: components["schemas"]["InvoiceAmounts"];
+            /** @description The names of its files. */
+            files: components["schemas"]["InvoiceFiles"];
+            /** @description What you must correct before you can issue it. */
+            problems: string[];
+            /** @description What you should check before you issue it. */
+            warnings: string[];
+        };
+        /** @description The sums of an invoice. Those of a credit note are negative. */
+        InvoiceAmounts: {
+            /** @description The amount without tax. */
+            net: components["schemas"]["Money"];
+            /** @description The tax, rounded once for each rate. */
+            tax: components["schemas"]["Money"];
+            /** @description The difference to the ledger, which rounds each charge. */
+            rounding: components["schemas"]["Money"];
+            /** @description The sum of the three, which equals the charges on the ledger. */
+            total: components["schemas"]["Money"];
+        };
+        /** @description The names of an invoice's files. */
+        InvoiceFiles: {
+            /** @description The readable document. */
+            pdf: string;
+            /** @description The EN 16931 document; null for a draft, and for a currency with three decimals. */
+            ubl: null | string;
+            /** @description The list of its charges, as CSV. */
+            annex: string;
+            /** @description The data for a nota fiscal, as CSV; null outside Brazil. */
+            notaFiscal: null | string;
+        };
+        /** @description A company's invoices for one closed settlement period. */
+        InvoiceList: {
+            /**
+             * Format: int32
+             * @description The number of the period.
+             */
+            period: number;
+            /** @description The invoices and credit notes from this company, issued or not. */
+            items: components["schemas"]["Invoice"][];
+            /** @description Those that the other companies should send to this company. In each currency, the totals of `items` minus those of `expected` equal the position on the ledger. */
+            expected: components["schemas"]["ExpectedInvoice"][];
+        };
+        /** @description A request to issue the drafts of a period that have no problems. */
+        IssueInvoicesRequest: {
+            /** @description Issue only the invoices to this company. Default: all. */
+            buyer?: string;
+            /** @description `en` or `pt`. Default: `pt` for a buyer in Brazil or Portugal, and otherwise `en`. */
+            language?: string;
         };
         /** @description A request to join an existing network. */
         JoinRequest: {
@@ -8143,6 +8272,93 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Reconciliation"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    issueInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueInvoicesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getInvoiceFile: {
+        parameters: {
+            query?: {
+                /** @description A name from an invoice's `files`. Default: a zip file with all. */
+                name?: string;
+                /** @description The language of drafts: `en` or `pt`. Default: by the buyer. */
+                language?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                    "application/pdf": string;
+                    "application/xml": string;
+                    "text/csv": string;
                 };
             };
             "4XX": components["responses"]["Problem"];

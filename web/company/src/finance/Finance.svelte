@@ -10,6 +10,7 @@
   import Bank from './bank/Bank.svelte';
   import Disputes from './Disputes.svelte';
   import { t } from './finance.texts';
+  import Invoices from './Invoices.svelte';
   import Limits from './Limits.svelte';
   import Payments from './Payments.svelte';
   import Periods from './Periods.svelte';
@@ -18,7 +19,7 @@
   const { facts }: { facts: Facts } = $props();
 
   const tabs = [
-    'balances', 'payments', 'bank', 'disputes', 'penalties', 'limits', 'periods',
+    'balances', 'payments', 'bank', 'disputes', 'penalties', 'limits', 'periods', 'invoices',
     'accounts',
   ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
@@ -45,6 +46,7 @@
   {:else if tab === 'bank'}<Bank />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
+  {:else if tab === 'invoices'}<Invoices {accounts} />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />
   {:else if tab === 'periods' && period > 0}{#key period}<PeriodBooks {period} />{/key}
   {:else if tab === 'periods'}<Periods {accounts} {self} />

@@ -17,6 +17,7 @@ export const t = texts({
   'tab.bank': ['Bank', 'Banco'],
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],
+  'tab.invoices': ['Invoices', 'Faturas'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
   'tab.periods': ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],

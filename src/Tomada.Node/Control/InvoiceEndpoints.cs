@@ -1,0 +1,161 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Primitives;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Invoices;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes that list, issue and download the company's invoices.</summary>
+internal static class InvoiceEndpoints
+{
+    private const string ZipType = "application/zip";
+
+    private static readonly ControlParameter s_period =
+        new("period", typeof(int), "The number of a closed settlement period.");
+
+    private static readonly ControlParameter s_name = new(
+        "name", typeof(string), "A name from an invoice's `files`. Default: a zip file with all.");
+
+    private static readonly ControlParameter s_language = new(
+        "language", typeof(string), "The language of drafts: `en` or `pt`. Default: by the buyer.");
+
+    private static readonly Dictionary<string, string> s_types = new(StringComparer.Ordinal)
+    {
+        [".zip"] = ZipType,
+        [".pdf"] = "application/pdf",
+        [".xml"] = "application/xml",
+        [".csv"] = "text/csv",
+    };
+
+    public static void MapInvoices(this ControlRoutes routes, NodeStatus status, string directory)
+    {
+        SemaphoreSlim issuing = new(1);
+        routes.Get(
+            new("/invoices/{period:int}", "listInvoices", StaffRole.Look,
+                "List this company's invoices and drafts for a closed period.", s_period),
+            context => UseAsync(context, null, each => each.ListAsync(context.RequestAborted)));
+        routes.Post<IssueInvoicesRequest, InvoiceListAnswer>(
+            new("/invoices/{period:int}/issued", "issueInvoices", StaffRole.Money,
+                "Issue the drafts that have no problems. This cannot be undone.", s_period),
+            async (request, context) =>
+            {
+                CompanyId? buyer = BuyerOf(request);
+                StaffGuard.SetLogSubject(context, $"period {s_period.Number(context)}");
+                await issuing.WaitAsync(context.RequestAborted);
+                try
+                {
+                    return await UseAsync(context, request.Language, each => each.IssueAsync(
+                        buyer, status.RequireLedger().Now(), context.RequestAborted));
+                }
+                finally
+                {
+                    issuing.Release();
+                }
+            });
+        routes.Map(
+            HttpMethods.Get,
+            new("/invoices/{period:int}/file", "getInvoiceFile", StaffRole.Look,
+                "Download one or all files of a period's invoices and drafts.",
+                s_period, s_name, s_language),
+            new ControlBodies(null, typeof(string), [.. s_types.Values]),
+            async context =>
+            {
+                IResult file = await UseAsync(
+                    context, s_language.Text(context),
+                    each => FileAsync(context, status.Company, each));
+                await file.ExecuteAsync(context);
+            });
+
+        async Task<T> UseAsync<T>(
+            HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use)
+        {
+            PeriodInvoices invoices = new(
+                SourceOf(status, directory, (int)s_period.Number(context)!),
+                new InvoiceArchive(directory),
+                LanguageOf(RequestLanguage.IsPortuguese(context) ? "pt" : "en")!,
+                LanguageOf(language));
+            try
+            {
+                return await use(invoices);
+            }
+            catch (Exception failure) when (failure is UserException || Files.IsFailure(failure))
+            {
+                throw ControlProblem.Unprocessable(
+                    failure.Message, $"Não foi possível preparar as faturas. {failure.Message}");
+            }
+        }
+    }
+
+    private static CompanyId? BuyerOf(IssueInvoicesRequest request) => request.Buyer switch
+    {
+        null => null,
+        var text when CompanyId.TryParse(text, out CompanyId buyer) => buyer,
+        var text => throw ControlProblem.Invalid("buyer", text, CompanyId.Allowed),
+    };
+
+    private static InvoiceTexts? LanguageOf(string? code) => code switch
+    {
+        null or "" => null,
+        "en" => InvoiceTexts.English,
+        "pt" => InvoiceTexts.Portuguese,
+        _ => throw ControlProblem.Invalid("language", code, "en or pt", "en ou pt"),
+    };
+
+    private static InvoiceSource SourceOf(NodeStatus status, string directory, int period)
+    {
+        LedgerState state = status.RequireLedger().State;
+        return new(
+            state.Network,
+            period,
+            stop => Statement.OpenAsync(ReadPageAsync, stop),
+            () => PaymentAccounts.LoadFrom(directory),
+            evse => state.Evses.GetValueOrDefault(evse) is { } found
+                ? state.Locations.GetValueOrDefault(found.Published.Location)
+                : null,
+            state.Rules.PeriodTimeZone ?? state.Locations.Values
+                .FirstOrDefault(each => each.Location.Company == status.Company)?.TimeZone);
+
+        async Task<StatementPageAnswer> ReadPageAsync(long? before, CancellationToken stop)
+        {
+            try
+            {
+                return await StatementEndpoints.ReadPageAsync(
+                    status, status.Company, period, before, stop);
+            }
+            catch (ControlProblemException problem)
+                when (problem.Status == StatusCodes.Status404NotFound)
+            {
+                throw UserException.Failed(problem.Message);
+            }
+        }
+    }
+
+    private static async Task<IResult> FileAsync(
+        HttpContext context, CompanyId company, PeriodInvoices invoices)
+    {
+        // The totals are checked after the last line, so nothing is sent before that.
+        MemoryStream file = new();
+        string? name = s_name.Text(context);
+        if (name is null)
+        {
+            name = $"{company}-invoices-{s_period.Number(context)}.zip";
+            await invoices.WriteZipAsync(file, context.RequestAborted);
+        }
+        else if (!await invoices.WriteFileAsync(name, file, context.RequestAborted))
+        {
+            throw ControlProblem.NotFound(
+                $"This period has no file '{ControlProblem.Shorten(name)}'. List its invoices "
+                + "again, because issuing a draft changes the names of its files.",
+                $"Este período não tem o arquivo '{ControlProblem.Shorten(name)}'. Recarregue a "
+                + "lista, pois os nomes dos arquivos mudam quando a fatura é emitida.");
+        }
+
+        file.Position = 0;
+        return TypedResults.Stream(file, s_types[Path.GetExtension(name)], name);
+    }
+}

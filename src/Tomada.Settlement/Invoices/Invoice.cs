@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using Tomada.Api.Control;
+using Tomada.Primitives;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>What an invoice line sells.</summary>
+internal enum InvoiceItem
+{
+    Energy = 1,
+    TimeAndFees = 2,
+    NoShow = 3,
+    Penalty = 4,
+}
+
+/// <summary>How a charge is taxed.</summary>
+/// <param name="Code">The category of EN 16931: S (standard), Z (zero rate), AE (reverse charge) or
+/// O (not subject to VAT).</param>
+/// <param name="Percent">The rate, which is 0 outside category S.</param>
+internal readonly record struct TaxCategory(string Code, decimal Percent)
+{
+    public static TaxCategory ReverseCharge { get; } = new("AE", 0);
+
+    public static TaxCategory Untaxed { get; } = new("O", 0);
+
+    public static TaxCategory Of(decimal? percent, bool isReverseCharged) => percent switch
+    {
+        _ when isReverseCharged => ReverseCharge,
+        null => Untaxed,
+        0 => new("Z", 0),
+        { } rate => new("S", rate),
+    };
+}
+
+/// <summary>Identifies an invoice within a period.</summary>
+/// <param name="Seller">The company that issues it.</param>
+/// <param name="Buyer">The company that receives it.</param>
+/// <param name="Currency">Its currency.</param>
+/// <param name="IsUntaxed">Whether it holds the charges of category O, which EN 16931 does not
+/// allow next to other categories (BR-O-11).</param>
+internal readonly record struct InvoiceKey(
+    CompanyId Seller, CompanyId Buyer, Currency Currency, bool IsUntaxed)
+{
+    public bool Matches(InvoiceAnswer invoice) =>
+        invoice.Buyer == Buyer.Value && invoice.Amounts.Total.Currency == Currency
+        && invoice.Untaxed == IsUntaxed;
+}
+
+/// <summary>The sum of similar charges. The amounts of a credit are negative.</summary>
+/// <param name="Item">What was sold.</param>
+/// <param name="Category">How it is taxed.</param>
+/// <param name="Corrects">The period whose charges it credits; null for a sale.</param>
+/// <param name="Count">The number of charges.</param>
+/// <param name="EnergyWh">Their energy.</param>
+/// <param name="Net">Their amount without tax.</param>
+internal sealed record InvoiceLine(
+    InvoiceItem Item, TaxCategory Category, int? Corrects, int Count, long EnergyWh, Money Net)
+{
+    public bool IsInKwh => EnergyWh != 0;
+
+    /// <summary>The quantity carries the sign, because a price cannot be negative (BR-27).
+    /// </summary>
+    public decimal Quantity =>
+        (IsInKwh ? Math.Abs(EnergyWh) / 1_000m : Count)
+        * (Net.Amount < 0 || (Net.Amount == 0 && Corrects is not null) ? -1 : 1);
+
+    /// <summary>The average price, with enough decimals to give back the net amount.</summary>
+    public decimal Price => Math.Round(Math.Abs(Invoice.Units(Net) / Quantity), 10);
+}
+
+/// <summary>The tax of one category, rounded once (BR-CO-17).</summary>
+internal sealed record InvoiceTax(TaxCategory Category, Money Net)
+{
+    public Money Tax => Net with
+    {
+        Amount = (long)Math.Round(
+            Net.Amount * Category.Percent / 100, MidpointRounding.AwayFromZero),
+    };
+}
+
+/// <summary>Everything that is printed on an invoice or credit note.</summary>
+/// <param name="Number">Its number.</param>
+/// <param name="Period">The settlement period that nets it.</param>
+/// <param name="Seller">The company that issues it.</param>
+/// <param name="Buyer">The company that receives it.</param>
+/// <param name="Charges">Its charges.</param>
+/// <param name="Corrected">The numbers of the issued invoices that it corrects, by period.</param>
+/// <param name="Texts">Its language.</param>
+/// <param name="IssuedOn">The issue date; null for a draft.</param>
+internal sealed record Invoice(
+    string Number,
+    int Period,
+    InvoiceParty Seller,
+    InvoiceParty Buyer,
+    InvoiceCharges Charges,
+    ImmutableSortedDictionary<int, InvoiceAnswer> Corrected,
+    InvoiceTexts Texts,
+    DateOnly? IssuedOn = null)
+{
+    /// <summary>EN 16931 allows amounts with at most two decimals.</summary>
+    public bool FitsUbl => Currency.Exponent <= 2;
+
+    public Currency Currency => Charges.Key.Currency;
+
+    public bool IsCreditNote => Charges.Total.Amount < 0;
+
+    /// <summary>A credit note shows the amounts that it returns as positive.</summary>
+    public int Sign => IsCreditNote ? -1 : 1;
+
+    public bool IsPeppol => Seller.IsOnPeppol && Buyer.IsOnPeppol;
+
+    public InvoiceFilesAnswer Files
+    {
+        get
+        {
+            string name = IssuedOn is null ? $"{Number}-draft" : Number;
+            return new(
+                $"{name}.pdf",
+                IssuedOn is not null && FitsUbl ? $"{name}.xml" : null,
+                $"{name}.csv",
+                Seller.IsBrazilian ? $"{name}-nota-fiscal.csv" : null);
+        }
+    }
+
+    /// <summary>Converts minor units to units, keeping the currency's decimals.</summary>
+    public static decimal Units(Money money) =>
+        money.Amount * new decimal(1, 0, 0, false, (byte)money.Currency.Exponent);
+
+    public bool IsWithin(string country) => Seller.Country == country && Buyer.Country == country;
+
+    /// <summary>Returns an amount as the document shows it.</summary>
+    public decimal Shown(Money money) => Units(money with { Amount = Sign * money.Amount });
+
+    /// <summary>Returns the name of a line, with the invoice that it corrects.</summary>
+    public string NameOf(InvoiceLine line) => line.Corrects is { } period
+        ? Texts.Credit(
+            Texts.ItemName(line.Item), period, Corrected.GetValueOrDefault(period)?.Number)
+        : Texts.ItemName(line.Item);
+}

@@ -1,0 +1,96 @@
+using System.IO.Compression;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>
+/// Keeps the issued invoices in the data directory, as one zip file for each period. Issuing
+/// replaces the zip file atomically and copies the files that it has, so they never change.
+/// </summary>
+public sealed class InvoiceArchive(string dataDirectory)
+{
+    private const string IndexName = "index.json";
+
+    private readonly string _folder = Path.Combine(dataDirectory, "invoices");
+
+    /// <summary>Reads a period's list as of its last issue; null if nothing is issued.</summary>
+    /// <exception cref="UserException">The zip file is damaged.</exception>
+    internal InvoiceListAnswer? ReadIndex(int period)
+    {
+        InvoiceListAnswer? index = null;
+        Read(period, zip =>
+        {
+            using Stream json = zip.GetEntry(IndexName)?.Open()
+                ?? throw new InvalidDataException($"{IndexName} is missing.");
+            index = JsonSerializer.Deserialize(json, ControlJson.Default.InvoiceListAnswer);
+        });
+        return index;
+    }
+
+    /// <summary>Passes each issued file of a period to a function that writes it.</summary>
+    internal void CopyFiles(int period, WriteInvoiceFile write) => Read(period, zip =>
+    {
+        foreach (ZipArchiveEntry entry in zip.Entries.Where(each => each.FullName != IndexName))
+        {
+            write(entry.FullName, to =>
+            {
+                using Stream from = entry.Open();
+                from.CopyTo(to);
+            });
+        }
+    });
+
+    /// <summary>Adds files and replaces the index. They are on disk when this returns.</summary>
+    internal void Add(InvoiceListAnswer index, Action<WriteInvoiceFile> writeNew)
+    {
+        PrivateFiles.CreateDirectory(_folder);
+        AtomicFile.SyncFolder(dataDirectory);
+        AtomicFile.Replace(PathOf(index.Period), file => WriteZip(file, write =>
+        {
+            CopyFiles(index.Period, write);
+            writeNew(write);
+            write(IndexName, to =>
+                JsonSerializer.Serialize(to, index, ControlJson.Default.InvoiceListAnswer));
+        }));
+    }
+
+    internal static void WriteZip(Stream to, Action<WriteInvoiceFile> writeFiles)
+    {
+        using ZipArchive zip = new(to, ZipArchiveMode.Create, leaveOpen: true);
+        writeFiles((name, write) =>
+        {
+            using Stream entry = zip.CreateEntry(name).Open();
+            write(entry);
+        });
+    }
+
+    private string PathOf(int period) => Path.Combine(_folder, $"{period}.zip");
+
+    private void Read(int period, Action<ZipArchive> read)
+    {
+        string path = PathOf(period);
+        if (!File.Exists(path))
+        {
+            return;
+        }
+
+        try
+        {
+            using FileStream file = new(
+                path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+            using ZipArchive zip = new(file, ZipArchiveMode.Read);
+            read(zip);
+        }
+        catch (Exception damage) when (damage is InvalidDataException or JsonException)
+        {
+            throw UserException.Failed(
+                $"The issued invoices in {path} are damaged. Restore this file from a backup. "
+                + damage.Message);
+        }
+    }
+}
+
+/// <summary>Receives a file of an invoice: its name, and a function that writes it.</summary>
+internal delegate void WriteInvoiceFile(string name, Action<Stream> write);

@@ -1,0 +1,126 @@
+using System.Buffers;
+using System.Text;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>Adds up the charges of one invoice.</summary>
+/// <param name="key">The invoice.</param>
+/// <param name="keepsRows">Whether to collect the annex and the sums by EVSE.</param>
+internal sealed class InvoiceCharges(InvoiceKey key, bool keepsRows)
+{
+    private readonly Dictionary<(InvoiceItem, TaxCategory, int?), InvoiceLine> _lines = [];
+    private readonly Dictionary<EvseSale, (int Count, TaxPart Sum)> _sales = [];
+    private readonly ArrayBufferWriter<byte> _annex = new();
+
+    public InvoiceKey Key => key;
+
+    /// <summary>The number of rows in the annex.</summary>
+    public int Rows { get; private set; }
+
+    /// <summary>What the buyer owes on the ledger.</summary>
+    public Money Total { get; private set; } = Money.Zero(key.Currency);
+
+    /// <summary>The day of the first charge.</summary>
+    public DateOnly From { get; private set; } = DateOnly.MaxValue;
+
+    /// <summary>The day of the last charge.</summary>
+    public DateOnly Until { get; private set; } = DateOnly.MinValue;
+
+    /// <summary>The sales, then the credits for each earlier period.</summary>
+    public IEnumerable<InvoiceLine> Lines => _lines.Values
+        .OrderBy(each => (each.Corrects ?? 0, each.Item, -each.Category.Percent))
+        .ThenBy(each => each.Category.Code, StringComparer.Ordinal);
+
+    public IEnumerable<InvoiceTax> Taxes => Lines
+        .GroupBy(each => each.Category)
+        .Select(each => new InvoiceTax(each.Key, Sum(each.Select(line => line.Net))));
+
+    public IEnumerable<int> CorrectedPeriods =>
+        Lines.Select(each => each.Corrects).OfType<int>().Distinct();
+
+    public InvoiceAmountsAnswer Amounts
+    {
+        get
+        {
+            Money net = Sum(_lines.Values.Select(each => each.Net));
+            Money tax = Sum(Taxes.Select(each => each.Tax));
+            return new(net, tax, Total - net - tax, Total);
+        }
+    }
+
+    public IReadOnlyDictionary<EvseSale, (int Count, TaxPart Sum)> Sales => _sales;
+
+    /// <summary>Adds the part of a charge that has one tax rate.</summary>
+    public void Add(StatementLine line, TaxPart part, TaxCategory category, DateOnly day)
+    {
+        TaxPart signed = line.IsCreditNote ? part.Negated() : part;
+        int? corrects = line.Corrects?.Period;
+        InvoiceItem rest = line.ChargeKind switch
+        {
+            LineKind.Penalty => InvoiceItem.Penalty,
+            LineKind.NoShow => InvoiceItem.NoShow,
+            _ => InvoiceItem.TimeAndFees,
+        };
+        Add(new(InvoiceItem.Energy, category, corrects, 1, signed.EnergyWh, signed.EnergyNet));
+        Add(new(rest, category, corrects, 1, 0, signed.Net - signed.EnergyNet));
+        Rows++;
+        Total += signed.Total;
+        From = day < From ? day : From;
+        Until = day > Until ? day : Until;
+        if (!keepsRows)
+        {
+            return;
+        }
+
+        EvseSale sale = new(line.ChargeKind, line.Evse, part.RatePercent, corrects);
+        _sales[sale] = _sales.TryGetValue(sale, out (int Count, TaxPart Sum) before)
+            ? (before.Count + 1, before.Sum.Plus(signed))
+            : (1, signed);
+        Encoding.UTF8.GetBytes(
+            Csv.Row(
+                EnumNames.UpperSnake(line.Kind.ToString()), line.Id, line.Evse, line.Time,
+                signed.EnergyWh, category.Code, category.Percent, Invoice.Units(signed.Net),
+                Invoice.Units(signed.Tax), Invoice.Units(signed.Total), key.Currency, corrects,
+                line.Entry),
+            _annex);
+    }
+
+    /// <summary>Writes the list of charges as CSV.</summary>
+    public void WriteAnnex(Stream to)
+    {
+        to.Write("kind,id,evse,time,energyWh,taxCategory,taxRate,net,tax,total,currency,"u8);
+        to.Write("correctsPeriod,entry\r\n"u8);
+        to.Write(_annex.WrittenSpan);
+    }
+
+    private void Add(InvoiceLine line)
+    {
+        if (line is { EnergyWh: 0, Net.Amount: 0 })
+        {
+            return;
+        }
+
+        (InvoiceItem, TaxCategory, int?) group = (line.Item, line.Category, line.Corrects);
+        _lines[group] = _lines.GetValueOrDefault(group) is { } sum
+            ? sum with
+            {
+                Count = sum.Count + 1,
+                EnergyWh = sum.EnergyWh + line.EnergyWh,
+                Net = sum.Net + line.Net,
+            }
+            : line;
+    }
+
+    private Money Sum(IEnumerable<Money> amounts) =>
+        new(amounts.Sum(each => each.Amount), key.Currency);
+}
+
+/// <summary>Groups the charges of an invoice for a nota fiscal.</summary>
+internal readonly record struct EvseSale(
+    LineKind Kind, EvseId? Evse, decimal? TaxPercent, int? Corrects);

@@ -1,0 +1,77 @@
+using Tomada.Primitives;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>Finds what a person must correct or check before an invoice is issued.</summary>
+internal static class InvoiceChecks
+{
+    public static IEnumerable<string> Problems(Invoice invoice, InvoiceTexts t) =>
+        from party in (InvoiceParty[])[invoice.Seller, invoice.Buyer]
+        let fields = string.Join(", ", Missing(invoice, party, t))
+        where fields.Length > 0
+        select t[
+            $"The company details of {party.Company} lack: {fields}.",
+            $"Faltam nos dados da empresa {party.Company}: {fields}."];
+
+    public static IEnumerable<string> Warnings(Invoice invoice, InvoiceTexts t)
+    {
+        InvoiceCharges charges = invoice.Charges;
+        foreach (int period in charges.CorrectedPeriods.Except(invoice.Corrected.Keys))
+        {
+            yield return t[
+                $"It credits charges of period {period}, whose invoice is not issued. Issue that "
+                + "first, so that this one can name it.",
+                $"Ela credita cobranças do período {period}, cuja fatura não foi emitida. Emita "
+                + "aquela primeiro, para que esta possa citá-la."];
+        }
+
+        if (charges.Key.IsUntaxed && charges.Lines.Any(each => each.Item != InvoiceItem.Penalty))
+        {
+            yield return t[
+                "Your tariff names no tax rate for these charges, so the invoice shows no tax.",
+                "Sua tarifa não informa alíquota para estas cobranças, por isso a fatura não "
+                + "destaca imposto."];
+        }
+
+        // Rounding moves each row by about one minor unit at most.
+        Money rounding = charges.Amounts.Rounding;
+        if (Math.Abs(rounding.Amount) > charges.Rows + 1)
+        {
+            yield return t[
+                $"The tax on the ledger differs by {rounding} from the tax at the stated rates. "
+                + "Check the tax in your tariff's minimum and maximum price.",
+                $"O imposto cobrado difere em {rounding} do imposto pelas alíquotas informadas. "
+                + "Confira o imposto nos preços mínimo e máximo da sua tarifa."];
+        }
+
+        if (!invoice.FitsUbl)
+        {
+            yield return t[
+                $"It gets no UBL file, because {invoice.Currency} has more than two decimals.",
+                $"Ela não terá arquivo UBL, pois {invoice.Currency} tem mais de duas decimais."];
+        }
+    }
+
+    private static IEnumerable<string> Missing(Invoice invoice, InvoiceParty party, InvoiceTexts t)
+    {
+        bool needsVatId = !party.IsBrazilian
+            && invoice.Charges.Taxes.Any(each => each.Category == TaxCategory.ReverseCharge);
+
+        // Peppol's rules for Germany (DE-R-006 and DE-R-007).
+        bool needsContact = party == invoice.Seller && invoice.IsPeppol && invoice.IsWithin("DE");
+        (bool IsMissing, string Name)[] fields =
+        [
+            (party.LegalName is null, t["legal name", "razão social"]),
+            (party.TaxId is null, t["tax ID", "CNPJ ou número fiscal"]),
+            (party.TaxId is not null && party.VatId is null && needsVatId,
+                t["country prefix of the VAT ID", "prefixo do país no número de IVA"]),
+            (party.Address is null, t["address", "endereço"]),
+            (party.Postcode is null, t["postcode", "CEP"]),
+            (party.Town is null, t["town", "cidade"]),
+            (party.State is null && party.IsBrazilian, t["state", "estado"]),
+            (party.Email is null && needsContact, "e-mail"),
+            (party.Phone is null && needsContact, t["phone", "telefone"]),
+        ];
+        return fields.Where(each => each.IsMissing).Select(each => each.Name);
+    }
+}

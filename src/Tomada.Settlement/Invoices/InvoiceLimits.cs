@@ -1,0 +1,16 @@
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>Limits of invoices.</summary>
+public static class InvoiceLimits
+{
+    /// <summary>
+    /// Rows in the annexes of one period's invoices, one for each charge and tax rate. Past it, the
+    /// node writes no invoices for the period, and you must invoice from the statement.
+    /// </summary>
+    public const int RowsMax = 500_000;
+
+    /// <summary>
+    /// Different non-ASCII characters in one PDF. Further ones are printed as question marks.
+    /// </summary>
+    public const int PdfLettersMax = 150;
+}

@@ -1,0 +1,85 @@
+using System.Globalization;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>The texts and number formats of invoices, in English or Portuguese.</summary>
+public sealed class InvoiceTexts
+{
+    private readonly bool _isPortuguese;
+    private readonly NumberFormatInfo _numbers;
+
+    private InvoiceTexts(bool isPortuguese)
+    {
+        _isPortuguese = isPortuguese;
+        _numbers = NumberFormatInfo.ReadOnly(new NumberFormatInfo
+        {
+            NumberDecimalSeparator = this[".", ","],
+            NumberGroupSeparator = this[",", "."],
+        });
+    }
+
+    public static InvoiceTexts English { get; } = new(isPortuguese: false);
+
+    public static InvoiceTexts Portuguese { get; } = new(isPortuguese: true);
+
+    internal string this[string english, string portuguese] => _isPortuguese ? portuguese : english;
+
+    internal static InvoiceTexts For(string country) =>
+        country is "BR" or "PT" ? Portuguese : English;
+
+    internal string Title(Invoice invoice) => invoice.IsCreditNote
+        ? this["Credit note", "Nota de crédito"]
+        : this["Invoice", "Fatura"];
+
+    internal string ItemName(InvoiceItem item) => item switch
+    {
+        InvoiceItem.Energy => this["Energy for EV charging", "Energia para recarga de veículos"],
+        InvoiceItem.TimeAndFees => this["Time and session fees", "Tempo e taxas de recarga"],
+        InvoiceItem.NoShow => this["No-show fees", "Taxas de não comparecimento"],
+        _ => this["Penalties for reservations not honored", "Multas por reservas não cumpridas"],
+    };
+
+    internal string Credit(string item, int period, string? invoice) => invoice is null
+        ? this[$"Credit for period {period}: {item}", $"Crédito do período {period}: {item}"]
+        : this[$"Credit for invoice {invoice}: {item}", $"Crédito da fatura {invoice}: {item}"];
+
+    /// <summary>Names a tax category. VAT law prescribes the words for reverse charge.</summary>
+    internal string Category(TaxCategory category) => category.Code switch
+    {
+        "AE" => this["Reverse charge", "Autoliquidação"],
+        "O" => this["Not subject to VAT", "Sem imposto destacado"],
+        _ => $"{Number(category.Percent, "0.####")}%",
+    };
+
+    internal string Terms(Invoice invoice) => this[
+        $"This amount is settled by netting in Tomada settlement period {invoice.Period}. Do not "
+        + "pay it separately. Make only the payments that the period lists.",
+        $"Este valor é liquidado por compensação no período {invoice.Period} do Tomada. Não o "
+        + "pague separadamente. Faça apenas os pagamentos listados no período."];
+
+    internal string Annex => this["List of charges", "Relação das cobranças"];
+
+    internal IEnumerable<string> Notes(Invoice invoice)
+    {
+        if (invoice.Charges.Taxes.Any(each => each.Category == TaxCategory.ReverseCharge))
+        {
+            yield return this[
+                "Reverse charge: the buyer accounts for the VAT.",
+                "Autoliquidação: o IVA é devido pelo adquirente."];
+        }
+
+        yield return this[
+            $"Unit prices are averages. The annex {invoice.Files.Annex} lists each charge.",
+            $"Os preços unitários são médias. O anexo {invoice.Files.Annex} lista cada cobrança."];
+        if (invoice.Seller.IsBrazilian)
+        {
+            yield return this[
+                "This document is not a nota fiscal.", "Este documento não é uma nota fiscal."];
+        }
+    }
+
+    internal string Number(decimal value, string format) => value.ToString(format, _numbers);
+
+    internal string Day(DateOnly day) =>
+        day.ToString(this["yyyy-MM-dd", "dd/MM/yyyy"], CultureInfo.InvariantCulture);
+}

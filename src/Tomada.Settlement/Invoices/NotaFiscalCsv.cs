@@ -1,0 +1,75 @@
+using System.Globalization;
+using System.Text;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>
+/// Exports what a Brazilian tax system needs for a nota fiscal: both companies, and the sums for
+/// each location and tax rate, with energy apart from time and fees.
+/// </summary>
+internal static class NotaFiscalCsv
+{
+    private const string Header =
+        "invoice,period,from,until,"
+        + "sellerCnpj,sellerName,sellerAddress,sellerPostcode,sellerTown,sellerState,sellerCountry,"
+        + "buyerCnpj,buyerName,buyerAddress,buyerPostcode,buyerTown,buyerState,buyerCountry,"
+        + "kind,location,locationName,locationAddress,locationTown,correctsPeriod,correctsInvoice,"
+        + "latitude,longitude,charges,kWh,energyNet,timeAndFeesNet,taxRate,tax,total,currency";
+
+    public static void Write(Invoice invoice, Func<EvseId, PutLocation?> locationOf, Stream to)
+    {
+        // The byte order mark makes spreadsheets read the accents correctly.
+        using StreamWriter file = new(to, new UTF8Encoding(true), leaveOpen: true);
+        file.Write(Header + Csv.LineEnd);
+        string common = Texts(
+        [
+            invoice.Number, invoice.Period, Day(invoice.Charges.From), Day(invoice.Charges.Until),
+            .. Fields(invoice.Seller), .. Fields(invoice.Buyer),
+        ]);
+        var rows = invoice.Charges.Sales
+            .Select(each => (
+                Sale: each.Key, each.Value,
+                Place: each.Key.Evse is { } evse ? locationOf(evse) : null))
+            .GroupBy(each => (
+                each.Sale.Corrects, each.Sale.Kind,
+                Id: each.Place?.Location.ToString() ?? each.Sale.Evse?.ToString(),
+                each.Sale.TaxPercent))
+            .OrderBy(each => (each.Key.Corrects ?? 0, each.Key.Kind))
+            .ThenBy(each => each.Key.Id, StringComparer.Ordinal)
+            .ThenBy(each => each.Key.TaxPercent);
+        foreach (var row in rows)
+        {
+            PutLocation? place = row.First().Place;
+            TaxPart sum = row.Select(each => each.Value.Sum).Aggregate((a, b) => a.Plus(b));
+            file.Write(common);
+            file.Write(Texts(
+                EnumNames.UpperSnake(row.Key.Kind.ToString()), row.Key.Id,
+                InvoiceParty.Clean(place?.Name), InvoiceParty.Clean(place?.Address),
+                InvoiceParty.Clean(place?.City), row.Key.Corrects,
+                invoice.Corrected.GetValueOrDefault(row.Key.Corrects ?? 0)?.Number));
+            file.Write(Csv.Row(
+                place?.LatitudeE6 / 1_000_000m, place?.LongitudeE6 / 1_000_000m,
+                row.Sum(each => each.Value.Count), sum.EnergyWh * 0.001m,
+                Invoice.Units(sum.EnergyNet), Invoice.Units(sum.Net - sum.EnergyNet),
+                row.Key.TaxPercent, Invoice.Units(sum.Tax), Invoice.Units(sum.Total),
+                invoice.Currency));
+        }
+    }
+
+    /// <summary>Guards text against formulas. Negative numbers must stay out of it.</summary>
+    private static string Texts(params object?[] fields) =>
+        Csv.GuardedRow(fields)[..^Csv.LineEnd.Length] + ",";
+
+    private static string Day(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
+
+    private static object?[] Fields(InvoiceParty party) =>
+    [
+        party.TaxId, party.Name, party.Address, party.Postcode, party.Town, party.State,
+        party.Country,
+    ];
+}

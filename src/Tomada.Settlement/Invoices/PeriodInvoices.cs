@@ -1,0 +1,271 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NodaTime;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Statements;
+using Period = Tomada.Ledger.Period;
+
+namespace Tomada.Settlement.Invoices;
+
+/// <summary>What a node knows about the invoices of one period.</summary>
+/// <param name="Network">The network's ID.</param>
+/// <param name="Period">The number of the period.</param>
+/// <param name="OpenStatementAsync">Opens the company's statement of that period.</param>
+/// <param name="LoadAccounts">Loads the details of the companies.</param>
+/// <param name="LocationOf">Finds an EVSE's location, unless it was removed.</param>
+/// <param name="TimeZone">The time zone of the dates, unless the period has one. Null for
+/// UTC.</param>
+public sealed record InvoiceSource(
+    Digest Network,
+    int Period,
+    Func<CancellationToken, Task<Statement>> OpenStatementAsync,
+    Func<PaymentAccounts> LoadAccounts,
+    Func<EvseId, PutLocation?> LocationOf,
+    string? TimeZone);
+
+/// <summary>Lists, issues and exports a company's invoices for one closed period.</summary>
+/// <param name="source">The period.</param>
+/// <param name="archive">The issued invoices.</param>
+/// <param name="messages">The language of problems and warnings.</param>
+/// <param name="language">The language of new documents; null to choose it by the buyer.</param>
+public sealed class PeriodInvoices(
+    InvoiceSource source, InvoiceArchive archive, InvoiceTexts messages, InvoiceTexts? language)
+{
+    /// <exception cref="UserException">The period is not closed, or cannot be read.</exception>
+    public async Task<InvoiceListAnswer> ListAsync(CancellationToken stop) =>
+        ListOf(await PlanAsync(keepsRows: false, stop));
+
+    /// <summary>
+    /// Issues the drafts that have no problems. Calls for one archive must not overlap.
+    /// </summary>
+    /// <param name="buyer">Limits it to the invoices to one company.</param>
+    /// <param name="now">The time of issue.</param>
+    /// <param name="stop">Cancels it before anything is issued.</param>
+    public async Task<InvoiceListAnswer> IssueAsync(
+        CompanyId? buyer, Timestamp now, CancellationToken stop)
+    {
+        Plan plan = await PlanAsync(keepsRows: true, stop);
+        ILookup<bool, Invoice> isReady = plan.Drafts.ToLookup(each =>
+            (buyer is null || each.Buyer.Company == buyer)
+            && !InvoiceChecks.Problems(each, messages).Any());
+        Invoice[] issued =
+            [.. isReady[true].Select(each => each with { IssuedOn = DayOf(now, plan.Zone) })];
+        InvoiceListAnswer list = ListOf(plan with
+        {
+            Stored = [.. plan.Stored, .. issued.Select(Describe)],
+            Drafts = [.. isReady[false]],
+        });
+        if (issued.Length > 0)
+        {
+            archive.Add(list, write => WriteFiles(issued, write));
+        }
+
+        return list;
+    }
+
+    /// <summary>Writes a zip file with the files of all issued invoices and drafts.</summary>
+    public async Task WriteZipAsync(Stream to, CancellationToken stop)
+    {
+        Plan plan = await PlanAsync(keepsRows: true, stop);
+        InvoiceArchive.WriteZip(to, write =>
+        {
+            archive.CopyFiles(source.Period, write);
+            WriteFiles(plan.Drafts, write);
+        });
+    }
+
+    /// <summary>Writes one file. Returns false if the period has no file of this name.</summary>
+    public async Task<bool> WriteFileAsync(string name, Stream to, CancellationToken stop)
+    {
+        bool isFound = false;
+        archive.CopyFiles(source.Period, WriteIfNamed);
+        if (!isFound)
+        {
+            WriteFiles((await PlanAsync(keepsRows: true, stop)).Drafts, WriteIfNamed);
+        }
+
+        return isFound;
+
+        void WriteIfNamed(string each, Action<Stream> write)
+        {
+            if (each == name)
+            {
+                write(to);
+                isFound = true;
+            }
+        }
+    }
+
+    private static DateOnly DayOf(Timestamp time, DateTimeZone zone) =>
+        Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date.ToDateOnly();
+
+    /// <summary>Sums the statement for each invoice that the company sends or receives.</summary>
+    private static async Task<InvoiceCharges[]> SumAsync(
+        Statement statement, DateTimeZone zone, bool keepsRows, CancellationToken stop)
+    {
+        Dictionary<InvoiceKey, InvoiceCharges> sums = [];
+        int rows = 0;
+        await foreach (StatementLine line in statement.LinesAsync(stop))
+        {
+            bool isSale = line.Seller == statement.Company;
+            foreach (TaxPart part in line.Taxes.Where(each =>
+                line.Seller != line.Buyer && each.Total.Amount != 0))
+            {
+                if (isSale && ++rows > InvoiceLimits.RowsMax)
+                {
+                    throw UserException.Failed(
+                        $"Period {statement.Period.Number} has more than {InvoiceLimits.RowsMax} "
+                        + "charges to invoice. Invoice it from the statement, and close periods "
+                        + "more often.");
+                }
+
+                TaxCategory category = TaxCategory.Of(part.RatePercent, line.IsReverseCharged);
+                InvoiceKey key = new(
+                    line.Seller, line.Buyer, line.Total.Currency, category == TaxCategory.Untaxed);
+                if (!sums.TryGetValue(key, out InvoiceCharges? sum))
+                {
+                    sums[key] = sum = new(key, keepsRows && isSale);
+                }
+
+                // A sale that was reduced before netting keeps the day of its session.
+                Timestamp time = line.IsCreditNote ? line.Time : line.Corrects?.Time ?? line.Time;
+                sum.Add(line, part, category, DayOf(time, zone));
+            }
+        }
+
+        statement.RequireWhole();
+        return
+        [
+            .. sums.Values.OrderBy(each =>
+                (each.Key.Seller, each.Key.Buyer, each.Key.Currency, each.Key.IsUntaxed)),
+        ];
+    }
+
+    private async Task<Plan> PlanAsync(bool keepsRows, CancellationToken stop)
+    {
+        InvoiceListAnswer? index = archive.ReadIndex(source.Period);
+        InvoiceAnswer[] issued = [.. index?.Items.Where(each => each.IssuedOn is not null) ?? []];
+        if (index is not null && issued.Length == index.Items.Length)
+        {
+            return new(issued, [], index.Expected, DateTimeZone.Utc);
+        }
+
+        try
+        {
+            return await PlanDraftsAsync(issued, keepsRows, stop);
+        }
+        catch (UserException failure) when (index is not null)
+        {
+            // Issued invoices must stay available, for example after the node has pruned.
+            InvoiceAnswer[] stored =
+            [
+                .. index.Items.Select(each => each.IssuedOn is null
+                    ? each with { Problems = [failure.Message], Warnings = [] }
+                    : each),
+            ];
+            return new(stored, [], index.Expected, DateTimeZone.Utc);
+        }
+    }
+
+    private async Task<Plan> PlanDraftsAsync(
+        InvoiceAnswer[] issued, bool keepsRows, CancellationToken stop)
+    {
+        Statement statement = await source.OpenStatementAsync(stop);
+        Period period = statement.Period;
+        if (period.State is not (PeriodState.Closed or PeriodState.Final))
+        {
+            throw UserException.Failed(messages[
+                $"Period {period.Number} is not closed yet. Close it, and wait until it is netted.",
+                $"O período {period.Number} ainda não foi fechado. Feche-o e aguarde o cálculo."]);
+        }
+
+        PaymentAccounts accounts = source.LoadAccounts();
+        DateTimeZone zone = ZoneData.Of(ZoneData.Newest)
+            .GetZoneOrNull(period.TimeZone ?? source.TimeZone ?? "UTC") ?? DateTimeZone.Utc;
+        ILookup<bool, InvoiceCharges> isSale = (await SumAsync(statement, zone, keepsRows, stop))
+            .ToLookup(each => each.Key.Seller == statement.Company);
+        return new(
+            issued,
+            [
+                .. isSale[true]
+                    .Select((each, index) => Draft(each, index + 1, accounts))
+                    .Where(each => !issued.Any(each.Charges.Key.Matches)),
+            ],
+            [
+                .. isSale[false].Select(each => new ExpectedInvoiceAnswer(
+                    each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
+            ],
+            zone);
+    }
+
+    /// <summary>
+    /// Numbers a draft by its place in the period. The number depends only on the ledger, so a node
+    /// that was restored from a backup cannot give it to another invoice.
+    /// </summary>
+    private Invoice Draft(InvoiceCharges charges, int place, PaymentAccounts accounts)
+    {
+        InvoiceKey key = charges.Key;
+        InvoiceParty buyer = new(key.Buyer, accounts.DetailsOf(key.Buyer));
+        return new(
+            $"{key.Seller.PartyId}-{source.Network.ToString()[..8].ToUpperInvariant()}"
+                + $"-{source.Period}-{place:00}",
+            source.Period,
+            new(key.Seller, accounts.DetailsOf(key.Seller)),
+            buyer,
+            charges,
+            (
+                from period in charges.CorrectedPeriods
+                from each in archive.ReadIndex(period)?.Items ?? []
+                where each.IssuedOn is not null && key.Matches(each)
+                select KeyValuePair.Create(period, each)
+            ).ToImmutableSortedDictionary(),
+            language ?? InvoiceTexts.For(buyer.Country));
+    }
+
+    private InvoiceListAnswer ListOf(Plan plan) => new(
+        source.Period,
+        [
+            .. plan.Stored.Concat(plan.Drafts.Select(Describe))
+                .OrderBy(each => each.Number.Length)
+                .ThenBy(each => each.Number, StringComparer.Ordinal),
+        ],
+        plan.Expected);
+
+    private InvoiceAnswer Describe(Invoice invoice) => new(
+        invoice.Number,
+        invoice.Buyer.Company.Value,
+        invoice.Charges.Key.IsUntaxed,
+        invoice.IssuedOn?.ToString("O", CultureInfo.InvariantCulture),
+        invoice.Charges.Amounts,
+        invoice.Files,
+        [.. InvoiceChecks.Problems(invoice, messages)],
+        invoice.IssuedOn is null ? [.. InvoiceChecks.Warnings(invoice, messages)] : []);
+
+    private void WriteFiles(Invoice[] invoices, WriteInvoiceFile write)
+    {
+        foreach (Invoice invoice in invoices)
+        {
+            InvoiceFilesAnswer files = invoice.Files;
+            write(files.Pdf, to => to.Write(InvoicePdf.Write(invoice)));
+            write(files.Annex, invoice.Charges.WriteAnnex);
+            if (files.Ubl is { } ubl)
+            {
+                write(ubl, new InvoiceUbl(invoice).Write);
+            }
+
+            if (files.NotaFiscal is { } csv)
+            {
+                write(csv, to => NotaFiscalCsv.Write(invoice, source.LocationOf, to));
+            }
+        }
+    }
+
+    /// <summary>The invoices of a period: those from the archive, and the new drafts.</summary>
+    private sealed record Plan(
+        InvoiceAnswer[] Stored, Invoice[] Drafts, ExpectedInvoiceAnswer[] Expected,
+        DateTimeZone Zone);
+}

@@ -1,0 +1,134 @@
+<script lang="ts">
+  // The invoices that the company sends and expects for one closed period.
+  import { resource } from '../../../shared/resource.svelte';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import type { components } from '../api-types';
+  import Action from '../parts/Action.svelte';
+  import { cash, control, language, named } from '../world';
+  import { t } from './invoices.texts';
+
+  type List = components['schemas']['InvoiceList'];
+  type Amounts = components['schemas']['InvoiceAmounts'];
+
+  const { period }: { period: number } = $props();
+
+  const kinds = ['pdf', 'ubl', 'annex', 'notaFiscal'] as const;
+  const file = $derived(`/control/v1/invoices/${period}/file`);
+  const list = resource((signal) => control.get<List>(`/invoices/${period}`, signal));
+  const ready = $derived(
+    list.data?.items.filter((each) => each.issuedOn === null && each.problems.length === 0) ?? []);
+  const buyers = $derived([...new Set(ready.map((each) => each.buyer))]);
+
+  let buyer = $state('');
+  let chosenLanguage = $state('');
+
+  const dayOf = (day: string) =>
+    new Date(day).toLocaleDateString($language, { dateStyle: 'medium', timeZone: 'UTC' });
+
+  async function issue() {
+    await control.post(`/invoices/${period}/issued`, { buyer: buyer || null, language: chosenLanguage || null });
+    buyer = '';
+    list.refresh();
+  }
+</script>
+
+{#snippet sums({ net, tax, rounding }: Amounts)}
+  <p class="soft small">
+    {$t('amounts', { net: $cash(net), tax: $cash(tax) })
+      + (rounding.amount === 0 ? '' : $t('rounding', { amount: $cash(rounding) }))}
+  </p>
+{/snippet}
+
+<Loaded from={list}>
+  {#snippet children({ items, expected })}
+    <section class="card" aria-labelledby="sent">
+      <div class="actions spread">
+        <h2 id="sent">{$t('sent', { n: period })}</h2>
+        <div class="actions">
+          {#if items.length > 0}<a class="button" href={file} download>{$t('all')}</a>{/if}
+          {#if ready.length > 0}
+            <Action label={$t('issue')} meaning={$t('issueMeans')} needs="money" primary act={issue}>
+              <div class="fields">
+                <label class="field">
+                  <span>{$t('buyer')}</span>
+                  <select bind:value={buyer}>
+                    <option value="">{$t('everyone')}</option>
+                    {#each buyers as each (each)}<option value={each}>{$named(each)}</option>{/each}
+                  </select>
+                </label>
+                <label class="field">
+                  <span>{$t('language')}</span>
+                  <select bind:value={chosenLanguage}>
+                    <option value="">{$t('language.auto')}</option>
+                    <option value="en" lang="en">English</option>
+                    <option value="pt" lang="pt">Português</option>
+                  </select>
+                </label>
+              </div>
+              {#each ready.filter((each) => buyer === '' || each.buyer === buyer) as each (each.number)}
+                <p class="row spread">
+                  <span>{each.number}, {$named(each.buyer)}</span><strong>{$cash(each.amounts.total)}</strong>
+                </p>
+              {/each}
+            </Action>
+          {/if}
+        </div>
+      </div>
+      <ul class="rows">
+        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings } (number)}
+          <li class="stack" aria-label={number}>
+            <div>
+              <p class="row spread">
+                <strong>{$t(amounts.total.amount < 0 ? 'creditNote' : 'invoice', { company: $named(company) })}</strong>
+                <strong>{$cash(amounts.total)}</strong>
+              </p>
+              <p class="row">
+                <code>{number}</code>
+                {#if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
+                {:else if problems.length > 0}<Badge text={$t('blocked')} tone="bad" />
+                {:else}<Badge text={$t('draft')} tone="wait" />{/if}
+              </p>
+              {@render sums(amounts)}
+            </div>
+            {#if problems.length > 0}
+              <p class="note">{problems.join(' ')} <a href="#/finance/accounts">{$t('details')}</a></p>
+            {/if}
+            {#each warnings as text (text)}<p class="note">{text}</p>{/each}
+            <p class="row">
+              {#each kinds as kind (kind)}
+                {@const name = files[kind]}
+                {#if name !== null}
+                  <a
+                    href="{file}?name={encodeURIComponent(name)}"
+                    download
+                    aria-label={$t('fileOf', { file: $t(`file.${kind}`), number })}>{$t(`file.${kind}`)}</a
+                  >
+                {/if}
+              {/each}
+            </p>
+          </li>
+        {:else}
+          <li class="soft">{$t('none')}</li>
+        {/each}
+      </ul>
+    </section>
+    {#if expected.length > 0}
+      <section class="card" aria-labelledby="expected">
+        <h2 id="expected">{$t('expected')}</h2>
+        <p class="soft">{$t('expectedHint')}</p>
+        <ul class="rows">
+          {#each expected as { seller, untaxed, amounts } (`${seller} ${amounts.total.currency} ${untaxed}`)}
+            <li>
+              <p class="row spread">
+                {$t(amounts.total.amount < 0 ? 'expectedCreditNote' : 'expectedInvoice', { company: $named(seller) })}
+                <strong>{$cash(amounts.total)}</strong>
+              </p>
+              {@render sums(amounts)}
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
+  {/snippet}
+</Loaded>
