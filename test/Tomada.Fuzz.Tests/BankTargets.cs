@@ -2,7 +2,6 @@ using System.Text;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Reading;
 using static Tomada.Import.Tests.Banks.BankSamples;
-using BankEntry = Tomada.Settlement.Banks.Reading.BankEntry;
 
 namespace Tomada.Fuzz.Tests;
 

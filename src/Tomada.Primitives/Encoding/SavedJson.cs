@@ -117,11 +117,44 @@ public static partial class SavedJson
     {
         try
         {
-            return JsonDocument.Parse(ToUtf8(saved), s_options);
+            ReadOnlyMemory<byte> text = ToUtf8(saved);
+            RequireWholeCharacters(text.Span);
+            return JsonDocument.Parse(text, s_options);
         }
         catch (JsonException invalid)
         {
             throw new JsonException(Describe(invalid), invalid);
+        }
+    }
+
+    /// <summary>Rejects an escaped lone surrogate, which every later step would throw on.</summary>
+    private static void RequireWholeCharacters(ReadOnlySpan<byte> text)
+    {
+        if (text.IndexOf("\\ud"u8) < 0 && text.IndexOf("\\uD"u8) < 0)
+        {
+            return;
+        }
+
+        Utf8JsonReader reader = new(
+            text,
+            new JsonReaderOptions
+            {
+                AllowTrailingCommas = true,
+                CommentHandling = JsonCommentHandling.Skip,
+            });
+        try
+        {
+            while (reader.Read())
+            {
+                _ = reader.ValueIsEscaped ? reader.GetString() : null;
+            }
+        }
+        catch (InvalidOperationException)
+        {
+            int line = text[..(int)reader.TokenStartIndex].Count((byte)'\n') + 1;
+            throw new JsonException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"line {line}: a \\u escape is only half of a character; remove it"));
         }
     }
 

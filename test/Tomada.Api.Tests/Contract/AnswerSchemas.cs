@@ -16,6 +16,9 @@ namespace Tomada.Api.Tests.Contract;
 /// </summary>
 internal sealed class AnswerSchemas(ApiContract api)
 {
+    /// <summary>Records in responses that clients also send, without their null fields.</summary>
+    private static readonly Type[] s_alsoSent = [typeof(CompanyRecord), typeof(SupportContact)];
+
     private readonly SortedDictionary<string, Type> _named = new(StringComparer.Ordinal);
 
     /// <summary>The name of an answer's schema; null of what is written in its place.</summary>
@@ -52,7 +55,7 @@ internal sealed class AnswerSchemas(ApiContract api)
                 PropertyInfo property = type.GetProperties().Single(each =>
                     string.Equals(each.Name, field, StringComparison.OrdinalIgnoreCase));
                 bool isAlways = IsAlways(property);
-                if (isAlways)
+                if (isAlways && !(s_alsoSent.Contains(type) && IsNullable(property)))
                 {
                     always.Add(field);
                 }

@@ -6,9 +6,6 @@ using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Writing;
-using CreditTransfer = Tomada.Settlement.Banks.Writing.CreditTransfer;
-using CreditTransfers = Tomada.Settlement.Banks.Writing.CreditTransfers;
-using PainVersion = Tomada.Settlement.Banks.Writing.PainVersion;
 
 namespace Tomada.Import.Tests.Banks;
 
