@@ -3423,45 +3423,45 @@ export interface components {
             /** @description The account holder's name at the bank. */
             name: string;
             /** @description The account's IBAN. */
-            iban: null | string;
+            iban?: null | string;
             /** @description The account's number, if it has no IBAN. */
-            number: null | string;
+            number?: null | string;
             /** @description The bank's BIC. */
-            bic: null | string;
+            bic?: null | string;
             /** @description The only currency that the account is used for; null for any. */
-            currency: null | string;
+            currency?: null | string;
             /** @description The registered name. */
-            legalName: null | string;
+            legalName?: null | string;
             /** @description The VAT ID or the CNPJ. */
-            taxId: null | string;
+            taxId?: null | string;
             /** @description The street and the number. */
-            address: null | string;
+            address?: null | string;
             /** @description The postal code. */
-            postcode: null | string;
+            postcode?: null | string;
             /** @description The town. */
-            town: null | string;
+            town?: null | string;
             /** @description The state or province. */
-            state: null | string;
+            state?: null | string;
             /** @description The ISO 3166 code of two letters. */
-            country: null | string;
+            country?: null | string;
             /** @description The e-mail address for invoices. */
-            email: null | string;
+            email?: null | string;
             /** @description The Peppol endpoint as scheme:ID. */
-            peppol: null | string;
+            peppol?: null | string;
             /** @description The account's Pix key. */
-            pixKey: null | string;
+            pixKey?: null | string;
             /** @description The national code of the bank. */
-            bankCode: null | string;
+            bankCode?: null | string;
             /** @description The bank's branch. */
-            branch: null | string;
+            branch?: null | string;
             /** @description The phone number for invoices. */
-            phone: null | string;
+            phone?: null | string;
             /** @description The number in the company register. */
-            registration: null | string;
+            registration?: null | string;
             /** @description When the account was last entered or changed. The node sets it. */
-            changedAt: null | components["schemas"]["Time"];
+            changedAt?: null | components["schemas"]["Time"];
             /** @description The actor of that change, as in the audit log. The node sets it. */
-            changedBy: null | string;
+            changedBy?: null | string;
         };
         /** @description Confirms that credentials from a backup are still valid. */
         ConfirmRestoreRequest: {
@@ -6735,11 +6735,11 @@ export interface components {
         /** @description How drivers reach the company. An empty value is removed. */
         SupportContact: {
             /** @description A phone number. */
-            phone: null | string;
+            phone?: null | string;
             /** @description An email address. */
-            email: null | string;
+            email?: null | string;
             /** @description The HTTPS address of a website. */
-            url: null | string;
+            url?: null | string;
         };
         /** @description A response that consists of one text. */
         Text: {
