@@ -266,7 +266,8 @@ test('staff issue an invoice once the company details are complete', async ({ pa
       const list = await ask(node, `/invoices/${period}`).catch(() => ({ items: [] })) as List;
       return list.items.filter((each) => each.issuedOn === null).map((each) => ({ ...each, period, self, node }));
     }));
-    return drafts.flat()[0];
+    // Another test edits the details of the first company at the same time.
+    return drafts.flat().at(-1);
   });
 
   const file = join(node.data, 'accounts.json');

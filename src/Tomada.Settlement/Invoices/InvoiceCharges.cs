@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Settlement.Statements;

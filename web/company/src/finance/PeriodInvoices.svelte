@@ -24,7 +24,7 @@
   let chosenLanguage = $state('');
 
   const dayOf = (day: string) =>
-    new Date(day).toLocaleDateString($language, { dateStyle: 'medium', timeZone: 'UTC' });
+    new Date(day).toLocaleDateString($language === 'en' ? 'en-GB' : $language, { dateStyle: 'medium', timeZone: 'UTC' });
 
   async function issue() {
     await control.post(`/invoices/${period}/issued`, { buyer: buyer || null, language: chosenLanguage || null });
@@ -42,7 +42,7 @@
 
 <Loaded from={list}>
   {#snippet children({ items, expected })}
-    <section class="card" aria-labelledby="sent">
+    <section class="card stack" aria-labelledby="sent">
       <div class="actions spread">
         <h2 id="sent">{$t('sent', { n: period })}</h2>
         <div class="actions">
@@ -114,7 +114,7 @@
       </ul>
     </section>
     {#if expected.length > 0}
-      <section class="card" aria-labelledby="expected">
+      <section class="card stack" aria-labelledby="expected">
         <h2 id="expected">{$t('expected')}</h2>
         <p class="soft">{$t('expectedHint')}</p>
         <ul class="rows">
