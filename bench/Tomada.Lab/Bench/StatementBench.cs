@@ -33,9 +33,10 @@ internal static class StatementBench
             yield return Criterion.Within(
                 $"statement-{format}".ToLowerInvariant(), all.Ms,
                 MsMax * Math.Max(1, lines / (double)TargetLines),
-                $"{pages * items.Length} lines, {all.Bytes >> 20} MB") with
+                $"{pages * items.Length} lines") with
             {
-                Peer = $"a tenth: {BenchReport.Number(few.Ms)} ms, {few.Bytes >> 20} MB",
+                Peer = $"holds {all.Bytes >> 20} MB; a tenth of the lines: "
+                    + $"{BenchReport.Number(few.Ms)} ms, {few.Bytes >> 20} MB",
             };
         }
     }

@@ -35,6 +35,8 @@
 
   const periods = resource((signal) => Promise.all(Array.from(
     { length: Math.min(newest, pageSize) }, (_, back) => read(newest - back, signal))), 30_000);
+  const balance = (positions: Accounts['positions']) => positions
+    .filter((each) => each.company === self).map((each) => $cash(each.net, true)).join(' · ') || '—';
   const show = (number: number) => setQuery({ from: number >= open ? '' : String(number) });
 </script>
 
@@ -73,8 +75,7 @@
                 />
               </td>
               <td class="number" data-name={$t('stat.balance')}>
-                {positions.filter((each) => each.company === self)
-                  .map((each) => $cash(each.net, true)).join(' · ') || '—'}
+                {balance(positions)}
               </td>
               <td data-name={$t('statement')}>
                 <span class="row">

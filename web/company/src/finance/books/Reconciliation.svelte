@@ -22,9 +22,9 @@
 
   const rows = $derived(result?.differences.map((each, index) => ({ ...each, index })) ?? []);
   const columns = $derived<Column<Row>[]>([
-    { key: 'kind', label: $t('difference'), sortBy: (row) => row.kind },
+    { key: 'kind', label: $t('difference'), sortBy: (row: Row) => row.kind },
     { key: 'id', label: $t('id') },
-    { key: 'line', label: $t('line'), isNumber: true, sortBy: (row) => row.line ?? 0 },
+    { key: 'line', label: $t('line'), isNumber: true, sortBy: (row: Row) => row.line ?? 0 },
     { key: 'books', label: $t('inBooks'), isNumber: true },
     { key: 'ledger', label: $t('onLedger'), isNumber: true },
   ]);
@@ -95,7 +95,7 @@
 </form>
 
 {#if rows.length > 0}
-  <Table label={$t('differences')} {rows} {columns} idOf={(row) => String(row.index)} searchText={(row) => row.id}>
+  <Table label={$t('differences')} {rows} {columns} idOf={(row) => String(row.index)} searchText={(row: Row) => row.id}>
     {#snippet cell(row, key)}
       {#if key === 'kind'}{$nameOf(`difference.${row.kind}`)}
       {:else if key === 'id'}<code class="small">{visible(row.id)}</code>

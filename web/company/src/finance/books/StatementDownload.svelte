@@ -84,6 +84,6 @@
 
 <style>
   .field {
-    flex: 0 1 15rem;
+    flex: 0 1 auto;
   }
 </style>

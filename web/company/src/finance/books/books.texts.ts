@@ -10,10 +10,10 @@ export const t = texts({
   download: ['Download statement', 'Baixar extrato'],
   'download.range': ['Statement by date', 'Extrato por data'],
   'download.rangeHint': [
-    'Has the accepted charges and credits of all periods, by the day on which they ended in your '
-    + 'time zone.',
-    'Traz as cobranças aceitas e os estornos de todos os períodos, pelo dia em que terminaram no '
-    + 'seu fuso horário.',
+    'The file has the accepted charges and credits of all periods, by the day on which they ended '
+    + 'in your time zone.',
+    'O arquivo traz as cobranças aceitas e os estornos de todos os períodos, pelo dia em que '
+    + 'terminaram no seu fuso horário.',
   ],
   'download.first': ['First day', 'Primeiro dia'],
   'download.last': ['Last day', 'Último dia'],
@@ -52,10 +52,10 @@ export const t = texts({
 
   advice: ['Remittance advice', 'Aviso de pagamento'],
   'advice.hint': [
-    'Shows what clears each open item. Amounts that you owe are negative. Book a payment only '
-    + 'when it is on your bank statement.',
-    'Mostra o que liquida cada item em aberto. Os valores que você deve são negativos. Lance um '
-    + 'pagamento somente quando ele constar no extrato bancário.',
+    'The advice shows what clears each open item. Amounts that you owe are negative. Book a '
+    + 'payment only when it is on your bank statement.',
+    'O aviso mostra o que liquida cada item em aberto. Os valores que você deve são negativos. '
+    + 'Lance um pagamento somente quando ele constar no extrato bancário.',
   ],
   'advice.item': ['Open item', 'Item em aberto'],
   clearedBy: ['Cleared by', 'Liquidado por'],
