@@ -1,5 +1,6 @@
 // Staff bill their drivers, dispute charges, pay each other and vote on rules.
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ask } from './control';
 import type { Company } from './network';
@@ -72,6 +73,39 @@ async function breakReservation(nodes: Map<string, Company>) {
     }
   }
   return undefined;
+}
+
+/** Exports a paid period by date and by number, and compares it with books that have an error. */
+async function bookPeriod(page: Page, period: number, reference: string, statement: string) {
+  async function save(): Promise<string> {
+    const coming = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Download statement' }).click();
+    return readFile(await (await coming).path(), 'utf8');
+  }
+  async function compare(books: string) {
+    await page.getByLabel('Your books (CSV)')
+      .setInputFiles({ name: 'books.csv', mimeType: 'text/csv', buffer: Buffer.from(books) });
+    await page.getByRole('button', { name: 'Compare' }).click();
+  }
+
+  await page.getByLabel('First day').fill('2020-01-01');
+  await page.getByLabel('Last day').fill('2999-01-01');
+  await page.getByRole('combobox', { name: 'File' }).selectOption('Lines (CSV)');
+  expect(await save()).toContain(found(statement.split('\r\n')[1]).split(',', 13).join(','));
+
+  await page.getByRole('link', { name: `Period ${period}`, exact: true }).click();
+  await expect(page.getByRole('table', { name: 'Totals by partner' })).toContainText('R$');
+  await expect(page.getByRole('table', { name: 'Remittance advice' })).toContainText(reference);
+  await page.getByRole('combobox', { name: 'File' }).selectOption('Remittance advice (CSV)');
+  await page.getByRole('combobox', { name: 'Decimal separator' }).selectOption('comma');
+  expect(await save()).toMatch(new RegExp(`;PAYMENT;-?\\d+,\\d\\d;BRL;${reference};`));
+
+  await compare(statement);
+  await expect(page.getByRole('alert')).toHaveText('Your books match the ledger.');
+  await compare(`${statement},<b>x</b>,,,,,,,,,,7.00,EUR`);
+  await expect(page.getByRole('table', { name: 'Differences' }))
+    .toContainText(/Not in this period\s*<b>x<\/b>.*€7\.00/s);
+  await glance(page, 'a period and its differences');
 }
 
 // These tests change the same balances.
@@ -190,8 +224,11 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await open(page, found(nodes.get(payment.from)), 'finance/payments');
   await act(page, 'Mark as paid', undefined, card);
   await expect(card).toContainText('Marked as paid');
+  await act(page, 'Mark as not paid', undefined, card);
+  await expect(card.getByRole('button', { name: 'Mark as paid' })).toBeVisible();
   await open(page, found(nodes.get(payment.to)), 'finance/payments');
-  await act(page, 'Confirm payment', undefined, card);
+  await act(page, 'Confirm payment',
+    (dialog) => expect(dialog).toContainText('has not marked this payment as paid'), card);
   await expect(card).toHaveCount(0);
   // An overdue company gets no reservations, and other tests need them.
   for (const each of (await accounts()).open) {
@@ -201,8 +238,10 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
     await ask(found(nodes.get(to)), '/transactions', { kind: 'ConfirmPayment', body });
   }
 
-  await page.getByRole('link', { name: 'Periods' }).click();
-  expect(await download(page, `Statement of period ${period} as CSV`)).toMatch(/\n.*\d\.\d\d,BRL/);
+  await open(page, found(nodes.get(payment.to)), 'finance/periods');
+  const statement = await download(page, `Statement of period ${period} as CSV`);
+  expect(statement).toMatch(/\n.*\d\.\d\d,BRL/);
+  await bookPeriod(page, period, reference, statement);
   await page.getByRole('link', { name: 'Credit limits' }).click();
   // The limit is too high to stop any car.
   await act(page, 'Set limit', (dialog) => dialog.getByLabel('Amount').fill('900000'));
@@ -214,6 +253,46 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await expect(page.getByText('These debts add up to the balances.')).toBeVisible();
 });
 
+test('staff issue an invoice once the company details are complete', async ({ page, companies }) => {
+  interface List { items: { number: string; buyer: string; issuedOn: string | null }[] }
+  const nodes = await byId(companies);
+  const { period, self, node, number, buyer } = await eventually('a draft', async () => {
+    const money = await ask(companies[0], '/money') as { period: number; payments: unknown[] };
+    if (money.period === 1 && money.payments.length > 0) {
+      await ask(companies[0], '/transactions', { kind: 'ClosePeriod', body: { period: 1 } });
+    }
+    const period = money.period - 1;
+    const drafts = await Promise.all([...nodes].map(async ([self, node]) => {
+      const list = await ask(node, `/invoices/${period}`).catch(() => ({ items: [] })) as List;
+      return list.items.filter((each) => each.issuedOn === null).map((each) => ({ ...each, period, self, node }));
+    }));
+    // Another test edits the details of the first company at the same time.
+    return drafts.flat().at(-1);
+  });
+
+  const file = join(node.data, 'accounts.json');
+  const known = JSON.parse(await readFile(file, 'utf8').catch(() => '{"accounts": []}')) as { accounts: object[] };
+  const details = [self, buyer].map((company) => ({
+    company, name: `${company} Ltda.`, taxId: '11.222.333/0001-81', address: 'Rua Chile, 10',
+    postcode: '40020-000', town: 'Salvador', state: 'BA',
+  }));
+  await open(page, node, `finance/invoices?period=${period}`);
+  const row = page.getByRole('listitem', { name: number });
+  await expect(row).toContainText(/Cannot be issued|Draft/);
+  await expect(row.getByRole('link', { name: 'UBL' })).toHaveCount(0);
+  await writeFile(file, JSON.stringify({ ...known, accounts: [...known.accounts, ...details] }));
+  await page.reload();
+  await expect(row).toContainText('Draft');
+  await act(page, 'Issue invoices', async (dialog) => {
+    await dialog.getByLabel('Language').selectOption('en');
+    await expect(dialog).toContainText(number);
+  });
+  await expect(row).toContainText('Issued on');
+  expect(await download(page, `UBL of ${number}`)).toMatch(new RegExp(`<cbc:ID>${number}<.*Do not pay it`, 's'));
+  expect(await download(page, `PDF of ${number}`)).toMatch(/^%PDF/);
+  await glance(page, 'the invoices');
+});
+
 test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {
   await open(page, companies[0], 'network/rules');
   await page.getByRole('button', { name: 'Propose a change' }).click();
@@ -221,6 +300,9 @@ test('staff propose a rule, and another member sees the change', async ({ page, 
   await delay.fill('7');
   await expect(page.getByRole('alert')).toContainText('from 1 second to 6 days');
   await delay.fill('2');
+  await page.getByRole('textbox', { name: 'Calendar months in time zone' }).fill('Europe/Berlin');
+  await page.getByRole('textbox', { name: 'Settlement period' }).fill('');
+  await page.getByRole('checkbox', { name: 'Reverse charge across borders' }).check();
   await glance(page, 'the rules');
   await act(page, 'Submit proposal');
 
@@ -228,6 +310,10 @@ test('staff propose a rule, and another member sees the change', async ({ page, 
   const proposal = page.getByRole('article').filter({ hasText: 'Key change delay' });
   await expect(proposal).toContainText(/→ 2 days.*1 of \d votes/s);
   await expect(proposal.getByRole('button', { name: 'Vote in favor' })).toBeVisible();
+  await expect(proposal).toContainText(/→ Europe\/Berlin.*Reverse charge.*→ On/s);
+  await page.goto(`${companies[1].address}/#/governance`);
+  await expect(page.getByText(/Europe\/Berlin/).first()).toBeVisible();
+  await open(page, companies[1], 'network/votes');
   await page.getByRole('link', { name: 'Settings' }).click();
   await expect(page.getByRole('region', { name: 'All checks' })).toContainText('Free disk space');
   for (const path of isLong ? ['settings', 'network', 'network/votes', 'finance/periods'] : []) {

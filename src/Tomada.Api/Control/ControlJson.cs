@@ -14,11 +14,21 @@ namespace Tomada.Api.Control;
         typeof(BodyConverter), typeof(BrokenLegConverter), typeof(CdrConverter),
         typeof(CdrPriceConverter), typeof(DisputeConverter), typeof(PaymentConverter),
         typeof(PaymentContestConverter), typeof(PeriodConverter), typeof(PositionConverter),
-        typeof(RulesConverter), typeof(SessionConverter),
+        typeof(PriceLineConverter), typeof(RulesConverter), typeof(SessionConverter),
     ])]
 [JsonSerializable(typeof(AddCardRequest))]
 [JsonSerializable(typeof(AddChargerRequest))]
 [JsonSerializable(typeof(ApproveRequest))]
+[JsonSerializable(typeof(BankDecisionRequest))]
+[JsonSerializable(typeof(BankImportAnswer))]
+[JsonSerializable(typeof(BankReviewAnswer))]
+[JsonSerializable(typeof(BankSubmitAnswer))]
+[JsonSerializable(typeof(BankSubmitRequest))]
+[JsonSerializable(typeof(NewPaymentFileAnswer))]
+[JsonSerializable(typeof(PaymentFileAnswer[]))]
+[JsonSerializable(typeof(PaymentFileRequest))]
+[JsonSerializable(typeof(PixCodeAnswer))]
+[JsonSerializable(typeof(PixCodeRequest))]
 [JsonSerializable(typeof(BillSessionRequest))]
 [JsonSerializable(typeof(SetupAnswer))]
 [JsonSerializable(typeof(OwnTariffsAnswer))]
@@ -32,6 +42,11 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(ImportPreviewAnswer))]
 [JsonSerializable(typeof(StartImportRequest))]
 [JsonSerializable(typeof(ImportRunAnswer))]
+[JsonSerializable(typeof(CompanyDetailsAnswer))]
+[JsonSerializable(typeof(RemoveCompanyRecordRequest))]
+[JsonSerializable(typeof(SaveCompanyRecordRequest))]
+[JsonSerializable(typeof(InvoiceListAnswer))]
+[JsonSerializable(typeof(IssueInvoicesRequest))]
 [JsonSerializable(typeof(ConfirmRestoreRequest))]
 [JsonSerializable(typeof(RestoreAnswer))]
 [JsonSerializable(typeof(ShippingAnswer))]
@@ -130,6 +145,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(MeterKeyAnswer))]
 [JsonSerializable(typeof(MeterKeyRequest))]
 [JsonSerializable(typeof(StatementPageAnswer))]
+[JsonSerializable(typeof(StatementSummaryAnswer))]
+[JsonSerializable(typeof(ReconciliationAnswer))]
 [JsonSerializable(typeof(StationAnswer[]))]
 [JsonSerializable(typeof(StatusAnswer))]
 [JsonSerializable(typeof(SubmitAnswer))]
@@ -156,6 +173,8 @@ internal sealed class PaymentContestConverter()
 internal sealed class PeriodConverter() : CodecConverter<Period>(Period.Codec);
 
 internal sealed class PositionConverter() : CodecConverter<Position>(Position.Codec);
+
+internal sealed class PriceLineConverter() : CodecConverter<PriceLine>(PriceLine.Codec);
 
 internal sealed class RulesConverter() : CodecConverter<Rules>(Rules.Codec);
 

@@ -93,6 +93,8 @@ internal static class MoneyCommand
         yield return payment switch
         {
             { ReferenceHash: null } => "  Not reported as paid yet.",
+            _ when unpaid.Contest?.ReportedAgainAt is not null =>
+                "  Reported as paid again. It counts as overdue until it is confirmed.",
             { State: PaymentState.Overdue } =>
                 "  Reported as paid, but found unpaid. It counts as overdue.",
             _ => "  Reported as paid, but not confirmed yet.",
@@ -102,7 +104,7 @@ internal static class MoneyCommand
             yield return $"  OVERDUE since {Display.Time(due)}.";
         }
 
-        if (unpaid.Contest?.Denial is not null)
+        if (unpaid.Contest?.Denial is not null && payment.ReferenceHash is not null)
         {
             yield return $"  {names[payment.To]} denies that it was paid.";
         }

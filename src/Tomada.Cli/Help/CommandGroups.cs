@@ -37,10 +37,10 @@ internal static class CommandGroups
             ("Locations, tariffs and EVSEs",
                 "sample put-location put-tariff put-ocpi-tariff put-evse publish list show "
                 + "set-availability free-evse withdraw-evse retire"),
-            ("Settlement", "money cdrs statement reconcile close-period set-credit-limit"),
+            ("Settlement", "money cdrs statement reconcile invoices close-period set-credit-limit"),
             ("Payments",
-                "payments report-payment confirm-payment deny-payment vote-payment "
-                + "vote-write-off"),
+                "payments bank report-payment confirm-payment deny-payment vote-payment "
+                + "withdraw-payment-report vote-write-off"),
             ("Disputes",
                 "dispute-cdr withdraw-dispute credit-cdr uphold-cdr vote-dispute seal-evidence "
                 + "open-evidence"),

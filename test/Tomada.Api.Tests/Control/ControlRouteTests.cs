@@ -29,6 +29,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await PublishAsync();
         await UseDevicesAsync();
         await UseCardsAsync();
+        await CompanyDetailsTests.EditAsync(_node);
         await SetUpAsync();
         string trip = await ProposeRejectedTripAsync();
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
@@ -40,6 +41,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
                 "/cdrs", "/cdrs?before=5", "/statements/1?company=br-bbb", "/statements/2",
                 "/statements/1/file", "/statements/1/file?format=json",
                 "/statements/1/file?format=parquet", "/rules", "/network", "/sign-in",
+                "/statements/1/file?format=xlsx", "/statements/1/file?report=advice&decimal=comma",
+                "/statements/1/summary", "/statements/2?since=2020-01-01T00:00:00Z",
+                "/statement-file?from=2020-01-01T00:00:00Z",
             ])
         {
             await _node.CallAsync($"GET {path}");
@@ -56,11 +60,18 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
+        await _node.CallAsync("GET /invoices/1");
+        await _node.CallAsync("GET /invoices/2", null, 422);
+        await _node.CallAsync("POST /invoices/1/issued", "{}");
+        await _node.CallAsync("POST /invoices/1/issued", """{"language":"de"}""", 400);
+        await _node.CallAsync("GET /invoices/1/file");
+        await _node.CallAsync("GET /invoices/1/file?name=index.json", null, 404);
         await _node.CallAsync("GET /shipping");
         await SupportDriversAsync();
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
         await _node.CallAsync("POST /restore/confirmed", """{"devices":["car/x",null]}""", 400);
+        await _node.CallAsync("POST /statements/1/reconciliation", "id,total\nx,1 EUR");
         await _node.CallAsync("GET /session-history");
         await _node.CallAsync("GET /session-history/file");
         await _node.CallAsync($"GET /session-history/detail?id={trip}/1/1", null, 404);
@@ -78,6 +89,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
         await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
         await _node.CallAsync("DELETE /sign-in", null, 204);
+        await UseBankAsync();
         await ManageStaffAsync();
         await ChangeMembershipAsync();
         await RecoverAsync();
@@ -117,7 +129,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
             ("GET /cdrs?before=soon", null, 400, "Invalid before 'soon'. Use an integer."),
             ("GET /statements/7", null, 404, "There is no period 7."),
             ("GET /statements/7/file", null, 409, "There is no period 7."),
-            ("GET /statements/1/file?format=xls", null, 400, "'xls'. Use csv, json or parquet."),
+            ("GET /statements/1/file?format=xls", null, 400, "Use csv, json, parquet or xlsx."),
+            ("GET /statements/1/file?report=advice", null, 409, "it is not closed"),
+            ("GET /statement-file", null, 400, "Invalid from ''. Use a time"),
+            ("POST /statements/1/reconciliation", "id,total\nx,?", 400, "line 2: '?' is not an"),
             ("POST /devices", """{"kind":"boat","id":"a"}""", 400, "'boat'. Use 'car' or"),
             ("POST /devices", """{"kind":"car"}""", 400, "The field 'id' is missing."),
             ("POST /devices", """{"kind":"car","id":1}""", 400, "wrong type at $.id."),
@@ -205,6 +220,19 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync(
             "POST /driver-app/support", """{"phone":"0800 123","email":null,"url":null}""");
         await _node.CallAsync("GET /driver-app");
+    }
+
+    private async Task UseBankAsync()
+    {
+        await _node.CallAsync("POST /bank/imports?dryRun=true", "not a statement");
+        await _node.CallAsync("POST /bank/imports?sizes=3,4", "too long for its sizes", 400);
+        await _node.CallAsync("GET /bank/review");
+        await _node.CallAsync("POST /bank/decisions", """{"action":"UNDO","subject":"x"}""", 404);
+        await _node.CallAsync("POST /bank/submissions", "{}");
+        await _node.CallAsync("POST /bank/payment-files", "{}");
+        await _node.CallAsync("GET /bank/payment-files");
+        await _node.CallAsync("GET /bank/payment-files/x", null, 404);
+        await _node.CallAsync("POST /bank/pix-codes", """{"reference":"x"}""", 404);
     }
 
     private async Task PublishAsync()

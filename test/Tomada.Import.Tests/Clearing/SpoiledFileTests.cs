@@ -1,8 +1,4 @@
 using System.Text;
-using Tomada.Cli.Clearing;
-using Tomada.Demo.Scenario;
-using Tomada.Primitives;
-using Tomada.Settlement.Banks;
 using Tomada.Settlement.Books;
 using Tomada.Settlement.Statements;
 
@@ -20,20 +16,12 @@ public class SpoiledFileTests
         List<StatementLine> ledger = await PeriodOfThree.LinesAsync();
         string books = $"session;total;currency\n{PeriodOfThree.Id('a', "1/1")};\"1.020,00\";BRL\n"
             + $"{PeriodOfThree.Id('c', "1/1")};(15);JPY\n";
-        AssertReadOrRefused(Encoding.UTF8.GetBytes(books), file => ReconcileCommand.Compare(
+        AssertReadOrRefused(Encoding.UTF8.GetBytes(books), file => Reconciliation.Of(
             ledger,
             BooksFile.Read(file, new BookColumns(new Dictionary<string, string>())).Rows,
             PeriodOfThree.Company,
             null));
     }
-
-    [Fact]
-    public void Notifications_are_read_or_refused() => AssertReadOrRefused(
-        new DemoBank(TimeProvider.System).Tell(
-            "4711",
-            [new BankTransfer("TOMADA-0123abcd-3-1", new Money(1_234, Currency.Brl))],
-            isCredit: true),
-        file => new BankNotifications().Add(file));
 
     /// <summary>Changes, repeats or leaves out a few bytes, from a fixed seed.</summary>
     private static void AssertReadOrRefused(byte[] sound, Action<byte[]> read)

@@ -664,6 +664,194 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/company-details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the details and bank accounts of the company and its partners.
+         * @description Role: `money`.
+         */
+        get: operations["getCompanyDetails"];
+        put?: never;
+        /**
+         * Add or replace a company's details and bank account.
+         * @description Role: `money`.
+         */
+        post: operations["saveCompanyDetails"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/company-details/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove a company's details and bank account.
+         * @description Role: `money`.
+         */
+        post: operations["removeCompanyDetails"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/imports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add the entries of camt, OFX or zip files to the bank journal.
+         * @description Role: `money`.
+         */
+        post: operations["importBankFiles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Match the bank journal with the company's payments.
+         * @description Role: `money`.
+         */
+        get: operations["getBankReview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept or dismiss a bank entry, or release a payment for another transfer.
+         * @description Role: `money`.
+         */
+        post: operations["decideBankMatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Report or confirm the payments that the bank journal proves.
+         * @description Role: `money`.
+         */
+        post: operations["submitBankMatches"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/payment-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the latest payment files, newest first.
+         * @description Role: `money`.
+         */
+        get: operations["listPaymentFiles"];
+        put?: never;
+        /**
+         * Create a pain.001 file with the payments that are not ordered or paid yet.
+         * @description Role: `money`.
+         */
+        post: operations["createPaymentFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/payment-files/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a payment file exactly as it was created.
+         * @description Role: `money`.
+         */
+        get: operations["getPaymentFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/bank/pix-codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a payment's Pix code, and keep the payment out of new payment files.
+         * @description Role: `money`.
+         */
+        post: operations["createPixCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/dispute-statements": {
         parameters: {
             query?: never;
@@ -736,6 +924,126 @@ export interface paths {
          * @description Role: `look`.
          */
         get: operations["getStatementFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/statement-file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download this company's statement for a date range. `from` is required.
+         * @description Role: `look`.
+         */
+        get: operations["getStatementFileByDate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/statements/{period}/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get this company's totals and remittance advice for a settlement period.
+         * @description Role: `look`.
+         */
+        get: operations["getStatementSummary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/statements/{period}/reconciliation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Compare this company's books, a CSV file, with a settlement period.
+         * @description Role: `money`.
+         */
+        post: operations["reconcileBooks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/invoices/{period}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List this company's invoices and drafts for a closed period.
+         * @description Role: `look`.
+         */
+        get: operations["listInvoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/invoices/{period}/issued": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Issue the drafts that have no problems. This cannot be undone.
+         * @description Role: `money`.
+         */
+        post: operations["issueInvoices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/invoices/{period}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download one or all files of a period's invoices and drafts.
+         * @description Role: `look`.
+         */
+        get: operations["getInvoiceFile"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2480,6 +2788,36 @@ export interface components {
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
         };
+        /** @description A payment in a remittance advice. */
+        AdvicePayment: {
+            /** @description The payment reference. */
+            reference: string;
+            /** @description The same reference in the form of ISO 11649. */
+            shortReference: string;
+            /** @description The company that pays. */
+            from: string;
+            /** @description The company that is paid. */
+            to: string;
+            /** @description The whole payment. */
+            amount: components["schemas"]["Money"];
+            /** @description The state of the payment on the ledger, such as CONFIRMED. */
+            state: string;
+        };
+        /** @description One part of an open item, and what clears it. An open item is everything that the company charged a partner in the period, or everything that the partner charged it. Amounts are positive if the company is owed them. */
+        AdviceRow: {
+            /** @description The other company. */
+            partner: string;
+            /** @description RECEIVABLE or PAYABLE. */
+            side: string;
+            /** @description The whole open item; null for LOSS_SHARING. */
+            itemTotal: null | components["schemas"]["Money"];
+            /** @description OFFSET against the same partner, NETTING against other partners, a PAYMENT, or LOSS_SHARING for a payment that was added because another was not made. */
+            clearedBy: string;
+            /** @description The part that is cleared. */
+            amount: components["schemas"]["Money"];
+            /** @description The payment; null for OFFSET and NETTING. */
+            payment: null | components["schemas"]["AdvicePayment"];
+        };
         /** @description A named API token. */
         ApiToken: {
             /** @description Its name. */
@@ -2544,6 +2882,149 @@ export interface components {
              */
             before: null | number;
         };
+        /** @description A person's decision on an entry or a payment. */
+        BankDecisionRequest: {
+            /** @description `ACCEPT` assigns an entry to payments. `DISMISS` ignores an entry, or marks a payment as reviewed. `RELEASE` allows another transfer for a payment. `UNDO` removes the decision. */
+            action: string;
+            /** @description An entry's ID or a payment's reference. */
+            subject: string;
+            /** @description For `ACCEPT`: the payments, in the order in which the entry pays them. */
+            references?: string[];
+        };
+        /** @description An entry of the bank journal. */
+        BankEntry: {
+            /** @description Its ID. */
+            id: string;
+            /** @description The booking day, such as `2026-12-28`. */
+            day: null | string;
+            /** @description The transferred amount; negative for a debit. */
+            amount: components["schemas"]["Money"];
+            /** @description The account of its statement. */
+            account: null | string;
+            /** @description The other party's name and account. */
+            counterparty: null | string;
+            /** @description The start of its reference and remittance text. */
+            text: string;
+            /** @description Whether the bank has not booked it yet. */
+            isPending: boolean;
+            /** @description Whether the bank marked it as a return or a reversal. */
+            isReversal: boolean;
+            /** @description The reason for a return, or a contradiction in the file. */
+            remark: null | string;
+            /** @description Why it needs a decision: `OTHER_ACCOUNT`, `OTHER_PAYEE`, `OTHER_CURRENCY`, `SHARED_TRANSFER`, `AMBIGUOUS_REFERENCE`, `REVERSAL_SIGN`, `POSSIBLE_RETURN`, `CONTRADICTORY`, `NO_REFERENCE`, `DAMAGED_REFERENCE` or `UNKNOWN_REFERENCE`. */
+            problem: null | string;
+            /** @description The payments that it may have paid, the best first. */
+            suggestions: components["schemas"]["BankSuggestion"][];
+            /** @description The payments to which a person assigned it. It is empty if the entry was dismissed, and null without a decision. */
+            assigned: null | string[];
+        };
+        /** @description The result of an import into the bank journal. */
+        BankImport: {
+            /** @description Each file, and each member of a zip archive. */
+            files: components["schemas"]["BankImportFile"][];
+            /** @description The result of matching, including these files. */
+            review: components["schemas"]["BankReview"];
+        };
+        /** @description A file of an import. */
+        BankImportFile: {
+            /**
+             * Format: int32
+             * @description Its position in the request, from 0.
+             */
+            index: number;
+            /** @description Its name in a zip archive. */
+            member: null | string;
+            /**
+             * Format: int32
+             * @description The number of its entries.
+             */
+            entries: number;
+            /**
+             * Format: int32
+             * @description The number of entries that the journal did not have.
+             */
+            added: number;
+            /** @description Why the file cannot be read. */
+            rejection: null | string;
+        };
+        /** @description A payment, and what the bank's entries show about it. */
+        BankPayment: {
+            /** @description Its reference. */
+            reference: string;
+            /**
+             * Format: int32
+             * @description Its settlement period.
+             */
+            period: number;
+            /** @description The ledger's record. */
+            payment: components["schemas"]["LedgerPayment"];
+            /** @description Whether this company is the payee. */
+            isIncoming: boolean;
+            /** @description `NONE`, `PENDING`, `PAID`, `OVERPAID`, `UNDERPAID`, `RETURNED`, `FEE_DEDUCTED`, `WRONG_DIRECTION`, `NOT_ON_LEDGER`, `WRITTEN_OFF`, `REPLACED`, `UNCLEAR` or `TOO_MANY_ENTRIES`. */
+            result: string;
+            /** @description The sum of the entries that count, from the payer to the payee. */
+            booked: components["schemas"]["Money"];
+            /** @description The transaction that the entries justify: `NONE`, `REPORT`, `CONFIRM`, or `AWAIT_REPORT` if the ledger needs the payer's report first. */
+            step: string;
+            /** @description Whether a person must look at it. */
+            needsReview: boolean;
+            /** @description Whether entries of different files counted as one transfer, but may be two. */
+            isCountUncertain: boolean;
+            /** @description Its entries, oldest first. */
+            entries: components["schemas"]["BankEntry"][];
+            /** @description The amount that a new payment file would order; null if none. */
+            toPay: null | components["schemas"]["Money"];
+            /** @description Why a payment that this company owes stays out of new payment files: `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID` or `RESTORED`. */
+            hold: null | string;
+            /** @description The ID of the latest payment file that has it. */
+            file: null | string;
+            /** @description Whether the node can return a Pix code for it. */
+            offersPix: boolean;
+        };
+        /** @description The result of comparing the bank journal with the ledger. */
+        BankReview: {
+            /** @description The company's open payments, and closed ones that need review. */
+            payments: components["schemas"]["BankPayment"][];
+            /** @description The entries that need a decision and belong to no payment. */
+            unmatched: components["schemas"]["BankEntry"][];
+            /** @description The entries that a person accepted or dismissed, newest first. */
+            decided: components["schemas"]["BankEntry"][];
+            /**
+             * Format: int32
+             * @description The payments and unmatched entries that did not fit the lists.
+             */
+            omitted: number;
+            /** @description Whether the company has listed its own account. If not, entries of any account count. */
+            checksAccount: boolean;
+            /** @description Whether the ledger's edition lets a payer withdraw a report. */
+            canWithdraw: boolean;
+        };
+        /** @description A report or a confirmation. */
+        BankSubmission: {
+            /** @description The payment before the transaction. */
+            payment: components["schemas"]["BankPayment"];
+            /** @description Why the transaction was not applied; null if it was. */
+            failure: null | string;
+        };
+        /** @description The reports and confirmations that the node submitted. */
+        BankSubmit: {
+            /** @description Each transaction. */
+            submitted: components["schemas"]["BankSubmission"][];
+            /** @description The result of matching afterward. */
+            review: components["schemas"]["BankReview"];
+        };
+        /** @description Selects the payments to report or confirm. */
+        BankSubmitRequest: {
+            /** @description Default: all whose step is `REPORT` or `CONFIRM`. */
+            references?: string[];
+        };
+        /** @description Payments that an entry may have paid. */
+        BankSuggestion: {
+            /** @description Their references. */
+            references: string[];
+            /** @description What agrees: `AMOUNT`, `ACCOUNT` or `NAME`. */
+            reasons: string[];
+        };
         /** @description Bills a session, or corrects its CDR. */
         BillSessionRequest: {
             /**
@@ -2555,6 +3036,29 @@ export interface components {
             end?: components["schemas"]["Time"];
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+        };
+        /** @description A difference between the books and the ledger. */
+        BookDifference: {
+            /** @description MISSING from the books, UNKNOWN to the ledger, DIFFERENT or DUPLICATE. */
+            kind: string;
+            /** @description The session or leg. */
+            id: string;
+            /**
+             * Format: int32
+             * @description The first line of the file; null for MISSING.
+             */
+            line: null | number;
+            /** @description The amount in the books; null for MISSING. */
+            books: null | components["schemas"]["Money"];
+            /** @description The amount on the ledger; null for UNKNOWN and DUPLICATE. */
+            ledger: null | components["schemas"]["Money"];
+        };
+        /** @description The sums of one currency. */
+        BookTotal: {
+            /** @description The sum of the books. */
+            books: components["schemas"]["Money"];
+            /** @description The sum of the ledger, with the same signs. */
+            ledger: components["schemas"]["Money"];
         };
         /** @description A connected company that is not a member. */
         Candidate: {
@@ -2899,6 +3403,65 @@ export interface components {
              * @default false
              */
             force: boolean;
+        };
+        /** @description The details and bank accounts of the company and its partners. */
+        CompanyDetails: {
+            /** @description Identifies this content. A change must quote it. */
+            version: string;
+            /** @description The records in the order of the file. */
+            records: components["schemas"]["CompanyRecord"][];
+            /**
+             * Format: int32
+             * @description For how many days a changed account is pointed out.
+             */
+            recentDays: number;
+        };
+        /** @description A record of accounts.json: a company's details, with one bank account or none. */
+        CompanyRecord: {
+            /** @description The company's ID. */
+            company: string;
+            /** @description The account holder's name at the bank. */
+            name: string;
+            /** @description The account's IBAN. */
+            iban?: null | string;
+            /** @description The account's number, if it has no IBAN. */
+            number?: null | string;
+            /** @description The bank's BIC. */
+            bic?: null | string;
+            /** @description The only currency that the account is used for; null for any. */
+            currency?: null | string;
+            /** @description The registered name. */
+            legalName?: null | string;
+            /** @description The VAT ID or the CNPJ. */
+            taxId?: null | string;
+            /** @description The street and the number. */
+            address?: null | string;
+            /** @description The postal code. */
+            postcode?: null | string;
+            /** @description The town. */
+            town?: null | string;
+            /** @description The state or province. */
+            state?: null | string;
+            /** @description The ISO 3166 code of two letters. */
+            country?: null | string;
+            /** @description The e-mail address for invoices. */
+            email?: null | string;
+            /** @description The Peppol endpoint as scheme:ID. */
+            peppol?: null | string;
+            /** @description The account's Pix key. */
+            pixKey?: null | string;
+            /** @description The national code of the bank. */
+            bankCode?: null | string;
+            /** @description The bank's branch. */
+            branch?: null | string;
+            /** @description The phone number for invoices. */
+            phone?: null | string;
+            /** @description The number in the company register. */
+            registration?: null | string;
+            /** @description When the account was last entered or changed. The node sets it. */
+            changedAt?: null | components["schemas"]["Time"];
+            /** @description The actor of that change, as in the audit log. The node sets it. */
+            changedBy?: null | string;
         };
         /** @description Confirms that credentials from a backup are still valid. */
         ConfirmRestoreRequest: {
@@ -3296,6 +3859,15 @@ export interface components {
              */
             uptimePermille: null | number;
         };
+        /** @description An invoice or credit note that another company should send. */
+        ExpectedInvoice: {
+            /** @description The ID of that company. */
+            seller: string;
+            /** @description Whether it holds the charges that have no tax rate. */
+            untaxed: boolean;
+            /** @description Its sums. */
+            amounts: components["schemas"]["InvoiceAmounts"];
+        };
         /** @description A fault that a driver reported. */
         FaultReport: {
             /**
@@ -3340,6 +3912,15 @@ export interface components {
              * @description The value that gets the next page; null on the last page.
              */
             before: null | number;
+        };
+        /** @description The price breakdown of a no-show fee, before the leg's price cap. */
+        FeePrice: {
+            /** @description The priced lines. */
+            lines: components["schemas"]["LedgerPriceLine"][];
+            /** @description The sum before taxes. */
+            beforeTaxes: components["schemas"]["Money"];
+            /** @description The sum including taxes. */
+            afterTaxes: components["schemas"]["Money"];
         };
         /** @description The OCPP gateway of this company. */
         Gateway: {
@@ -3551,6 +4132,66 @@ export interface components {
             /** @description Whether to delete the account's passkeys, its link to the OpenID Connect provider and its sign-ins. */
             reset?: boolean;
         };
+        /** @description An invoice, or a credit note if its total is negative. */
+        Invoice: {
+            /** @description The document's number. A draft has the number that it will get. */
+            number: string;
+            /** @description The ID of the company that receives it. */
+            buyer: string;
+            /** @description Whether it holds the charges that have no tax rate. */
+            untaxed: boolean;
+            /** @description The issue date, such as 2027-01-04; null for a draft. */
+            issuedOn: null | string;
+            /** @description Its sums. */
+            amounts: components["schemas"]["InvoiceAmounts"];
+            /** @description The names of its files. */
+            files: components["schemas"]["InvoiceFiles"];
+            /** @description What you must correct before you can issue it. */
+            problems: string[];
+            /** @description What you should check before you issue it. */
+            warnings: string[];
+        };
+        /** @description The sums of an invoice. Those of a credit note are negative. */
+        InvoiceAmounts: {
+            /** @description The amount without tax. */
+            net: components["schemas"]["Money"];
+            /** @description The tax, rounded once for each rate. */
+            tax: components["schemas"]["Money"];
+            /** @description The difference to the ledger, which rounds each charge. */
+            rounding: components["schemas"]["Money"];
+            /** @description The sum of the three, which equals the charges on the ledger. */
+            total: components["schemas"]["Money"];
+        };
+        /** @description The names of an invoice's files. */
+        InvoiceFiles: {
+            /** @description The readable document. */
+            pdf: string;
+            /** @description The EN 16931 document; null for a draft, and for a currency with three decimals. */
+            ubl: null | string;
+            /** @description The list of its charges, as CSV. */
+            annex: string;
+            /** @description The data for a nota fiscal, as CSV; null outside Brazil. */
+            notaFiscal: null | string;
+        };
+        /** @description A company's invoices for one closed settlement period. */
+        InvoiceList: {
+            /**
+             * Format: int32
+             * @description The number of the period.
+             */
+            period: number;
+            /** @description The invoices and credit notes from this company, issued or not. */
+            items: components["schemas"]["Invoice"][];
+            /** @description Those that the other companies should send to this company. In each currency, the totals of `items` minus those of `expected` equal the position on the ledger. */
+            expected: components["schemas"]["ExpectedInvoice"][];
+        };
+        /** @description A request to issue the drafts of a period that have no problems. */
+        IssueInvoicesRequest: {
+            /** @description Issue only the invoices to this company. Default: all. */
+            buyer?: string;
+            /** @description `en` or `pt`. Default: `pt` for a buyer in Brazil or Portugal, and otherwise `en`. */
+            language?: string;
+        };
         /** @description A request to join an existing network. */
         JoinRequest: {
             /** @description The invitation from a member. */
@@ -3758,6 +4399,10 @@ export interface components {
             /** @enum {string} */
             kind: "VoteWriteOff";
             body: components["schemas"]["LedgerVoteWriteOff"];
+        } | {
+            /** @enum {string} */
+            kind: "WithdrawPaymentReport";
+            body: components["schemas"]["LedgerWithdrawPaymentReport"];
         };
         /** @description The CPO ends a confirmed leg before its session starts. The trip's other legs remain valid, and the CPO owes the eMSP the penalty that the network rules set. With the reason NOT_USED, the CPO instead frees the EVSE after a no-show and owes no penalty. */
         LedgerBreakLeg: {
@@ -3794,6 +4439,8 @@ export interface components {
             stoodAt?: components["schemas"]["Time"];
             /** @description True for a no-show fee that was priced as OCPI specifies. Absent for a fee from edition 2 and for a CPO's penalty. True or false. */
             isPricedByOcpi?: boolean;
+            /** @description Present if a no-show fee is reverse-charged: the tariff's tax that was left out of the amount owed. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description The eMSP cancels a trip or one of its legs. Canceling before the lead time is free. A later cancellation can incur a no-show fee. */
         LedgerCancelTrip: {
@@ -3838,6 +4485,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description The id of the voucher that pays for an ad hoc session. Such a CDR has no trip, and its total is limited to the voucher's cap. */
             voucher?: components["schemas"]["Digest"];
+            /** @description Present if the CDR is reverse-charged: the tariff's tax that was left out of the total, which is then the amount before tax. */
+            reverseChargedTax?: components["schemas"]["Money"];
         };
         /** @description One priced line of a CDR. */
         LedgerCdrLine: {
@@ -3868,7 +4517,7 @@ export interface components {
             /** @description The number of the open period. An integer from 1 to 1000000. */
             period: number;
         };
-        /** @description The creditor confirms that a payment has arrived. The reference must match the debtor's report. */
+        /** @description The creditor confirms that a payment has arrived. Before edition 3, the debtor must have reported the payment with the same reference hash. */
         LedgerConfirmPayment: {
             /** @description An integer from 1 to 1000000. */
             period: number;
@@ -4162,6 +4811,10 @@ export interface components {
             positions: components["schemas"]["LedgerPosition"][];
             /** @description The payments, numbered from 1. Those from netting come first, followed by those that were added when losses were shared. A list of 0 to 1000 items. */
             payments: components["schemas"]["LedgerPayment"][];
+            /** @description The calendar month whose end closed the period, such as 2026-11. Absent while the period is open, and if the rules did not set calendar months. Text of 7 to 7 UTF-8 bytes without control characters. */
+            month?: string;
+            /** @description The time zone of that month. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone?: string;
         };
         /** @description The net amount that a company owes (negative) or is owed (positive) after netting. */
         LedgerPosition: {
@@ -4477,7 +5130,7 @@ export interface components {
             idleCapPermille?: number;
             /** @description The edition (version of the ledger rules) that applies from the next block on. If absent, it is 1. A vote that omits it keeps the current edition. An integer from 2 to 1000. */
             edition?: number;
-            /** @description The length of a settlement period, after which it closes automatically. If absent, a member must close each period. An integer from 60000 to 31622400000. */
+            /** @description The length of a settlement period, after which it closes automatically. Without it and without a time zone for calendar months, a member must close each period. An integer from 60000 to 31622400000. */
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
@@ -4485,6 +5138,10 @@ export interface components {
             reportMs?: number;
             /** @description How long a member's new identity key or first recovery key waits before it takes effect. If absent, it is one day. It needs edition 3. An integer from 1000 to 518400000. */
             keyDelayMs?: number;
+            /** @description The IANA time zone in which settlement periods are calendar months. Each period then closes at the midnight that ends its month. It cannot be combined with a period length. It needs edition 3. Text of 1 to 64 UTF-8 bytes without control characters. */
+            periodTimeZone?: string;
+            /** @description Whether an eMSP owes a CPO in another country only the amount before tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition 3. True or false. */
+            reverseCharge?: boolean;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -4745,10 +5402,24 @@ export interface components {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
         };
+        /** @description The debtor withdraws its report of a payment, for example because the bank returned the transfer. It can report the payment again. */
+        LedgerWithdrawPaymentReport: {
+            /** @description The number of a closed period. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The payment's number in that period. An integer from 1 to 1000. */
+            number: number;
+        };
         /** @description Removes one of the sender's tariffs. None of its EVSEs may still use the tariff. Existing reservations that pinned it are still priced by it. */
         LedgerWithdrawTariff: {
             /** @description Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             id: string;
+        };
+        /** @description A payment that is not in a new payment file. */
+        LeftOutPayment: {
+            /** @description The payment, with its `hold` if it has one. */
+            payment: components["schemas"]["BankPayment"];
+            /** @description What the bank accounts lack for it. */
+            obstacle: null | string;
         };
         /** @description A sign-in link or an invitation for the staff app. */
         Link: {
@@ -4948,6 +5619,17 @@ export interface components {
             /** @description The bearer token. It is returned only once. */
             secret: string;
         };
+        /** @description The result of a request for a payment file. */
+        NewPaymentFile: {
+            /** @description The new file; null after a dry run, or if there is nothing to pay. */
+            file: null | components["schemas"]["PaymentFile"];
+            /** @description The payments in it. */
+            included: components["schemas"]["BankPayment"][];
+            /** @description The other payments that the company owes. */
+            leftOut: components["schemas"]["LeftOutPayment"][];
+            /** @description What the bank may object to. */
+            warnings: string[];
+        };
         /** @description An EVSE whose driver has not arrived. */
         NoShowRequest: {
             /** @description Its ID, with or without the company. */
@@ -5093,6 +5775,44 @@ export interface components {
             /** @description The tariffs. */
             tariffs: components["schemas"]["OwnTariff"][];
         };
+        /** @description The sum of a statement's lines for one partner and tax rate. Credit notes are negative. */
+        PartnerTotal: {
+            /** @description The other company. */
+            partner: string;
+            /** @description RECEIVABLE, PAYABLE, or OWN for sessions at the company's own EVSEs. */
+            side: string;
+            /** @description What was charged: CDR, NO_SHOW or PENALTY. */
+            kind: string;
+            /** @description Whether the lines return amounts of earlier periods. */
+            creditNote: boolean;
+            /**
+             * Format: double
+             * @description The tax rate in percent; null if there is none.
+             */
+            taxRate: null | number;
+            /** @description Whether the buyer accounts for the tax. */
+            reverseCharge: boolean;
+            /**
+             * Format: int32
+             * @description The number of lines. A line with several rates counts for each.
+             */
+            lines: number;
+            /**
+             * Format: int64
+             * @description The energy.
+             */
+            energyWh: number;
+            /** @description The part of the net amount that pays for energy. */
+            energyNet: components["schemas"]["Money"];
+            /** @description The amount without tax. */
+            net: components["schemas"]["Money"];
+            /** @description The tax. */
+            tax: components["schemas"]["Money"];
+            /** @description The amount with tax. */
+            total: components["schemas"]["Money"];
+            /** @description The effect on the company's position: negative if it owes. */
+            position: components["schemas"]["Money"];
+        };
         /** @description A company that no longer votes. */
         Party: {
             /** @description Its ID. */
@@ -5117,6 +5837,57 @@ export interface components {
             ticket: string;
             /** @description The JSON form of the `PublicKeyCredential`. */
             credential: unknown;
+        };
+        /** @description A pain.001 file that the node has created. */
+        PaymentFile: {
+            /** @description Its `MsgId`. */
+            id: string;
+            /** @description When it was created. */
+            createdAt: components["schemas"]["Time"];
+            /** @description The day on which the bank is asked to pay. */
+            executionDate: string;
+            /** @description Its payments. */
+            references: string[];
+            /** @description Their sum in each currency. */
+            totals: components["schemas"]["Money"][];
+            /** @description Whether one of them has been paid, returned or released since. Do not send such a file to the bank. */
+            isOutdated: boolean;
+        };
+        /** @description Requests a pain.001 file with the payments that the company can pay now. */
+        PaymentFileRequest: {
+            /**
+             * Format: int32
+             * @description Only payments of this period. Default: all periods.
+             */
+            period?: number;
+            /**
+             * Format: int32
+             * @description The pain.001 version, 3 or 9. Default: 9.
+             */
+            version?: number;
+            /** @description The day on which the bank pays, such as `2026-12-28`. Default: the next possible day. */
+            executionDate?: string;
+            /** @description The content of an accounts file. Default: the node's `accounts.json`. */
+            accounts?: string;
+            /**
+             * @description Whether to list the payments without creating a file.
+             * @default false
+             */
+            dryRun: boolean;
+        };
+        /** @description A Pix code that pays one payment. */
+        PixCode: {
+            /** @description The copy-and-paste text, which is also the content of the QR code. */
+            payload: string;
+            /** @description The amount. */
+            amount: components["schemas"]["Money"];
+            /** @description Whether the node has returned this code before. */
+            isRepeated: boolean;
+        };
+        /** @description Requests the Pix code of a payment. */
+        PixCodeRequest: {
+            /** @description The payment's reference. */
+            reference: string;
         };
         /** @description The power limit of a location. */
         PowerLimit: {
@@ -5273,6 +6044,32 @@ export interface components {
             /** @description The company whose claim stands at this node. */
             holder: string;
         };
+        /** @description The result of comparing a company's books with a settlement period. */
+        Reconciliation: {
+            /** @description Whether there is no difference. */
+            matches: boolean;
+            /**
+             * Format: int32
+             * @description The number of rows that were read.
+             */
+            rows: number;
+            /**
+             * Format: int32
+             * @description The number of rows that were skipped as totals.
+             */
+            skipped: number;
+            /** @description How the amounts were read: CHARGES_POSITIVE, PAYABLES_NEGATIVE, RECEIVABLES_DEBITED or PAYABLES_DEBITED. A debit is positive. */
+            signs: string;
+            /**
+             * Format: int32
+             * @description The number of differences, including any that are not listed.
+             */
+            differenceCount: number;
+            /** @description The differences. */
+            differences: components["schemas"]["BookDifference"][];
+            /** @description The sums for each currency. */
+            totals: components["schemas"]["BookTotal"][];
+        };
         /** @description The progress of a recovery from a lost quorum. */
         Recovery: {
             /**
@@ -5347,6 +6144,16 @@ export interface components {
         RemoveChargerRequest: {
             /** @description Its identity, in upper or lower case. */
             charger: string;
+        };
+        /** @description Removes a record. */
+        RemoveCompanyRecordRequest: {
+            /** @description The version that the change is based on. */
+            version: string;
+            /**
+             * Format: int32
+             * @description The record's position, from 0.
+             */
+            index: number;
         };
         /** @description A location whose power limit is removed. */
         RemovePowerLimitRequest: {
@@ -5439,6 +6246,18 @@ export interface components {
             votesNeeded: number;
             /** @description The proposed changes. */
             asked: components["schemas"]["ProposedRules"][];
+        };
+        /** @description Adds or replaces a record. */
+        SaveCompanyRecordRequest: {
+            /** @description The version that the change is based on. */
+            version: string;
+            /** @description The complete record. */
+            record: components["schemas"]["CompanyRecord"];
+            /**
+             * Format: int32
+             * @description The position of the record to replace, from 0; null to add one.
+             */
+            index?: number;
         };
         /** @description A driver to add or rename. */
         SaveDriverRequest: {
@@ -5561,6 +6380,8 @@ export interface components {
             amount: null | components["schemas"]["Money"];
             /** @description The price before a credit or a write-off; null if there was none. */
             originalAmount: null | components["schemas"]["Money"];
+            /** @description The tax in the amount that the eMSP does not owe the CPO, because of reverse charge; null if the charge is not reverse-charged. */
+            reverseChargedTax: null | components["schemas"]["Money"];
             /**
              * Format: int32
              * @description The period that settled the original amount.
@@ -5766,7 +6587,7 @@ export interface components {
         StatementItem: {
             /** @description A charging session. */
             cdr?: components["schemas"]["LedgerCdr"];
-            /** @description The price breakdown of the CDR, if it has one. */
+            /** @description The price breakdown of the CDR or the credited CDR, if it has one. */
             price?: components["schemas"]["LedgerCdrPrice"];
             /** @description A penalty or a no-show fee. */
             broken?: components["schemas"]["LedgerBrokenLeg"];
@@ -5777,6 +6598,12 @@ export interface components {
              * @description The log index of the entry that created the claim; absent if it was pruned.
              */
             index?: number;
+            /** @description The CDR that the credit corrects. */
+            creditedCdr?: components["schemas"]["LedgerCdr"];
+            /** @description The penalty or no-show fee that the credit corrects. */
+            creditedLeg?: components["schemas"]["LedgerBrokenLeg"];
+            /** @description The price breakdown of the no-show fee or the credited no-show fee. */
+            fee?: components["schemas"]["FeePrice"];
         };
         /** @description A page of one company's claims in a settlement period, newest trip first. */
         StatementPage: {
@@ -5799,6 +6626,15 @@ export interface components {
              * @description The value of `before` for the next page; absent on the last page.
              */
             before?: number;
+            /** @description The earlier periods whose claims are included; present only on the first page of a request with `since`. */
+            earlier?: components["schemas"]["LedgerPeriod"][];
+        };
+        /** @description The totals and the remittance advice of this company for a settlement period. */
+        StatementSummary: {
+            /** @description The totals for each partner and tax rate. */
+            totals: components["schemas"]["PartnerTotal"][];
+            /** @description The remittance advice; empty until the period is closed. */
+            advice: components["schemas"]["AdviceRow"][];
         };
         /** @description A charging station of this company. */
         Station: {
@@ -5899,11 +6735,11 @@ export interface components {
         /** @description How drivers reach the company. An empty value is removed. */
         SupportContact: {
             /** @description A phone number. */
-            phone: null | string;
+            phone?: null | string;
             /** @description An email address. */
-            email: null | string;
+            email?: null | string;
             /** @description The HTTPS address of a website. */
-            url: null | string;
+            url?: null | string;
         };
         /** @description A response that consists of one text. */
         Text: {
@@ -6932,6 +7768,284 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    getCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    saveCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SaveCompanyRecordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeCompanyDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemoveCompanyRecordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompanyDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importBankFiles: {
+        parameters: {
+            query?: {
+                /** @description If the body is several files in a row, their sizes in bytes, separated by commas. */
+                sizes?: string;
+                /** @description Whether to return the result without storing anything. */
+                dryRun?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankImport"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getBankReview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankReview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    decideBankMatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankDecisionRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankReview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    submitBankMatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BankSubmitRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankSubmit"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listPaymentFiles: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentFile"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createPaymentFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentFileRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewPaymentFile"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getPaymentFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The ID of a payment file, which is its `MsgId`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/xml": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createPixCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PixCodeRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PixCode"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     addDisputeStatement: {
         parameters: {
             query?: never;
@@ -6991,6 +8105,8 @@ export interface operations {
             query?: {
                 /** @description The company's ID. Default: this company. */
                 company?: string;
+                /** @description Also list the claims of the earlier periods that can have lines from this time on. */
+                since?: string;
                 /** @description The `before` field of the previous page. Omit it for the first. */
                 before?: number;
             };
@@ -7019,8 +8135,16 @@ export interface operations {
     getStatementFile: {
         parameters: {
             query?: {
-                /** @description `csv`, `json` or `parquet`. Default: `csv`. */
+                /** @description `csv`, `xlsx`, `json` or `parquet`. Default: `csv`. */
                 format?: string;
+                /** @description The table of a CSV file: `lines`, `totals` or `advice`. Default: `lines`. */
+                report?: string;
+                /** @description The decimal separator of a CSV file: `point` or `comma`. Default: `point`. */
+                decimal?: string;
+                /** @description Only lines at or after this RFC 3339 time. */
+                from?: string;
+                /** @description Only lines before this RFC 3339 time. */
+                until?: string;
             };
             header?: never;
             path: {
@@ -7040,6 +8164,201 @@ export interface operations {
                     "text/csv": string;
                     "application/json": Record<string, unknown>;
                     "application/vnd.apache.parquet": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getStatementFileByDate: {
+        parameters: {
+            query?: {
+                /** @description Only lines at or after this RFC 3339 time. */
+                from?: string;
+                /** @description Only lines before this RFC 3339 time. */
+                until?: string;
+                /** @description `csv`, `xlsx`, `json` or `parquet`. Default: `csv`. */
+                format?: string;
+                /** @description The table of a CSV file: `lines`, `totals` or `advice`. Default: `lines`. */
+                report?: string;
+                /** @description The decimal separator of a CSV file: `point` or `comma`. Default: `point`. */
+                decimal?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                    "application/json": Record<string, unknown>;
+                    "application/vnd.apache.parquet": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getStatementSummary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a settlement period, closed or open. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StatementSummary"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    reconcileBooks: {
+        parameters: {
+            query?: {
+                /** @description The decimal separator: `point` or `comma`. Default: detected from the amounts. */
+                decimal?: string;
+                /** @description The name of the id column, if it is not a usual one. */
+                id?: string;
+                /** @description The name of the amount column, if it is not a usual one. */
+                amount?: string;
+                /** @description The name of the currency column, if it is not a usual one. */
+                currency?: string;
+                /** @description The name of the type column, if it is not a usual one. */
+                type?: string;
+                /** @description The name of the mark column, if it is not a usual one. */
+                mark?: string;
+                /** @description The name of the debit column, if it is not a usual one. */
+                debit?: string;
+                /** @description The name of the credit column, if it is not a usual one. */
+                credit?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The number of a settlement period, closed or open. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reconciliation"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    issueInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueInvoicesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getInvoiceFile: {
+        parameters: {
+            query?: {
+                /** @description A name from an invoice's `files`. Default: a zip file with all. */
+                name?: string;
+                /** @description The language of drafts: `en` or `pt`. Default: by the buyer. */
+                language?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The number of a closed settlement period. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                    "application/pdf": string;
+                    "application/xml": string;
+                    "text/csv": string;
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -4,9 +4,13 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
   import SessionList from '../sessions/SessionList.svelte';
+  import CompanyDetails from './accounts/CompanyDetails.svelte';
   import Balances from './Balances.svelte';
+  import PeriodBooks from './books/PeriodBooks.svelte';
+  import Bank from './bank/Bank.svelte';
   import Disputes from './Disputes.svelte';
   import { t } from './finance.texts';
+  import Invoices from './Invoices.svelte';
   import Limits from './Limits.svelte';
   import Payments from './Payments.svelte';
   import Periods from './Periods.svelte';
@@ -14,8 +18,12 @@
 
   const { facts }: { facts: Facts } = $props();
 
-  const tabs = ['balances', 'payments', 'disputes', 'penalties', 'limits', 'periods'] as const;
+  const tabs = [
+    'balances', 'payments', 'bank', 'disputes', 'penalties', 'limits', 'periods', 'invoices',
+    'accounts',
+  ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
+  const period = $derived(Number($address.parts[2]));
   const accounts = $derived(facts.accounts);
   const self = $derived(facts.signIn.company);
   const counts = $derived<Record<string, number | undefined>>({
@@ -34,9 +42,13 @@
 {:else}
   <Navigation {items} label={$t('title')} />
   {#if tab === 'payments'}<Payments {accounts} {self} />
+  {:else if tab === 'accounts'}<CompanyDetails {facts} />
+  {:else if tab === 'bank'}<Bank />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
+  {:else if tab === 'invoices'}<Invoices {accounts} />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />
+  {:else if tab === 'periods' && period > 0}{#key period}<PeriodBooks {period} />{/key}
   {:else if tab === 'periods'}<Periods {accounts} {self} />
   {:else}<Balances {accounts} {self} />{/if}
 {/if}

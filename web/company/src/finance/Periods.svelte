@@ -8,6 +8,8 @@
   import type { Accounts } from '../answers';
   import type { components } from '../api-types';
   import { cash, control, during, when } from '../world';
+  import { t as books } from './books/books.texts';
+  import StatementDownload from './books/StatementDownload.svelte';
   import ClosePeriod from './ClosePeriod.svelte';
   import { label, t } from './finance.texts';
 
@@ -33,6 +35,8 @@
 
   const periods = resource((signal) => Promise.all(Array.from(
     { length: Math.min(newest, pageSize) }, (_, back) => read(newest - back, signal))), 30_000);
+  const balance = (positions: Accounts['positions']) => positions
+    .filter((each) => each.company === self).map((each) => $cash(each.net, true)).join(' · ') || '—';
   const show = (number: number) => setQuery({ from: number >= open ? '' : String(number) });
 </script>
 
@@ -55,10 +59,10 @@
         <tbody>
           {#each found as { number, period } (number)}
             {@const positions = number === open ? accounts.positions : period?.positions ?? []}
-            {@const own = positions.filter((each) => each.company === self)}
             <tr>
               <td data-name={$t('periodColumn')}>
-                <strong>{$t('period', { n: number })}</strong><br />
+                <a href="#/finance/periods/{number}"><strong>{$t('period', { n: number })}</strong></a>
+                {#if period?.month}({period.month}){/if}<br />
                 <span class="soft small">
                   {#if period?.until}{$during(period.from, period.until)}
                   {:else if period}{$t('period.since', { time: $when(period.from, 'minute') })}{/if}
@@ -71,11 +75,11 @@
                 />
               </td>
               <td class="number" data-name={$t('stat.balance')}>
-                {own.length > 0 ? own.map((each) => $cash(each.net, true)).join(' · ') : '—'}
+                {balance(positions)}
               </td>
               <td data-name={$t('statement')}>
                 <span class="row">
-                  {#each period ? ['CSV', 'JSON', 'Parquet'] : [] as format (format)}
+                  {#each period ? ['XLSX', 'CSV', 'JSON', 'Parquet'] : [] as format (format)}
                     <a
                       href="/control/v1/statements/{number}/file?format={format.toLowerCase()}"
                       download
@@ -100,4 +104,10 @@
       </button>
     </div>
   {/if}
+</section>
+
+<section class="card stack" aria-label={$books('download.range')}>
+  <h2>{$books('download.range')}</h2>
+  <p class="soft">{$books('download.rangeHint')}</p>
+  <StatementDownload />
 </section>

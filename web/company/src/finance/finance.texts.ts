@@ -12,9 +12,12 @@ export const t = texts({
     'Os saldos aparecem aqui depois que a rede for criada.',
   ],
   'tab.balances': ['Balances', 'Saldos'],
+  'tab.accounts': ['Bank accounts', 'Contas bancárias'],
   'tab.payments': ['Payments', 'Pagamentos'],
+  'tab.bank': ['Bank', 'Banco'],
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],
+  'tab.invoices': ['Invoices', 'Faturas'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
   'tab.periods': ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],
@@ -68,8 +71,10 @@ export const t = texts({
   ],
   statement: ['Statement', 'Extrato'],
   'statement.hint': [
-    'A statement lists your charges, penalties and credits in a period.',
-    'O extrato lista suas cobranças, multas e estornos em um período.',
+    'A statement lists your charges, penalties and credits in a period. Select a period for its '
+    + 'totals and remittance advice, or to compare it with your books.',
+    'O extrato lista suas cobranças, multas e estornos em um período. Selecione um período para '
+    + 'ver os totais e o aviso de pagamento, ou para conciliá-lo.',
   ],
   'statement.file': ['Statement of period {n} as {format}', 'Extrato do período {n} em {format}'],
   newer: ['Newer periods', 'Períodos mais recentes'],
@@ -99,6 +104,25 @@ export const t = texts({
   'pay.awaitsConfirmation': [
     '{to} has not confirmed this payment.',
     '{to} ainda não confirmou este pagamento.',
+  ],
+  'pay.withdraw': ['Mark as not paid', 'Marcar como não pago'],
+  'pay.withdrawMeans': [
+    'Use this if your bank returned or rejected the transfer. The payment of {amount} to {to} is '
+    + 'open again, with the same due date.',
+    'Use esta opção se o banco devolveu ou recusou a transferência. O pagamento de {amount} a '
+    + '{to} volta a ficar em aberto, com o mesmo vencimento.',
+  ],
+  'pay.withdrawLateMeans': [
+    'The payment of {amount} counts as overdue, which can block your drivers’ reservations at '
+    + 'other companies. After you pay again, it stays overdue until {to} confirms it or the other '
+    + 'members vote that it was paid.',
+    'O pagamento de {amount} conta como vencido, o que pode impedir seus motoristas de reservar '
+    + 'em outras empresas. Depois de pagar novamente, ele continua vencido até que {to} o confirme '
+    + 'ou os outros membros votem que foi pago.',
+  ],
+  'pay.notReported': [
+    '{from} has not marked this payment as paid. Check your bank statement for the reference.',
+    '{from} não marcou este pagamento como pago. Procure a referência no seu extrato bancário.',
   ],
   'pay.awaitsReport': [
     'You can confirm this payment after {from} marks it as paid.',

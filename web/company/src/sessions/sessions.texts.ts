@@ -79,6 +79,7 @@ export const t = texts({
   'state.WRITTEN_OFF': ['Written off', 'Baixada'],
 
   details: ['Details', 'Detalhes'],
+  owedBeforeTax: ['Owed under reverse charge', 'Devido com cobrança reversa'],
   reducedFrom: ['Reduced from {amount}', 'Valor original: {amount}'],
   duration: ['Duration', 'Duração'],
   minutes: ['{n} min', '{n} min'],
@@ -109,6 +110,7 @@ export const t = texts({
     'Taxes, price limits and rounding',
     'Impostos, limites de preço e arredondamento',
   ],
+  'price.reverseCharge': ['Tax left out (reverse charge)', 'Imposto excluído (cobrança reversa)'],
   'price.total': ['CDR total', 'Total do CDR'],
   'line.ENERGY': ['Energy', 'Energia'],
   'line.TIME': ['Time', 'Tempo'],
