@@ -7,7 +7,7 @@
   import Action from '../../parts/Action.svelte';
   import { cash, control } from '../../world';
   import { fileUrl, type Decide, type Review, type Schemas } from './api';
-  import { label, t } from './bank.texts';
+  import { nameOf, t } from './bank.texts';
   import Title from './Title.svelte';
 
   const { review, decide, changed }: { review: Review; decide: Decide; changed: () => void } =
@@ -39,7 +39,14 @@
     <div class="row spread" role="group" aria-label={match.reference}>
       <div>
         <Title {match} amount={match.toPay} />
-        {#if match.hold}<p>{$label(`hold.${match.hold}`, { file: match.file ?? '' })}</p>{/if}
+        {#if match.hold}
+          <p>{$nameOf(`hold.${match.hold}`, { file: match.file ?? '' })}</p>
+        {:else}
+          <p class="soft small">
+            {$t('pay.short')} <code>{match.shortReference}</code>
+            <Copy value={match.shortReference} what={$t('pay.short')} />
+          </p>
+        {/if}
       </div>
       <div class="actions">
         {#if match.offersPix}
@@ -102,6 +109,7 @@
 {#if pix}
   <Dialog title={$t('pix.title', { amount: $cash(pix.amount) })} close={() => (pix = undefined)}>
     <p class:note={pix.isRepeated}>{$t(pix.isRepeated ? 'pix.repeated' : 'pix.hint')}</p>
+    {#if pix.warning !== null}<p class="note bad">{$t('pix.changed')}</p>{/if}
     <QrCode value={pix.payload} label={$t('pix.qr')} />
     <code>{pix.payload}</code>
     <div><Copy value={pix.payload} what={$t('pix.code')} labeled /></div>
