@@ -77,6 +77,7 @@ build_deb() ( # arch, Debian's name for it, folder, file
   ln -s ../lib/tomada/tomada "$3/usr/bin/tomada"
   cp "$source/tomada.service" "$3/usr/lib/systemd/system/"
   cp "$root/LICENSE" "$3/usr/share/doc/tomada/copyright"
+  cp "$root/src/Tomada.Settlement/Invoices/Fonts/OFL.txt" "$3/usr/share/doc/tomada/"
   cp -r "$root/deploy" "$3/usr/share/tomada"
   install -D -m 644 "$source/completion.bash" "$3/usr/share/bash-completion/completions/tomada"
   cp "$source"/{postinst,prerm,postrm} "$3/DEBIAN/"

@@ -238,41 +238,6 @@ public sealed class ControlClient : IDisposable
     public async Task<string> AuthorityAsync(CancellationToken stop) =>
         (await GetAsync<TextAnswer>("devices/authority", stop)).Text;
 
-    /// <summary>Adds a card. Adding it again with the same values changes nothing.</summary>
-    public Task<OwnCardAnswer> AddCardAsync(AddCardRequest card, CancellationToken stop) =>
-        PostAsync<OwnCardAnswer>("cards", Json(card), stop);
-
-    /// <summary>Adds all cards of a CSV file, or none, without a timeout.</summary>
-    public async Task<ImportCardsAnswer> ImportCardsAsync(
-        Stream csv, CardImportOptions options, CancellationToken stop)
-    {
-        string path = $"cards/import?replace={(options.Replace ? "true" : "false")}"
-            + $"&ignoreOtherColumns={(options.IgnoreOtherColumns ? "true" : "false")}"
-            + (options.DateOrder is { } order ? $"&dateOrder={Uri.EscapeDataString(order)}" : "");
-        using StreamContent content = new(csv) { Headers = { ContentType = new("text/csv") } };
-        return await UploadAsync<ImportCardsAnswer>(path, content, stop);
-    }
-
-    public Task<CardPageAnswer> CardsAsync(ListCardsRequest request, CancellationToken stop) =>
-        PostAsync<CardPageAnswer>("cards/search", Json(request), stop);
-
-    public Task<ChangedCardsAnswer> BlockCardsAsync(CardsRequest cards, CancellationToken stop) =>
-        PostAsync<ChangedCardsAnswer>("cards/blocked", Json(cards), stop);
-
-    public Task<ChangedCardsAnswer> UnblockCardsAsync(
-        CardsRequest cards, CancellationToken stop) =>
-        PostAsync<ChangedCardsAnswer>("cards/unblocked", Json(cards), stop);
-
-    public Task<ChangedCardsAnswer> RemoveCardsAsync(CardsRequest cards, CancellationToken stop) =>
-        PostAsync<ChangedCardsAnswer>("cards/removed", Json(cards), stop);
-
-    /// <summary>Chooses the members that get the company's card list.</summary>
-    public Task<CardStatusAnswer> ShareCardsAsync(ShareCardsRequest with, CancellationToken stop) =>
-        PostAsync<CardStatusAnswer>("cards/sharing", Json(with), stop);
-
-    public Task<CardStatusAnswer> CardStatusAsync(CancellationToken stop) =>
-        GetAsync<CardStatusAnswer>("cards/status", stop);
-
     /// <summary>Adds an OCPP charging station, or replaces the settings of a known one.</summary>
     public Task<ChargerAccessAnswer> AddChargerAsync(
         AddChargerRequest request, CancellationToken stop) =>

@@ -63,13 +63,15 @@ internal static class InvoiceEndpoints
                 "Download one or all files of a period's invoices and drafts.",
                 s_period, s_name, s_language),
             new ControlBodies(null, typeof(string), [.. s_types.Values]),
-            async context =>
-            {
-                IResult file = await UseAsync(
-                    context, s_language.Text(context),
-                    each => FileAsync(context, status.Company, each));
-                await file.ExecuteAsync(context);
-            });
+            DownloadAsync);
+
+        async Task DownloadAsync(HttpContext context)
+        {
+            IResult file = await UseAsync(
+                context, s_language.Text(context),
+                each => FileAsync(context, status.Company, each));
+            await file.ExecuteAsync(context);
+        }
 
         async Task<T> UseAsync<T>(
             HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use)
