@@ -1,5 +1,5 @@
 // Staff bill their drivers, dispute charges, pay each other and vote on rules.
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ask } from './control';
@@ -291,6 +291,84 @@ test('staff issue an invoice once the company details are complete', async ({ pa
   expect(await download(page, `UBL of ${number}`)).toMatch(new RegExp(`<cbc:ID>${number}<.*Do not pay it`, 's'));
   expect(await download(page, `PDF of ${number}`)).toMatch(/^%PDF/);
   await glance(page, 'the invoices');
+});
+
+/** Writes an OFX statement with one entry. */
+function statement(cents: number, memo: string) {
+  const day = new Date().toISOString().slice(0, 10).replaceAll('-', '');
+  return {
+    name: 'extrato.ofx', mimeType: 'text/plain', buffer: Buffer.from(
+      'OFXHEADER:100\nDATA:OFXSGML\nVERSION:102\n\n<OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>BRL'
+      + '<BANKACCTFROM><ACCTID>4711-0</BANKACCTFROM><BANKTRANLIST><STMTTRN><TRNTYPE>OTHER'
+      + `<DTPOSTED>${day}<TRNAMT>${(cents / 100).toFixed(2)}<FITID>1<MEMO>${memo}</STMTTRN>`
+      + '</BANKTRANLIST></STMTRS></STMTTRNRS></BANKMSGSRSV1></OFX>'),
+  };
+}
+
+test('staff pay by Pix or bank file, and confirm from a statement', async ({ page, companies }) => {
+  interface Accounts {
+    period: number;
+    payments: unknown[];
+    open: {
+      period: number; reference: string; referenceHash: string;
+      payment: { from: string; to: string; number: number; amount: { amount: number } };
+    }[];
+  }
+  const nodes = await byId(companies);
+  const accounts = async () => await ask(companies[0], '/money') as Accounts;
+  await expect.poll(async () => (await accounts()).payments, 'a debt').not.toEqual([]);
+  const { period } = await accounts();
+  await ask(companies[0], '/transactions', { kind: 'ClosePeriod', body: { period } });
+  const { reference, payment } = await eventually('a payment', async () =>
+    (await accounts()).open.find((each) => each.period === period));
+  const [payer, payee] = [found(nodes.get(payment.from)), found(nodes.get(payment.to))];
+  await expect.poll(async () => (await ask(payer, '/money') as Accounts).open).not.toEqual([]);
+  await writeFile(join(payer.data, 'accounts.json'), JSON.stringify({
+    accounts: [...nodes].map(([company, { name }]) =>
+      ({ company, name, number: '4711-0', town: 'Salvador', pixKey: `${company}@example.com` })),
+  }));
+  const row = page.getByRole('region', { name: 'To pay' }).getByRole('group', { name: reference });
+
+  await open(page, payer, 'finance/bank');
+  await row.getByRole('button', { name: 'Show Pix code' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Show Pix code' }).click();
+  await expect(page.getByRole('dialog', { name: 'by Pix' })).toContainText(`${payment.to}@example.com`);
+  await page.getByRole('button', { name: 'Close' }).click();
+  await expect(row).toContainText('A Pix code was created');
+  await act(page, 'Allow another transfer', undefined, row);
+  await expect(row).not.toContainText('A Pix code was created');
+  await act(page, 'Create payment file');
+  expect(await download(page, 'Download payment file')).toContain(`<EndToEndId>${reference}<`);
+  await expect(row).toContainText('It is in the payment file');
+  await page.getByLabel('Bank files').setInputFiles([
+    statement(-payment.amount.amount, `Pix ${reference}`),
+    { name: 'extrato.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') },
+  ]);
+  await expect(page.getByText('extrato.pdf was rejected')).toBeVisible();
+  await expect(page.getByText('Do not send again')).toBeVisible();
+  await glance(page, 'the bank tab of a payer');
+  await act(page, 'Record 1 payment');
+  await expect(page.getByText(`${reference} is marked as paid.`)).toBeVisible();
+  await rm(join(payer.data, 'accounts.json'));
+
+  // A Pix transfer rarely shows its reference in the payee's statement.
+  await open(page, payee, 'finance/bank');
+  await page.getByLabel('Bank files')
+    .setInputFiles(statement(payment.amount.amount, 'PIX RECEBIDO &lt;b&gt;'));
+  const review = page.getByRole('region', { name: 'Needs review' });
+  await expect(review).toContainText('PIX RECEBIDO <b>');
+  await expect(review).toContainText(reference);
+  await glance(page, 'a suggested match');
+  await act(page, 'Accept entry', (dialog) => dialog.getByLabel(reference).check());
+  await act(page, 'Record 1 payment');
+  await expect(page.getByText(`${reference} is confirmed.`)).toBeVisible();
+
+  await expect.poll(async () => (await accounts()).open.map((each) => each.reference))
+    .not.toContain(reference);
+  for (const each of (await accounts()).open) {
+    const body = { period: each.period, number: each.payment.number, referenceHash: each.referenceHash };
+    await ask(found(nodes.get(each.payment.to)), '/transactions', { kind: 'ConfirmPayment', body });
+  }
 });
 
 test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {

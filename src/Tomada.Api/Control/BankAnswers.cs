@@ -21,6 +21,7 @@ public sealed record BankReviewAnswer(
 
 /// <summary>A payment, and what the bank's entries show about it.</summary>
 /// <param name="Reference">Its reference.</param>
+/// <param name="ShortReference">The same reference in its ISO 11649 form.</param>
 /// <param name="Period">Its settlement period.</param>
 /// <param name="Payment">The ledger's record.</param>
 /// <param name="IsIncoming">Whether this company is the payee.</param>
@@ -42,6 +43,7 @@ public sealed record BankReviewAnswer(
 /// <param name="OffersPix">Whether the node can return a Pix code for it.</param>
 public sealed record BankPaymentAnswer(
     string Reference,
+    string ShortReference,
     int Period,
     Payment Payment,
     bool IsIncoming,
@@ -184,4 +186,5 @@ public sealed record PixCodeRequest(string Reference);
 /// <param name="Payload">The copy-and-paste text, which is also the content of the QR code.</param>
 /// <param name="Amount">The amount.</param>
 /// <param name="IsRepeated">Whether the node has returned this code before.</param>
-public sealed record PixCodeAnswer(string Payload, Money Amount, bool IsRepeated);
+/// <param name="Warning">Present if the payee's account was changed recently.</param>
+public sealed record PixCodeAnswer(string Payload, Money Amount, bool IsRepeated, string? Warning);

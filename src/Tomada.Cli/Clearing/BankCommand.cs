@@ -260,6 +260,11 @@ internal static class BankCommand
         Screen.Write($"This code pays {answer.Amount}. " + (answer.IsRepeated
             ? "It was shown before, so check that nobody has paid it yet."
             : "Pay it once, and check the payee's name in your bank's app."));
+        if (answer.Warning is { } warning)
+        {
+            Screen.Write($"Warning: {warning}");
+        }
+
         return ExitCodes.Passed;
     }
 

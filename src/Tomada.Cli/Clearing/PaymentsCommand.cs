@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
@@ -75,6 +76,7 @@ internal static class PaymentsCommand
         HelpName = "date",
         Description = "The day on which the bank pays, as YYYY-MM-DD. Default: today, or "
             + "Monday after a weekend.",
+        CustomParser = result => OptionValue.Parse(result, CheckDate),
     };
 
     private static readonly Option<bool> s_dryRun = new("--dry-run")
@@ -134,6 +136,15 @@ internal static class PaymentsCommand
                 ? null
                 : Encoding.UTF8.GetString(PaymentAccounts.Codec.EncodeJson(accounts)),
             isDryRun));
+    }
+
+    private static string CheckDate(string text)
+    {
+        string? obstacle = DateOnly.TryParseExact(
+            text, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly day)
+            ? CreditTransfers.ObstacleTo(day, TimeProvider.System.GetUtcNow())
+            : $"'{text}' is not a date; write it as YYYY-MM-DD.";
+        return obstacle is null ? text : throw new FormatException(obstacle);
     }
 
     private static async Task<int> ListAsync(CompanyNode node, int? only)

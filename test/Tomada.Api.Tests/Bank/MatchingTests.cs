@@ -199,6 +199,16 @@ public sealed class MatchingTests : IDisposable
     }
 
     [Fact]
+    public void An_unlisted_account_hides_no_money_and_reopens_no_confirmed_payment()
+    {
+        _bank.Set(1, PaymentState.Confirmed);
+        _bank.Import(Booking.Camt(
+            "053", [new Booking(100, One), new Booking(100)], account: "PT2300000000000000002"));
+        Assert.False(_bank[One].NeedsReview);
+        Assert.Equal("OTHER_ACCOUNT", Assert.Single(_bank.Review.Unmatched).Problem);
+    }
+
+    [Fact]
     public void Another_currency_counts_only_with_the_instructed_amount()
     {
         Booking converted = new(600, Two) { Currency = "BRL" };

@@ -101,6 +101,24 @@ public sealed class PayingTests : IDisposable
     }
 
     [Fact]
+    public void A_release_ends_when_a_debit_without_a_reference_appears()
+    {
+        _bank.Pay();
+        _bank.Decide("RELEASE", One);
+        _bank.Import(s_debit with { Text = "Transfer" });
+        Assert.Null(_bank.Pay().File);
+    }
+
+    [Fact]
+    public void After_a_partial_return_a_released_file_has_only_what_came_back()
+    {
+        _bank.Import(s_debit, s_return with { Amount = 30 });
+        Assert.Null(_bank.Pay().File);
+        _bank.Decide("RELEASE", One);
+        Assert.Equal([new Money(3_000, Currency.Eur)], _bank.Pay().File!.Totals);
+    }
+
+    [Fact]
     public void After_a_partial_payment_a_released_file_has_the_remainder()
     {
         _bank.Import(s_debit with { Amount = -60 });
@@ -179,7 +197,10 @@ public sealed class PayingTests : IDisposable
     public void A_pix_code_and_a_file_exclude_each_other()
     {
         using TestBank bank = new(isPayer: true, "BRL");
+        bank.Accounts = new PaymentAccounts([.. bank.Accounts.Accounts.Select(each =>
+            each with { ChangedAt = bank.Session.Ledger.Now, ChangedBy = "staff:ana" })]);
         PixCodeAnswer code = PaymentFiles.PixCodeOf(bank.Session, One);
+        Assert.Contains("staff:ana", code.Warning, StringComparison.Ordinal);
         Assert.Equal(code with { IsRepeated = true }, PaymentFiles.PixCodeOf(bank.Session, One));
         Assert.Equal("IN_PIX_CODE", Assert.Single(bank.Pay().LeftOut).Payment.Hold);
 

@@ -2951,6 +2951,8 @@ export interface components {
         BankPayment: {
             /** @description Its reference. */
             reference: string;
+            /** @description The same reference in its ISO 11649 form. */
+            shortReference: string;
             /**
              * Format: int32
              * @description Its settlement period.
@@ -5883,6 +5885,8 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description Whether the node has returned this code before. */
             isRepeated: boolean;
+            /** @description Present if the payee's account was changed recently. */
+            warning: null | string;
         };
         /** @description Requests the Pix code of a payment. */
         PixCodeRequest: {

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -17,7 +18,8 @@ namespace Tomada.Node.Control.Bank;
 /// </summary>
 internal sealed class BankService(NodeStatus status, string dataDirectory)
 {
-    private readonly SemaphoreSlim _running = new(1);
+    // Holds one item while a request runs.
+    private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
 
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), commits: true, stop);
@@ -29,7 +31,7 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
     public async Task<T> RunAsync<T>(
         Func<BankSession, Task<T>> work, bool commits, CancellationToken stop)
     {
-        await _running.WaitAsync(stop);
+        await _running.Writer.WriteAsync(true, stop);
         try
         {
             BankLedger ledger = await ReadLedgerAsync(stop);
@@ -56,7 +58,7 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
         }
         finally
         {
-            _running.Release();
+            _running.Reader.TryRead(out _);
         }
     }
 

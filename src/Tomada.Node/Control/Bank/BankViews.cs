@@ -22,6 +22,7 @@ internal static class BankViews
             || (toPay is { } due && PixCode.ObstacleTo(accounts.FindPix(own.Partner), due) is null);
         return new BankPaymentAnswer(
             own.Reference.ToString(),
+            own.Reference.Short,
             own.Id.Period,
             own.Payment,
             own.IsIncoming,

@@ -96,23 +96,25 @@ internal static class PaymentFiles
     {
         PaymentMatch match = session.RequireOwed(reference);
         OwnPayment own = match.Own;
+        PaymentAccount? payee = session.Accounts.FindPix(own.Partner);
+        string? warning = payee?.ChangeWarning(session.Ledger.Now.ToDateTimeOffset());
         if (match is { Hold: PaymentHold.InPixCode, Orders: [.., var last] })
         {
             return new PixCodeAnswer(
                 Encoding.UTF8.GetString(session.Journal.ContentOf(last.File)!),
                 own.Payment.Amount with { Amount = last.Amount },
-                IsRepeated: true);
+                IsRepeated: true,
+                warning);
         }
 
         if (match.Hold is not null)
         {
             throw ControlProblem.Unprocessable(
-                $"{own.Reference} may already be paid or ordered. See why with 'tomada company "
-                + "bank review'. To pay it again, run 'tomada company bank release' first.",
+                $"{own.Reference} may already be paid or ordered. Check your bank account. "
+                + "To pay it again, run 'tomada company bank release' first.",
                 $"{own.Reference} pode já ter sido pago ou enviado ao banco. Atualize a página.");
         }
 
-        PaymentAccount? payee = session.Accounts.FindPix(own.Partner);
         if (PixCode.ObstacleTo(payee, match.Remainder) is { } obstacle)
         {
             throw ControlProblem.Unprocessable(
@@ -125,7 +127,7 @@ internal static class PaymentFiles
         session.Journal.AddFile(
             id, session.Ledger.Now, null, Encoding.UTF8.GetBytes(payload),
             [OrderOf(match, id, null)]);
-        return new PixCodeAnswer(payload, match.Remainder, IsRepeated: false);
+        return new PixCodeAnswer(payload, match.Remainder, IsRepeated: false, warning);
     }
 
     private static CreditTransfer TransferOf(PaymentMatch match) =>

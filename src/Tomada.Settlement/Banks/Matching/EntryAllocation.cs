@@ -171,7 +171,8 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
 
     private EntryProblem? Check(BankEntry bank, OwnPayment payment, long share)
     {
-        if (!IsOwnAccount(bank))
+        // The accounts of a closed payment are not checked, because they may have changed since.
+        if (payment.Payment.IsOpen && !IsOwnAccount(bank))
         {
             return EntryProblem.OtherAccount;
         }
@@ -186,7 +187,6 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
             return EntryProblem.ReversalSign;
         }
 
-        // A closed payment is not checked, because the payee may have changed banks since.
         bool isToOtherAccount = share > 0
             && payment is { IsIncoming: false, Payment.IsOpen: true }
             && bank.CounterpartyAccount is { } account

@@ -57,7 +57,9 @@ internal sealed class EntrySuggestions(
                 .ThenBy(each => each.Entry.Id, StringComparer.Ordinal)
                 .Select(each => new UnmatchedEntry(
                     each.Entry,
-                    each.Problem,
+                    allocation.IsOwnAccount(each.Entry.Bank)
+                        ? each.Problem
+                        : EntryProblem.OtherAccount,
                     [
                         .. suggested[each.Entry.Id].Select(found => found.Suggestion)
                             .OrderByDescending(suggestion => suggestion.Reasons.Length)
@@ -111,7 +113,7 @@ internal sealed class EntrySuggestions(
             from entry in WithAmount(target.Amount).Concat(fromPartner).DistinctBy(x => x.Id)
             let bank = entry.Bank
             let value = EntryAllocation.Toward(first, EntryAllocation.ValueOf(bank, currency) ?? 0)
-            where value > 0 && !bank.IsPending && !bank.IsReversal && IsCandidate(entry)
+            where value > 0 && !bank.IsPending && !bank.IsReversal && allocation.IsFree(entry)
             where !(bank.Day?.DayNumber < closed - BankJournalLimits.SuggestedEarlierDays)
             let reasons = ReasonsFor(bank, value == target.Amount, accounts, names)
             where !reasons.IsEmpty
@@ -145,7 +147,7 @@ internal sealed class EntrySuggestions(
         where paid is { Amount: > 0, Problem: null, Entry.Bank.IsPending: false }
         let original = paid.Entry.Bank
         from entry in WithAmount(Math.Abs(original.Amount.Amount))
-        where IsCandidate(entry) && MayUndo(entry.Bank, original, payment.Payment.IsOpen)
+        where allocation.IsFree(entry) && MayUndo(entry.Bank, original, payment.Payment.IsOpen)
         let share = new EntryShare(entry, -paid.Amount, EntryProblem.PossibleReturn)
         where shares.TrueForAll(each => each.Amount > 0 || Duplicates.AreDistinct(each, share))
         orderby entry.Id
@@ -167,9 +169,6 @@ internal sealed class EntrySuggestions(
             || Duplicates.Equal(entry.CounterpartyName, original.CounterpartyName);
         return entry.IsReversal || (entry.Amount == -original.Amount && (isOpen || isSameParty));
     }
-
-    private bool IsCandidate(JournalEntry entry) =>
-        allocation.IsFree(entry) && allocation.IsOwnAccount(entry.Bank);
 
     /// <summary>
     /// Returns whether an entry may repeat a transfer that already pays a payment. A statement

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -146,6 +147,9 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
 
     public bool HasPending { get; init; }
 
+    /// <summary>Whether an unmatched entry is suggested for it.</summary>
+    public bool IsSuggested { get; init; }
+
     public MatchStep Step { get; init; }
 
     public bool NeedsReview { get; init; }
@@ -161,7 +165,7 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
 
     /// <summary>The amount of another transfer: all of it, or what a partial payment left.
     /// </summary>
-    public Money Remainder => Result == MatchResult.Underpaid
+    public Money Remainder => Booked.Amount > 0 && Booked.Amount < Own.Payment.Amount.Amount
         ? Own.Payment.Amount - Booked
         : Own.Payment.Amount;
 
@@ -171,7 +175,8 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
 
     /// <summary>Summarizes all signs of a transfer. A release lasts until this changes.</summary>
     public string Situation => FormattableString.Invariant(
-        $"{Evidence} {HasPending} {Own.IsReported} {Orders.Length} {Own.RestoredAtMs}");
+        $"{Evidence} {HasPending} {IsSuggested} {Own.IsReported} {Orders.Length} ")
+        + Own.RestoredAtMs?.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns the transaction of <see cref="Step"/>, if it has one.</summary>
     public Body? ToBody() => Step switch

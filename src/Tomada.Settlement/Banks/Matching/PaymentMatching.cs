@@ -36,7 +36,9 @@ public static class PaymentMatching
         return new BankMatches(
             [
                 .. weighed.Select(each => Decide(
-                    each, journal.NotesOf(each.Own.Id), suggested.Contains(each.Own.Id), input)),
+                    each with { IsSuggested = suggested.Contains(each.Own.Id) },
+                    journal.NotesOf(each.Own.Id),
+                    input)),
             ],
             unmatched);
     }
@@ -54,8 +56,7 @@ public static class PaymentMatching
             : null;
     }
 
-    private static PaymentMatch Decide(
-        PaymentMatch match, PaymentNotes notes, bool isSuggested, MatchInput input)
+    private static PaymentMatch Decide(PaymentMatch match, PaymentNotes notes, MatchInput input)
     {
         // The transfers that a withdrawn or refuted report covered do not justify another report.
         if (IsPaid(match) && match is { IsOwed: true, Own.IsReported: false }
@@ -68,7 +69,7 @@ public static class PaymentMatching
         return match with
         {
             Step = isReleased ? MatchStep.None : StepOf(match, input),
-            Hold = match.IsOwed && !isReleased ? HoldOf(match, isSuggested) : null,
+            Hold = match.IsOwed && !isReleased ? HoldOf(match) : null,
             NeedsReview = NeedsReview(match) && !isReleased && notes.Dismissed != match.Evidence,
         };
     }
@@ -106,7 +107,7 @@ public static class PaymentMatching
         _ => true,
     };
 
-    private static PaymentHold? HoldOf(PaymentMatch match, bool isSuggested)
+    private static PaymentHold? HoldOf(PaymentMatch match)
     {
         if (match.Own.IsReported)
         {
@@ -120,7 +121,7 @@ public static class PaymentMatching
 
         bool isBack = match is
         { Result: MatchResult.Returned, Booked.Amount: <= 0, IsCountUncertain: false };
-        if (isSuggested || !(isBack || match.Result == MatchResult.None))
+        if (match.IsSuggested || !(isBack || match.Result == MatchResult.None))
         {
             return PaymentHold.NeedsReview;
         }

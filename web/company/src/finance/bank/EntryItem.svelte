@@ -5,7 +5,7 @@
   import Action from '../../parts/Action.svelte';
   import { cash, language } from '../../world';
   import { dayOf, type Decide, type Entry, type Match, type Review } from './api';
-  import { label, t } from './bank.texts';
+  import { nameOf, t } from './bank.texts';
   import Title from './Title.svelte';
 
   interface Props {
@@ -44,12 +44,12 @@
       .join(' · ') || $t('noText')}
   </p>
   {#if entry.problem}
-    <p>{$label(`problem.${entry.problem}`, { account: visible(entry.account ?? '—') })}</p>
+    <p>{$nameOf(`problem.${entry.problem}`, { account: visible(entry.account ?? '—') })}</p>
   {/if}
   {#each entry.suggestions as { references, reasons } (references.join())}
     <div class="stack">
       <span class="small">
-        {$t('suggested', { reasons: reasons.map((each) => $label(`reason.${each}`)).join(', ') })}
+        {$t('suggested', { reasons: reasons.map((each) => $nameOf(`reason.${each}`)).join(', ') })}
       </span>
       {#each review.payments.filter((x) => references.includes(x.reference)) as each (each.reference)}
         <Title match={each} />

@@ -17,6 +17,8 @@
     control.get<Schemas['PaymentFile'][]>('/bank/payment-files', signal),
   ]));
 
+  const doubts = $derived(bank.data?.[0].payments.filter((each) => each.needsReview) ?? []);
+
   const decide: Decide = async (action, subject, references) => {
     await control.post('/bank/decisions', { action, subject, references });
     bank.refresh();
@@ -26,12 +28,11 @@
 <Upload changed={bank.refresh} />
 <Loaded from={bank}>
   {#snippet children([review, files])}
-    {@const doubts = review.payments.filter((each) => each.needsReview)}
     {#if !review.checksAccount}
       <p class="note">{$t('noAccount')} <a href="#/finance/accounts">{$t('noAccount.add')}</a></p>
     {/if}
     <Ready {review} changed={bank.refresh} />
-    {#if doubts.length + review.unmatched.length > 0}
+    {#if doubts.length > 0 || review.unmatched.length > 0}
       <section class="card stack" aria-label={$t('review')}>
         <h2>{$t('review')}</h2>
         <p class="soft">{$t('review.hint')}</p>
@@ -42,7 +43,7 @@
         {#if review.omitted > 0}<p class="note">{$t('omitted', { n: review.omitted })}</p>{/if}
       </section>
     {/if}
-    <ToPay {review} {decide} changed={bank.refresh} />
+    <ToPay {review} {files} {decide} changed={bank.refresh} />
     {#if files.length > 0}<PaymentFiles {files} />{/if}
     {#if review.decided.length > 0}
       <details class="card">

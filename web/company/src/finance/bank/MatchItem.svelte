@@ -4,7 +4,7 @@
   import Action from '../../parts/Action.svelte';
   import { cash, control } from '../../world';
   import type { Decide, Match, Review } from './api';
-  import { label, t } from './bank.texts';
+  import { nameOf, t } from './bank.texts';
   import EntryItem from './EntryItem.svelte';
   import Title from './Title.svelte';
 
@@ -27,10 +27,10 @@
 <article class="stack" aria-label={match.reference}>
   <div class="row spread">
     <Title {match} />
-    <Badge text={$label(`result.${result}`)} tone="bad" />
+    <Badge text={$nameOf(`result.${result}`)} tone="bad" />
   </div>
   <p>
-    {$label(`means.${result}`, values)}
+    {$nameOf(`means.${result}`, values)}
     {#if isStillReported}{$t(review.canWithdraw ? 'stillReported' : 'stillReported.old')}{/if}
     {#if payment.state === 'CONFIRMED'}{$t('confirmed')}{/if}
   </p>

@@ -5,7 +5,7 @@
   import Action from '../../parts/Action.svelte';
   import { control } from '../../world';
   import type { Review, Schemas } from './api';
-  import { label, t } from './bank.texts';
+  import { nameOf, t } from './bank.texts';
   import Title from './Title.svelte';
 
   const { review, changed }: { review: Review; changed: () => void } = $props();
@@ -28,7 +28,7 @@
     {#each shown as match (match.reference)}
       <div class="row spread">
         <Title {match} />
-        <Badge text={$label(`step.${match.step}`)} tone={ready.includes(match) ? 'good' : 'wait'} />
+        <Badge text={$nameOf(`step.${match.step}`)} tone={ready.includes(match) ? 'good' : 'wait'} />
       </div>
       {#if match.isCountUncertain}<p class="soft small">{$t('uncertain')}</p>{/if}
     {/each}

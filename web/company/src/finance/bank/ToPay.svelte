@@ -7,18 +7,24 @@
   import Action from '../../parts/Action.svelte';
   import { cash, control } from '../../world';
   import { fileUrl, type Decide, type Review, type Schemas } from './api';
-  import { label, t } from './bank.texts';
+  import { nameOf, t } from './bank.texts';
   import Title from './Title.svelte';
 
-  const { review, decide, changed }: { review: Review; decide: Decide; changed: () => void } =
-    $props();
+  interface Props {
+    review: Review;
+    files: Schemas['PaymentFile'][];
+    decide: Decide;
+    changed: () => void;
+  }
+  const { review, files, decide, changed }: Props = $props();
 
-  const owed = $derived(review.payments.filter((each) =>
-    each.toPay !== null || (each.hold !== null && (each.hold !== 'REPORTED' || each.needsReview))));
+  const owed = $derived(review.payments.filter((each) => each.toPay !== null
+    || (each.hold !== null && each.step === 'NONE' && (each.hold !== 'REPORTED' || each.needsReview))));
   const due = $derived(owed.filter((each) => each.toPay !== null));
   let version = $state(9);
   let date = $state('');
   let created = $state.raw<Schemas['NewPaymentFile']>();
+  const isOutdated = $derived(files.some((each) => each.id === created?.file?.id && each.isOutdated));
   let pix = $state.raw<Schemas['PixCode']>();
 
   async function createFile() {
@@ -39,13 +45,20 @@
     <div class="row spread" role="group" aria-label={match.reference}>
       <div>
         <Title {match} amount={match.toPay} />
-        {#if match.hold}<p>{$label(`hold.${match.hold}`, { file: match.file ?? '' })}</p>{/if}
+        {#if match.hold}
+          <p>{$nameOf(`hold.${match.hold}`, { file: match.file ?? '' })}</p>
+        {:else}
+          <p class="soft small">
+            {$t('pay.short')} <code>{match.shortReference}</code>
+            <Copy value={match.shortReference} what={$t('pay.short')} />
+          </p>
+        {/if}
       </div>
       <div class="actions">
         {#if match.offersPix}
           <Action label={$t('pix')} meaning={$t('pix.means')} needs="money" act={() => showPix(match.reference)} />
         {/if}
-        {#if match.hold !== null && match.step === 'NONE'}
+        {#if match.hold !== null}
           <Action
             label={$t('release')}
             meaning={$t('release.means')}
@@ -80,7 +93,7 @@
       </Action>
     </div>
   {/if}
-  {#if created?.file}
+  {#if created?.file && !isOutdated}
     <p class="note good" role="status">
       {$t('created', { n: created.included.length })}
       <a href={fileUrl(created.file.id)} download>{$t('created.download')}</a>
@@ -102,6 +115,7 @@
 {#if pix}
   <Dialog title={$t('pix.title', { amount: $cash(pix.amount) })} close={() => (pix = undefined)}>
     <p class:note={pix.isRepeated}>{$t(pix.isRepeated ? 'pix.repeated' : 'pix.hint')}</p>
+    {#if pix.warning !== null}<p class="note bad">{$t('pix.changed')}</p>{/if}
     <QrCode value={pix.payload} label={$t('pix.qr')} />
     <code>{pix.payload}</code>
     <div><Copy value={pix.payload} what={$t('pix.code')} labeled /></div>

@@ -117,8 +117,8 @@ export const t = texts({
     'Confira o extrato e registre o pagamento manualmente em Pagamentos.',
   ],
   stillReported: [
-    'It is still marked as paid. To pay it again, withdraw that report.',
-    'Ele ainda está marcado como pago. Para pagar de novo, retire esse aviso.',
+    'It is still marked as paid. To pay it again, mark it as not paid.',
+    'Ele ainda está marcado como pago. Para pagar de novo, marque como não pago.',
   ],
   'stillReported.old': [
     'It is still marked as paid. To pay it again, allow another transfer below.',
@@ -128,7 +128,7 @@ export const t = texts({
     'The payment is already confirmed, so settle this directly with the other company.',
     'O pagamento já foi confirmado, então acerte isso diretamente com a outra empresa.',
   ],
-  withdraw: ['Withdraw report', 'Retirar aviso'],
+  withdraw: ['Mark as not paid', 'Marcar como não pago'],
   'withdraw.means': [
     'The payment counts as unpaid again, and as overdue if its time has passed. You can then put '
     + 'it into a new payment file.',
@@ -212,6 +212,7 @@ export const t = texts({
   ],
 
   pay: ['To pay', 'A pagar'],
+  'pay.short': ['Short reference', 'Referência curta'],
   'pay.none': ['You have nothing to pay.', 'Não há nada a pagar.'],
   'hold.REPORTED': ['It is marked as paid.', 'Está marcado como pago.'],
   'hold.PAID': [
@@ -272,6 +273,10 @@ export const t = texts({
     'This code was shown before. Check that nobody has paid it yet.',
     'Este código já foi exibido. Confira se ninguém pagou ainda.',
   ],
+  'pix.changed': [
+    'The account of the payee was entered or changed recently. Confirm it with them before you pay.',
+    'A conta do recebedor foi cadastrada ou alterada há pouco. Confirme com ele antes de pagar.',
+  ],
   'pix.qr': ['Pix QR code', 'QR code do Pix'],
   'pix.code': ['Pix code', 'Pix copia e cola'],
   files: ['Payment files', 'Arquivos de pagamentos'],
@@ -285,4 +290,4 @@ export const t = texts({
   'files.outdated': ['Do not send again', 'Não envie de novo'],
 });
 
-export const label = labelsOf(t);
+export const nameOf = labelsOf(t);
