@@ -10,15 +10,21 @@
   import { nameOf, t } from './bank.texts';
   import Title from './Title.svelte';
 
-  const { review, decide, changed }: { review: Review; decide: Decide; changed: () => void } =
-    $props();
+  interface Props {
+    review: Review;
+    files: Schemas['PaymentFile'][];
+    decide: Decide;
+    changed: () => void;
+  }
+  const { review, files, decide, changed }: Props = $props();
 
-  const owed = $derived(review.payments.filter((each) =>
-    each.toPay !== null || (each.hold !== null && (each.hold !== 'REPORTED' || each.needsReview))));
+  const owed = $derived(review.payments.filter((each) => each.toPay !== null
+    || (each.hold !== null && each.step === 'NONE' && (each.hold !== 'REPORTED' || each.needsReview))));
   const due = $derived(owed.filter((each) => each.toPay !== null));
   let version = $state(9);
   let date = $state('');
   let created = $state.raw<Schemas['NewPaymentFile']>();
+  const isOutdated = $derived(files.some((each) => each.id === created?.file?.id && each.isOutdated));
   let pix = $state.raw<Schemas['PixCode']>();
 
   async function createFile() {
@@ -52,7 +58,7 @@
         {#if match.offersPix}
           <Action label={$t('pix')} meaning={$t('pix.means')} needs="money" act={() => showPix(match.reference)} />
         {/if}
-        {#if match.hold !== null && match.step === 'NONE'}
+        {#if match.hold !== null}
           <Action
             label={$t('release')}
             meaning={$t('release.means')}
@@ -87,7 +93,7 @@
       </Action>
     </div>
   {/if}
-  {#if created?.file}
+  {#if created?.file && !isOutdated}
     <p class="note good" role="status">
       {$t('created', { n: created.included.length })}
       <a href={fileUrl(created.file.id)} download>{$t('created.download')}</a>
