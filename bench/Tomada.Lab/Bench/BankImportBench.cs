@@ -63,7 +63,7 @@ internal static class BankImportBench
         using BankJournal journal = new(folder);
         using FileStream file = File.OpenRead(path);
         BankImport.Add(journal, file, 0, Network, s_day);
-        journal.Commit();
+        journal.Save();
         BankMatches matches = PaymentMatching.Match(
             new MatchInput(
                 Network, s_payee, new PaymentAccounts([]), [.. open.Values],

@@ -226,14 +226,14 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             $"o período {each.Period.Number} fechou com "
                 + $"{Count(each.Period.Positions.Length, "posição", "posições")} e "
                 + $"{Count(each.Period.Payments.Length, "pagamento")}",
-        PaymentConfirmed each =>
-            $"o pagamento {each.Number} do período {each.Period} foi concluído",
-        PeriodFinal each => $"o período {each.Period} está encerrado",
         _ => ClearingEffectOf(effect),
     };
 
     private string? ClearingEffectOf(Effect effect) => effect switch
     {
+        PaymentConfirmed each =>
+            $"o pagamento {each.Number} do período {each.Period} foi concluído",
+        PeriodFinal each => $"o período {each.Period} está encerrado",
         ChargeRevoked => "nada é devido pelo CDR revogado",
         CreditNearLimit each =>
             $"{each.Debtor} deve {new Money(each.Owed, each.Limit.Currency)} a {each.Creditor}, "

@@ -36,11 +36,9 @@ internal static class ClearingReasons
             [ReasonCode.DisputeInOtherState] = new(
                 OutcomeCode.WrongState, "session: its dispute is {state}, not {needed}"),
             [ReasonCode.PartyToDispute] = new(
-                OutcomeCode.NotAllowed,
-                "dispute: {company} is no member, or a party to it"),
+                OutcomeCode.NotAllowed, "dispute: {company} is no member, or a party to it"),
             [ReasonCode.PaymentsLate] = new(
-                OutcomeCode.LimitExceeded,
-                "{company} has overdue payments: {count}"),
+                OutcomeCode.LimitExceeded, "{company} has overdue payments: {count}"),
             [ReasonCode.PeriodStillNetted] = new(
                 OutcomeCode.WrongState, "period: {period} is still being netted; ask again soon"),
             [ReasonCode.WriteOffByDebtor] = new(

@@ -86,22 +86,21 @@ public sealed class TripWatch(TripId trip)
                 return "dispute";
             case VoteDispute body when body.Session.Leg.Trip == trip:
                 return "dispute";
-            case ReportPayment body when IsPayment(body.Period, body.Number):
-                return "payment";
-            case ConfirmPayment body when IsPayment(body.Period, body.Number):
-                return "payment";
-            case WithdrawPaymentReport body when IsPayment(body.Period, body.Number):
-                return "payment";
-            case DenyPayment body when IsPayment(body.Period, body.Number):
-                return "payment";
-            case VotePayment body when IsPayment(body.Period, body.Number):
-                return "payment";
-            case VoteWriteOff body when IsPayment(body.Period, body.Number):
-                return "payment";
             default:
-                return null;
+                return IsAboutPayment(transaction.Content.Body) ? "payment" : null;
         }
     }
+
+    private bool IsAboutPayment(Body body) => body switch
+    {
+        ReportPayment each => IsPayment(each.Period, each.Number),
+        ConfirmPayment each => IsPayment(each.Period, each.Number),
+        WithdrawPaymentReport each => IsPayment(each.Period, each.Number),
+        DenyPayment each => IsPayment(each.Period, each.Number),
+        VotePayment each => IsPayment(each.Period, each.Number),
+        VoteWriteOff each => IsPayment(each.Period, each.Number),
+        _ => false,
+    };
 
     private string? StageOf(Effect effect) => effect switch
     {

@@ -282,7 +282,7 @@ public sealed class MatchingTests : IDisposable
     public void The_journal_is_private_and_keeps_only_what_concerns_payments_for_long()
     {
         _bank.Import(new Booking(100, One), new Booking(7, "Other"));
-        _bank.Session.Journal.Commit();
+        _bank.Session.Journal.Save();
         _bank.Reopen();
         Assert.All(
             Directory.GetFiles(_bank.Folder),

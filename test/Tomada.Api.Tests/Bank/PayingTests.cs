@@ -23,7 +23,7 @@ public sealed class PayingTests : IDisposable
     {
         Assert.Null(_bank.Pay(isDryRun: true).File);
         PaymentFileAnswer first = _bank.Pay().File!;
-        _bank.Session.Journal.Commit();
+        _bank.Session.Journal.Save();
         _bank.Reopen();
 
         NewPaymentFileAnswer second = _bank.Pay(period: null);

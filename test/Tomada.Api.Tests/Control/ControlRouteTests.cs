@@ -49,23 +49,11 @@ public sealed class ControlRouteTests : IAsyncLifetime
             await _node.CallAsync($"GET {path}");
         }
 
-        foreach (string path in (string[])
-            ["/overview", "/evses", "/evses/posto-1", "/evses/posto-1/log", "/reservations"])
-        {
-            await _node.CallAsync($"GET {path}");
-        }
-
-        await _node.CallAsync("POST /evses/posto-1/mode", """{"mode":"OUT_OF_SERVICE"}""");
-        await _node.CallAsync("POST /offer-renewals", "{}");
+        await OperateEvsesAsync();
         await _node.CallAsync("POST /no-shows", """{"evse":"posto-1"}""", 400);
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
-        await _node.CallAsync("GET /invoices/1");
-        await _node.CallAsync("GET /invoices/2", null, 422);
-        await _node.CallAsync("POST /invoices/1/issued", "{}");
-        await _node.CallAsync("POST /invoices/1/issued", """{"language":"de"}""", 400);
-        await _node.CallAsync("GET /invoices/1/file");
-        await _node.CallAsync("GET /invoices/1/file?name=index.json", null, 404);
+        await UseInvoicesAsync();
         await _node.CallAsync("GET /shipping");
         await SupportDriversAsync();
         await _node.CallAsync("GET /restore");
@@ -209,6 +197,28 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /sign-in/passkey", """{"ticket":"a","credential":{}}""", 401);
         await _node.CallAsync("POST /sign-in/oidc/start", "{}", 422);
         await _node.CallAsync("POST /sign-in/oidc", """{"code":"a","state":"b"}""", 422);
+    }
+
+    private async Task OperateEvsesAsync()
+    {
+        foreach (string path in (string[])
+            ["/overview", "/evses", "/evses/posto-1", "/evses/posto-1/log", "/reservations"])
+        {
+            await _node.CallAsync($"GET {path}");
+        }
+
+        await _node.CallAsync("POST /evses/posto-1/mode", """{"mode":"OUT_OF_SERVICE"}""");
+        await _node.CallAsync("POST /offer-renewals", "{}");
+    }
+
+    private async Task UseInvoicesAsync()
+    {
+        await _node.CallAsync("GET /invoices/1");
+        await _node.CallAsync("GET /invoices/2", null, 422);
+        await _node.CallAsync("POST /invoices/1/issued", "{}");
+        await _node.CallAsync("POST /invoices/1/issued", """{"language":"de"}""", 400);
+        await _node.CallAsync("GET /invoices/1/file");
+        await _node.CallAsync("GET /invoices/1/file?name=index.json", null, 404);
     }
 
     private async Task SupportDriversAsync()

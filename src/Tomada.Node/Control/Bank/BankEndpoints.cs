@@ -116,7 +116,7 @@ internal static class BankEndpoints
                 async session => new BankImportAnswer(
                     await BankImport.AddAllAsync(session, context.Request.Body, sizes, stop),
                     session.Review()),
-                commits: !isDryRun,
+                saves: !isDryRun,
                 stop);
             StaffGuard.SetLogSubject(
                 context, isDryRun ? "dry run" : $"{answer.Files.Sum(x => x.Added)} new entries");

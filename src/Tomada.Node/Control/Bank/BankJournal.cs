@@ -12,7 +12,7 @@ namespace Tomada.Node.Control.Bank;
 
 /// <summary>
 /// One transaction on the SQLite file with the company's bank entries, decisions and payment files.
-/// Disposing it without <see cref="Commit"/> changes nothing. The entries name third parties, so
+/// Disposing it without <see cref="Save"/> changes nothing. The entries name third parties, so
 /// they must not appear in logs or exceptions.
 /// </summary>
 public sealed class BankJournal : IJournalReader, IDisposable
@@ -87,7 +87,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
     public long EntryCount => _db.Number("SELECT count(*) FROM entries");
 
     /// <summary>Writes the changes to disk, and begins the next transaction.</summary>
-    public void Commit() => StoreSchema.Run(_db, "COMMIT; BEGIN IMMEDIATE;");
+    public void Save() => StoreSchema.Run(_db, "COMMIT; BEGIN IMMEDIATE;");
 
     public void Dispose() => _db.Dispose();
 

@@ -22,14 +22,14 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
 
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
-        RunAsync(session => Task.FromResult(work(session)), commits: true, stop);
+        RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
 
     /// <summary>Runs work in one transaction, which is on disk when this returns.</summary>
     /// <param name="work">The work. An exception rolls it back.</param>
-    /// <param name="commits">False rolls the work back, for a dry run.</param>
+    /// <param name="saves">False rolls the work back, for a dry run.</param>
     /// <param name="stop">Cancels the request.</param>
     public async Task<T> RunAsync<T>(
-        Func<BankSession, Task<T>> work, bool commits, CancellationToken stop)
+        Func<BankSession, Task<T>> work, bool saves, CancellationToken stop)
     {
         await _running.Writer.WriteAsync(true, stop);
         try
@@ -40,9 +40,9 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
                 {
                     using BankJournal journal = new(dataDirectory);
                     T result = await work(new BankSession(journal, ledger, LoadAccounts()));
-                    if (commits)
+                    if (saves)
                     {
-                        journal.Commit();
+                        journal.Save();
                     }
 
                     return result;
@@ -91,7 +91,7 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
                 ],
                 after.Review());
         },
-        commits: true,
+        saves: true,
         stop);
 
     private PaymentAccounts LoadAccounts()
