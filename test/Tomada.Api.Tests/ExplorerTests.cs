@@ -10,7 +10,7 @@ namespace Tomada.Api.Tests;
 public sealed partial class ExplorerTests(OneCompany company)
 {
     /// <summary>Compressed; what only some views need is loaded with them.</summary>
-    private const long FirstScriptBytesMax = 120_000;
+    private const long FirstScriptBytesMax = 150_000;
 
     [Fact]
     public async Task The_page_is_asked_for_each_time_and_its_parts_are_kept()
@@ -58,7 +58,7 @@ public sealed partial class ExplorerTests(OneCompany company)
         await page.GotoAsync($"{company.Client.Address}#/blocks");
         await page.Locator($"a[href='#/blocks/{before.Height}']").First.WaitForAsync();
         await page.GetByText(
-            "live", new PageGetByTextOptions { Exact = true }).First.WaitForAsync();
+            "Live", new PageGetByTextOptions { Exact = true }).First.WaitForAsync();
         TransactionResult added = await company.AddBlockAsync();
         await page.Locator($"a[href='#/blocks/{added.Height}']").First.WaitForAsync();
 

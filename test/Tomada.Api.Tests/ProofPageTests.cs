@@ -20,9 +20,9 @@ public sealed class ProofPageTests(OneCompany company)
         await using ExplorerBrowser browser = await ExplorerBrowser.OpenAsync();
         TransactionResult added = await company.AddBlockAsync();
         await browser.Page.GotoAsync($"{company.Client.Address}#/transactions/{added.Id}");
-        await browser.SeesAsync("1 of 1 companies; 1 are needed.");
-        (string name, byte[] receipt) = await browser.DownloadAsync("Download the receipt");
-        (string policyName, byte[] bytes) = await browser.DownloadAsync("Policy");
+        await browser.SeesAsync("1 of 1 company. Required: 1.");
+        (string name, byte[] receipt) = await browser.DownloadAsync("Receipt");
+        (string policyName, byte[] bytes) = await browser.DownloadAsync("Signing policy");
         Assert.Equal("policy.txt", policyName);
         await browser.SeesAsync($"tomada audit verify-receipt {name} --policy policy.txt");
         Assert.True(TlogPolicy.TryParse(bytes, out TlogPolicy? policy, out string? why), why);
@@ -30,8 +30,8 @@ public sealed class ProofPageTests(OneCompany company)
         Assert.Equal($"{proven!.Index}.tlog-proof", name);
 
         await browser.SpeakPortugueseAsync();
-        await browser.SeesAsync("Recibo");
-        await browser.SeesAsync("1 de 1 empresas; são necessárias 1.");
+        await browser.SeesAsync("Prova de inclusão");
+        await browser.SeesAsync("1 de 1 empresa. Mínimo: 1.");
         Assert.Empty(browser.Errors);
     }
 
@@ -51,31 +51,31 @@ public sealed class ProofPageTests(OneCompany company)
             }));
         TransactionResult added = await company.AddBlockAsync();
         await browser.Page.GotoAsync($"{company.Client.Address}#/transactions/{added.Id}");
-        await browser.SeesAsync("no head above it has a quorum of cosignatures yet");
+        await browser.SeesAsync("The proof appears when enough companies have signed.");
         cosigned.SetResult();
-        await browser.SeesAsync("1 of 1 companies; 1 are needed.");
+        await browser.SeesAsync("1 of 1 company. Required: 1.");
         Assert.Empty(browser.Errors);
     }
 
     [Fact]
-    public async Task The_network_page_shows_the_newest_cosigned_head_and_follows_it()
+    public async Task The_ledger_page_shows_the_latest_checkpoint_and_follows_it()
     {
         await using ExplorerBrowser browser = await ExplorerBrowser.OpenAsync();
         // One of its own: in the shared one other tests add blocks, and the newest head moves on.
         await using OneCompany alone = new();
         await alone.InitializeAsync();
-        await browser.Page.GotoAsync($"{alone.Client.Address}");
-        await browser.SeesAsync("Newest cosigned head");
+        await browser.Page.GotoAsync($"{alone.Client.Address}#/ledger");
+        await browser.SeesAsync("Latest checkpoint");
         TransactionResult added = await alone.AddBlockAsync();
         _ = await alone.Client.TextAsync($"/v1/transactions/{added.Id}/receipt?wait=10s");
         Checkpoint head = await NewestAsync(alone);
         await browser.SeesAsync(head.Root.ToString());
         (string name, byte[] note) = await browser.DownloadAsync("Checkpoint");
-        (_, byte[] bytes) = await browser.DownloadAsync("Policy");
+        (_, byte[] bytes) = await browser.DownloadAsync("Signing policy");
         Assert.Equal("checkpoint.txt", name);
         Assert.True(TlogPolicy.TryParse(bytes, out TlogPolicy? policy, out string? why), why);
         Assert.Empty(CheckpointCheck.Run(note, policy, out _).Findings);
-        foreach (string tile in new[] { "Newest tile of hashes", "Newest tile of entries" })
+        foreach (string tile in new[] { "Latest hashes", "Latest entries" })
         {
             Assert.NotEmpty((await browser.DownloadAsync(tile)).Bytes);
         }
@@ -88,9 +88,9 @@ public sealed class ProofPageTests(OneCompany company)
     {
         await using ExplorerBrowser browser = await ExplorerBrowser.OpenAsync();
         await browser.Page.GotoAsync($"{company.Client.Address}#/evidence");
-        await browser.SeesAsync("It does not mean that nobody lied");
+        await browser.SeesAsync("Other kinds of misconduct cannot be proven");
         await browser.SpeakPortugueseAsync();
-        await browser.SeesAsync("Não significa que ninguém mentiu");
+        await browser.SeesAsync("Outros tipos de irregularidade não podem ser");
         Assert.Empty(browser.Errors);
     }
 
@@ -101,9 +101,9 @@ public sealed class ProofPageTests(OneCompany company)
         await using OneCompany liar = new();
         await liar.InitializeAsync();
         await browser.Page.GotoAsync($"{liar.Client.Address}#/evidence");
-        await browser.SeesAsync("No company is proven to have contradicted itself.");
+        await browser.SeesAsync("Nobody has reported conflicting signatures.");
         await liar.ContradictItselfAsync(height: 2);
-        await browser.SeesAsync("endorsed two different values in ballot 0.");
+        await browser.SeesAsync("endorsed two different blocks in ballot 0.");
         (string name, byte[] file) = await browser.DownloadAsync("Download the evidence");
         Assert.Equal("evidence-br-abc.2.2.0.json", name);
         await browser.SeesAsync($"tomada audit evidence {name}");
@@ -112,13 +112,13 @@ public sealed class ProofPageTests(OneCompany company)
         Assert.Empty(report.Findings);
         Assert.Equal([OneCompany.Company], guilty);
 
-        await browser.Page.GotoAsync($"{liar.Client.Address}#/");
-        await browser.SeesAsync("proven faulty");
+        await browser.Page.GotoAsync($"{liar.Client.Address}#/ledger");
+        await browser.SeesAsync("Misconduct proven");
         await browser.Page.GotoAsync($"{liar.Client.Address}#/companies");
         await browser.SpeakPortugueseAsync();
-        await browser.Page.GetByText("culpa provada").First.ClickAsync();
-        await browser.SeesAsync("endossou dois valores diferentes no escrutínio 0.");
-        await browser.SeesAsync("As duas declarações assinadas");
+        await browser.Page.GetByText("Irregularidade comprovada").First.ClickAsync();
+        await browser.SeesAsync("endossou dois blocos diferentes na rodada 0.");
+        await browser.SeesAsync("As mensagens conflitantes");
         Assert.Empty(browser.Errors);
     }
 

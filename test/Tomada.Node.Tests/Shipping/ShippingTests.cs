@@ -75,6 +75,27 @@ public sealed class ShippingTests : IAsyncDisposable
     }
 
     [Fact]
+    public void A_replay_knows_the_bank_files_that_were_written_after_the_backup()
+    {
+        var backup = _node.BackUp();
+        foreach (string file in (string[])["first", "second"])
+        {
+            using (Node.Control.Bank.BankJournal journal = new(_node.Data))
+            {
+                journal.AddFile(file, new(1), new DateOnly(2026, 12, 1), [1, 2], []);
+                journal.Save();
+            }
+
+            _node.Ship();
+        }
+
+        _node.Replay(backup);
+
+        using Node.Control.Bank.BankJournal restored = new(backup.Folder);
+        Assert.Equal(["first", "second"], restored.Files().Select(each => each.Id).Order());
+    }
+
+    [Fact]
     public void A_missing_target_is_reported_and_limits_the_change_log()
     {
         var backup = _node.BackUp();

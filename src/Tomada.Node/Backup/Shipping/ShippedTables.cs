@@ -27,10 +27,11 @@ internal sealed record ShippedTable(
 internal static class ShippedTables
 {
     public const string StaffFile = "staff.db";
+    public const string BankFile = "bank.db";
 
     /// <summary>A session in <c>drivers.db</c> refers to a card, so it is read first.</summary>
     public static ImmutableArray<string> Databases { get; } =
-        [StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile];
+        [StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile, BankFile];
 
     /// <summary>
     /// The tables that are not shipped, in the databases that have such tables. Every other table

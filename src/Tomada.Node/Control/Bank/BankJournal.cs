@@ -17,7 +17,7 @@ namespace Tomada.Node.Control.Bank;
 /// </summary>
 public sealed class BankJournal : IJournalReader, IDisposable
 {
-    public const string FileName = "bank.db";
+    public const string FileName = Backup.Shipping.ShippedTables.BankFile;
 
     private const int Version = 1;
 
