@@ -37,8 +37,8 @@ public sealed record BankReviewAnswer(
 /// <param name="Entries">Its entries, oldest first.</param>
 /// <param name="ToPay">The amount that a new payment file would order; null if none.</param>
 /// <param name="Hold">Why a payment that this company owes stays out of new payment files:
-/// `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID` or
-/// `RESTORED`.</param>
+/// `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID`, `RESTORED` or
+/// `REPLACES_ORDERED`.</param>
 /// <param name="File">The ID of the latest payment file that has it.</param>
 /// <param name="OffersPix">Whether the node can return a Pix code for it.</param>
 public sealed record BankPaymentAnswer(
@@ -70,7 +70,7 @@ public sealed record BankPaymentAnswer(
 /// <param name="Remark">The reason for a return, or a contradiction in the file.</param>
 /// <param name="Problem">Why it needs a decision: `OTHER_ACCOUNT`, `OTHER_PAYEE`, `OTHER_CURRENCY`,
 /// `SHARED_TRANSFER`, `AMBIGUOUS_REFERENCE`, `REVERSAL_SIGN`, `POSSIBLE_RETURN`, `CONTRADICTORY`,
-/// `NO_REFERENCE`, `DAMAGED_REFERENCE` or `UNKNOWN_REFERENCE`.</param>
+/// `NO_REFERENCE`, `DAMAGED_REFERENCE`, `UNKNOWN_REFERENCE` or `POSSIBLE_DUPLICATE`.</param>
 /// <param name="Suggestions">The payments that it may have paid, the best first.</param>
 /// <param name="Assigned">The payments to which a person assigned it. It is empty if the entry was
 /// dismissed, and null without a decision.</param>
@@ -136,8 +136,8 @@ public sealed record BankDecisionRequest(
 /// <param name="Version">The pain.001 version, 3 or 9. Default: 9.</param>
 /// <param name="ExecutionDate">The day on which the bank pays, such as `2026-12-28`. Default: the
 /// next possible day.</param>
-/// <param name="Accounts">The content of an accounts file. Default: the node's
-/// `accounts.json`.</param>
+/// <param name="Accounts">The content of an accounts file, which needs the control token.
+/// Default: the node's `accounts.json`.</param>
 /// <param name="DryRun">Whether to list the payments without creating a file.</param>
 public sealed record PaymentFileRequest(
     int? Period = null,

@@ -46,6 +46,8 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
         "IN_PIX_CODE" => "You have already created a Pix code for it.",
         "FOUND_UNPAID" => "You reported it and it was found unpaid, but no return was imported.",
         "RESTORED" => "The node was restored from a backup, which may lack its payment file.",
+        "REPLACES_ORDERED" => "It is a share of a loss, and you have already ordered or paid the "
+            + "payment that it replaces. Get that money back first.",
         _ => "It is on hold.",
     };
 
@@ -155,7 +157,8 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
             + "accounts.json.",
         "OTHER_PAYEE" => "It went to an account that accounts.json does not list for the payee.",
         "OTHER_CURRENCY" => "It states no amount in the payment's currency.",
-        "SHARED_TRANSFER" => "It names several payments, but its amount is not their sum.",
+        "SHARED_TRANSFER" =>
+            "It covers several transfers or payments, and the amounts do not agree.",
         "AMBIGUOUS_REFERENCE" => "Its reference can mean several payments.",
         "REVERSAL_SIGN" => "It is a reversal with the sign of the payment itself. If you accept "
             + "it, it counts as money that went back.",
@@ -164,6 +167,8 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
         "NO_REFERENCE" => "It has no payment reference.",
         "DAMAGED_REFERENCE" => "Its payment reference is damaged.",
         "UNKNOWN_REFERENCE" => "Its reference names no payment that you make or receive.",
+        "POSSIBLE_DUPLICATE" => "Another file may list the same transfer, which already counts for "
+            + "a payment. Accept it only if there were two transfers.",
         _ => "It needs a decision.",
     };
 

@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.RegularExpressions;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Control.Http;
@@ -68,6 +70,86 @@ public sealed class MatchingTests : IDisposable
             new Booking(100, One, "a"), new Booking(amount, text, id) { IsReversal = isReversal });
         BankPaymentAnswer match = _bank[One];
         Assert.Equal((result, "NONE", true), (match.Result, match.Step, match.NeedsReview));
+    }
+
+    [Theory]
+    [InlineData("DEVOLUCAO PIX BAOBA", "NONE")]
+    [InlineData("DEVOLUCAO PIX MARIA", "CONFIRM")]
+    public void A_partial_return_to_the_payer_stops_the_confirmation(string text, string step)
+    {
+        _bank.Import(Booking.Ofx([new Booking(100, One), new Booking(-30, text, Day: 11)]));
+        Assert.Equal(step, _bank[One].Step);
+    }
+
+    [Fact]
+    public void A_partial_refund_to_the_payers_account_stops_the_confirmation()
+    {
+        const string account = $"<Id><IBAN>{PartnerAccount}</IBAN></Id>";
+        _bank.Import(
+            new Booking(100, One, "a")
+            {
+                Detail = $"<RltdPties><DbtrAcct>{account}</DbtrAcct></RltdPties>",
+            },
+            new Booking(-30, "Refund", "b")
+            {
+                Detail = $"<RltdPties><CdtrAcct>{account}</CdtrAcct></RltdPties>",
+            });
+        AssertIs("UNCLEAR", "NONE", 100);
+    }
+
+    [Theory]
+    [InlineData("Rpt")]
+    [InlineData("STMTRS")]
+    public void Overlapping_statements_in_one_file_count_a_transfer_once(string element)
+    {
+        Booking[] half = [new(50, One, "a")];
+        byte[] file = element == "Rpt" ? Booking.Camt("052", half) : Booking.Ofx(half);
+        string twice =
+            Regex.Replace(Encoding.UTF8.GetString(file), $"<{element}>.*</{element}>", "$0$0");
+        Assert.Equal(2, _bank.Import(Encoding.UTF8.GetBytes(twice)).Entries);
+        AssertIs("UNDERPAID", "NONE", 50);
+    }
+
+    [Fact]
+    public void Ofx_downloads_of_different_weeks_can_repeat_an_id()
+    {
+        _bank.Import(Booking.Ofx([new Booking(100, One)]));
+        _bank.Import(Booking.Ofx([new Booking(100, One, Day: 17)]));
+        AssertIs("OVERPAID", "CONFIRM", 200);
+    }
+
+    [Fact]
+    public void A_reassigned_transfer_does_not_also_pay_the_payment_that_it_names()
+    {
+        _bank.Import(new Booking(100, Two, "a"));
+        _bank.Decide("ACCEPT", _bank[Two].Entries[0].Id, One);
+        _bank.Import(Booking.Ofx([new Booking(100, Two)]));
+        Assert.Equal(("CONFIRM", "NONE"), (_bank[One].Step, _bank[Two].Step));
+        Assert.Equal("POSSIBLE_DUPLICATE", _bank[Two].Entries[0].Problem);
+    }
+
+    [Theory]
+    [InlineData(10, 1, 0)]
+    [InlineData(10, 2, 2)]
+    [InlineData(12, 1, 1)]
+    public void A_transfer_that_only_resembles_a_matched_one_is_listed(
+        int day, int count, int listed)
+    {
+        _bank.Import(new Booking(100, One, "a"));
+        _bank.Import(Booking.Ofx(Enumerable.Repeat(new Booking(100, "PIX", Day: day), count)));
+        Assert.Equal(
+            Enumerable.Repeat("POSSIBLE_DUPLICATE", listed),
+            _bank.Review.Unmatched.Select(each => each.Problem));
+    }
+
+    [Fact]
+    public void A_collective_credit_that_shows_one_of_its_transfers_confirms_nothing()
+    {
+        const string batch = "<Btch><NbOfTxs>4</NbOfTxs></Btch>";
+        string file = Encoding.UTF8.GetString(Booking.Camt("053", [new Booking(900, One)]))
+            .Replace("<TxDtls>", $"{batch}<TxDtls>", StringComparison.Ordinal);
+        _bank.Import(Encoding.UTF8.GetBytes(file));
+        AssertIs("UNCLEAR", "NONE", 0);
     }
 
     [Fact]

@@ -127,6 +127,54 @@ public sealed class PayingTests : IDisposable
         Assert.Equal([new Money(4_000, Currency.Eur)], _bank.Pay().File!.Totals);
     }
 
+    [Theory]
+    [InlineData(false, false, null)]
+    [InlineData(true, false, "REPLACES_ORDERED")]
+    [InlineData(false, true, "REPLACES_ORDERED")]
+    public void A_share_of_a_loss_waits_for_the_money_of_the_replaced_payment(
+        bool isOrdered, bool isPaid, string? hold)
+    {
+        const string share = "TOMADA-0123abcd-1-2";
+        _bank.Pay(isDryRun: !isOrdered);
+        _bank.Import(isPaid ? [s_debit] : Array.Empty<Booking>());
+        _bank.ShareLoss();
+        Assert.Equal(hold, _bank[share].Hold);
+        _bank.Import(s_debit, s_return);
+        Assert.Null(_bank[share].Hold);
+    }
+
+    [Fact]
+    public void A_return_that_two_formats_date_differently_allows_only_one_file()
+    {
+        _bank.Pay();
+        _bank.Import(s_debit, s_return);
+        Assert.NotNull(_bank.Pay().File);
+        _bank.Import(Booking.Ofx([s_return with { Day = 17 }]));
+        Assert.Null(_bank.Pay().File);
+    }
+
+    [Fact]
+    public void A_second_transfer_needs_review_if_the_first_debit_was_never_imported()
+    {
+        _bank.Pay();
+        _bank.Import(s_return);
+        Assert.NotNull(_bank.Pay().File);
+        _bank.Import(s_debit with { Id = "c", Day = 14 });
+        Assert.True(_bank[One].NeedsReview);
+        _bank.Import(s_debit);
+        Assert.Equal("REPORT", _bank[One].Step);
+    }
+
+    [Fact]
+    public void A_part_of_a_collective_debit_that_comes_back_is_not_reported()
+    {
+        string id = _bank.Pay(period: null).File!.Id;
+        _bank.Import(
+            new Booking(-300) { Batch = $"<MsgId>{id}</MsgId><NbOfTxs>3</NbOfTxs>" },
+            s_return with { Text = "" });
+        Assert.All(_bank.Review.Payments, each => Assert.Equal("NONE", each.Step));
+    }
+
     [Fact]
     public void A_payment_that_may_have_been_paid_stays_out()
     {

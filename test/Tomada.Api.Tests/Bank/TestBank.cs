@@ -26,6 +26,7 @@ internal sealed class TestBank : IDisposable
     private readonly Dictionary<int, Payment> _payments;
     private readonly CompanyId _self;
     private BankJournal _journal;
+    private Payment? _loss;
     private int _files;
 
     public TestBank(bool isPayer = false, string currency = "EUR")
@@ -74,6 +75,19 @@ internal sealed class TestBank : IDisposable
             ReferenceHash = isReported ? Digest.Of("any text"u8) : null,
         };
 
+    /// <summary>Replaces the payment of period 1 by a share of its loss.</summary>
+    public void ShareLoss()
+    {
+        _loss = _payments[1] with
+        {
+            Number = 2,
+            To = CompanyId.Parse("de-ccc"),
+            State = PaymentState.Overdue,
+            Kind = PaymentKind.Loss,
+        };
+        Set(1, PaymentState.Returned, isReported: false);
+    }
+
     public void Prune(int period) => _payments.Remove(period);
 
     /// <summary>Imports a camt.054 file that differs from all earlier ones.</summary>
@@ -108,6 +122,8 @@ internal sealed class TestBank : IDisposable
     }
 
     private Period? PeriodOf(int number) => _payments.TryGetValue(number, out Payment? payment)
-        ? new Period(number, PeriodState.Closed, s_closed, s_closed, [], [payment])
+        ? new Period(
+            number, PeriodState.Closed, s_closed, s_closed, [],
+            number == 1 && _loss is not null ? [payment, _loss] : [payment])
         : null;
 }

@@ -1,6 +1,8 @@
+using System.Net;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Control.Http;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 
@@ -60,6 +62,30 @@ public class CompanyDetailsTests
         PaymentAccounts stored = PaymentAccounts.LoadFrom(node.DataDirectory);
         Assert.Equal(New, stored.Of(CompanyId.Parse("br-bbb"), Currency.Eur).Iban);
         Assert.Empty((await client.RemoveAsync(new(fourth.Version, 0), Stop)).Records);
+    }
+
+    [Fact]
+    public async Task Staff_cannot_pay_to_accounts_that_the_node_has_not_recorded()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        JsonElement token =
+            await node.CallAsync("POST /tokens", """{"name":"erp","roles":["money"]}""");
+        using HttpClient http = new();
+        http.DefaultRequestHeaders.Authorization = new("Bearer", $"{token.GetProperty("secret")}");
+        Uri files = new(
+            $"http://{NodeEndpoints.TryLoad(node.DataDirectory)!.Control}{ControlRoutes.Prefix}"
+            + "/bank/payment-files");
+        const string withAccounts = """{"accounts":"{\"accounts\":[]}"}""";
+        Assert.Equal(HttpStatusCode.OK, await PostAsync("{}"));
+        Assert.Equal(HttpStatusCode.Forbidden, await PostAsync(withAccounts));
+        await node.CallAsync("POST /bank/payment-files", withAccounts);
+
+        async Task<HttpStatusCode> PostAsync(string json)
+        {
+            using StringContent body = new(json);
+            using HttpResponseMessage response = await http.PostAsync(files, body, Stop);
+            return response.StatusCode;
+        }
     }
 
     /// <summary>Calls each route, and leaves the records as they were.</summary>

@@ -2911,7 +2911,7 @@ export interface components {
             isReversal: boolean;
             /** @description The reason for a return, or a contradiction in the file. */
             remark: null | string;
-            /** @description Why it needs a decision: `OTHER_ACCOUNT`, `OTHER_PAYEE`, `OTHER_CURRENCY`, `SHARED_TRANSFER`, `AMBIGUOUS_REFERENCE`, `REVERSAL_SIGN`, `POSSIBLE_RETURN`, `CONTRADICTORY`, `NO_REFERENCE`, `DAMAGED_REFERENCE` or `UNKNOWN_REFERENCE`. */
+            /** @description Why it needs a decision: `OTHER_ACCOUNT`, `OTHER_PAYEE`, `OTHER_CURRENCY`, `SHARED_TRANSFER`, `AMBIGUOUS_REFERENCE`, `REVERSAL_SIGN`, `POSSIBLE_RETURN`, `CONTRADICTORY`, `NO_REFERENCE`, `DAMAGED_REFERENCE`, `UNKNOWN_REFERENCE` or `POSSIBLE_DUPLICATE`. */
             problem: null | string;
             /** @description The payments that it may have paid, the best first. */
             suggestions: components["schemas"]["BankSuggestion"][];
@@ -2976,7 +2976,7 @@ export interface components {
             entries: components["schemas"]["BankEntry"][];
             /** @description The amount that a new payment file would order; null if none. */
             toPay: null | components["schemas"]["Money"];
-            /** @description Why a payment that this company owes stays out of new payment files: `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID` or `RESTORED`. */
+            /** @description Why a payment that this company owes stays out of new payment files: `REPORTED`, `PAID`, `NEEDS_REVIEW`, `IN_FILE`, `IN_PIX_CODE`, `FOUND_UNPAID`, `RESTORED` or `REPLACES_ORDERED`. */
             hold: null | string;
             /** @description The ID of the latest payment file that has it. */
             file: null | string;
@@ -5869,7 +5869,7 @@ export interface components {
             version?: number;
             /** @description The day on which the bank pays, such as `2026-12-28`. Default: the next possible day. */
             executionDate?: string;
-            /** @description The content of an accounts file. Default: the node's `accounts.json`. */
+            /** @description The content of an accounts file, which needs the control token. Default: the node's `accounts.json`. */
             accounts?: string;
             /**
              * @description Whether to list the payments without creating a file.

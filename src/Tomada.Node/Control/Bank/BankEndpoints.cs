@@ -75,6 +75,12 @@ internal static class BankEndpoints
                 "Create a pain.001 file with the payments that are not ordered or paid yet."),
             async (PaymentFileRequest request, HttpContext context) =>
             {
+                if (request.Accounts is not null)
+                {
+                    // These accounts would redirect payments without a stamp or an audit entry.
+                    StaffGuard.RequireRole(context, StaffRole.Token);
+                }
+
                 NewPaymentFileAnswer answer = await bank.RunAsync(
                     session => PaymentFiles.Create(session, request), context.RequestAborted);
                 StaffGuard.SetLogSubject(context, answer.File?.Id ?? "no file");

@@ -46,12 +46,15 @@ internal static class Duplicates
         }
 
         bool isSameAmount = one.Amount == other.Amount || a.Booked == b.Booked;
+        int? days = DaysApart(a, b);
         if (ShareId(a, b))
         {
-            return !isSameAmount && a.Day != b.Day;
+            // An OFX ID can be just the entry's position in its download.
+            bool isOfx = FormatsOf(one.Entry).Concat(FormatsOf(other.Entry)).All(x => x == "OFX");
+            return (!isSameAmount && a.Day != b.Day)
+                || (isOfx && days > BankJournalLimits.BookingLagDays);
         }
 
-        int? days = DaysApart(a, b);
         if (!isSameAmount || days > BankJournalLimits.BookingLagDays)
         {
             return true;
@@ -68,6 +71,11 @@ internal static class Duplicates
         bool idsDiffer = Differ(a.DetailId, b.DetailId) || Differ(a.EntryId, b.EntryId);
         return days > 0 || (idsDiffer && formats.Any(each => each != "OFX"));
     }
+
+    /// <summary>Returns whether two whole entries can describe one transfer.</summary>
+    public static bool MayBeSame(JournalEntry one, JournalEntry other) =>
+        (one.Bank.Amount == other.Bank.Amount || one.Bank.Booked == other.Bank.Booked)
+        && !AreDistinct(new EntryShare(one, 0), new EntryShare(other, 0));
 
     /// <summary>Returns whether the bank gave two entries the same ID.</summary>
     public static bool ShareId(BankEntry a, BankEntry b) => (a.DetailId, b.DetailId) switch

@@ -19,11 +19,16 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
 
     private readonly HashSet<string> _taken = [];
 
+    private ILookup<Money, JournalEntry>? _accepted;
+
     /// <summary>The shares of each payment that has any.</summary>
     public Dictionary<OwnPayment, List<EntryShare>> Shares { get; } = [];
 
     /// <summary>The entries whose reference is damaged or unknown.</summary>
     public List<(JournalEntry Entry, EntryProblem Problem)> Unplaced { get; } = [];
+
+    /// <summary>The reversals that belong to no payment.</summary>
+    public List<JournalEntry> Reversals { get; } = [];
 
     /// <summary>Returns the amount that an entry transferred in a currency, if it states one.
     /// </summary>
@@ -53,6 +58,7 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
 
     public void Allocate(IReadOnlyList<JournalEntry> linked)
     {
+        _accepted = linked.Where(each => each.Assigned is [_, ..]).ToLookup(x => x.Bank.Booked);
         foreach (JournalEntry entry in linked)
         {
             if (entry.Assigned is { } assigned)
@@ -66,9 +72,10 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
         }
 
         LinkReversals(linked.Where(each => each.Bank.IsReversal && IsFree(each)));
+        Reversals.AddRange(linked.Where(each => each.Bank.IsReversal && IsFree(each)));
     }
 
-    public void Add(OwnPayment payment, EntryShare share)
+    private void Add(OwnPayment payment, EntryShare share)
     {
         _taken.Add(share.Entry.Id);
         (Shares.GetValueOrDefault(payment) ?? (Shares[payment] = [])).Add(share);
@@ -158,19 +165,21 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
         bool isSum = parts.All(each => each.Payment.IsIncoming == first.IsIncoming
                 && each.Payment.Payment.Amount.Currency == first.Payment.Amount.Currency)
             && parts.Sum(each => (decimal)each.Amount) == Math.Abs(value ?? 0);
-        problem ??= parts.Length > 1 && !isSum ? EntryProblem.SharedTransfer : null;
+        bool isCollective = parts.Length > 1 || entry.Bank.BatchCount > 1;
+        problem ??= isCollective && !isSum ? EntryProblem.SharedTransfer : null;
         problem ??= value is null ? EntryProblem.OtherCurrency : null;
         foreach ((OwnPayment payment, long amount) in parts)
         {
             long toward = Toward(payment, value ?? entry.Bank.Amount.Amount);
             long share = parts.Length > 1 && isSum ? Math.Sign(toward) * amount : toward;
-            EntryProblem? found = problem ?? Check(entry.Bank, payment, share);
+            EntryProblem? found = problem ?? Check(entry, payment, share);
             Add(payment, new EntryShare(entry, share, found));
         }
     }
 
-    private EntryProblem? Check(BankEntry bank, OwnPayment payment, long share)
+    private EntryProblem? Check(JournalEntry entry, OwnPayment payment, long share)
     {
+        BankEntry bank = entry.Bank;
         // The accounts of a closed payment are not checked, because they may have changed since.
         if (payment.Payment.IsOpen && !IsOwnAccount(bank))
         {
@@ -185,6 +194,13 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
         if (share > 0 && bank.IsReversal)
         {
             return EntryProblem.ReversalSign;
+        }
+
+        // A person may have assigned this transfer elsewhere, as another file describes it.
+        if (share > 0 && _accepted![bank.Booked].Any(each =>
+            !each.Assigned!.Contains(payment.Id) && Duplicates.MayBeSame(entry, each)))
+        {
+            return EntryProblem.PossibleDuplicate;
         }
 
         bool isToOtherAccount = share > 0

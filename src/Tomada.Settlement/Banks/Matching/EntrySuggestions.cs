@@ -21,17 +21,11 @@ internal sealed class EntrySuggestions(
     /// <summary>Adds to each payment the entries that may undo one of its transfers.</summary>
     public void AddPossibleReturns()
     {
-        // Collected first, so that one entry can cast doubt on several payments.
-        (OwnPayment Payment, EntryShare Share)[] found =
-        [
-            .. from pair in allocation.Shares
-               where pair.Value.Count <= BankJournalLimits.PaymentEntriesMax
-               from share in PossibleReturns(pair.Key, pair.Value)
-               select (pair.Key, share),
-        ];
-        foreach ((OwnPayment payment, EntryShare share) in found)
+        // Such an entry stays free: it can concern several payments, or pay another one.
+        foreach ((OwnPayment payment, List<EntryShare> shares) in allocation.Shares
+            .Where(each => each.Value.Count <= BankJournalLimits.PaymentEntriesMax))
         {
-            allocation.Add(payment, share);
+            shares.AddRange([.. PossibleReturns(payment, shares)]);
         }
     }
 
@@ -57,9 +51,7 @@ internal sealed class EntrySuggestions(
                 .ThenBy(each => each.Entry.Id, StringComparer.Ordinal)
                 .Select(each => new UnmatchedEntry(
                     each.Entry,
-                    allocation.IsOwnAccount(each.Entry.Bank)
-                        ? each.Problem
-                        : EntryProblem.OtherAccount,
+                    ProblemOf(each.Entry, each.Problem),
                     [
                         .. suggested[each.Entry.Id].Select(found => found.Suggestion)
                             .OrderByDescending(suggestion => suggestion.Reasons.Length)
@@ -103,8 +95,7 @@ internal sealed class EntrySuggestions(
         int closed = target.Payments.Max(each => each.ClosedOn).DayNumber;
         PaymentAccount[] accounts =
             [.. input.Accounts.Accounts.Where(each => each.Company == first.Partner)];
-        string[] names =
-            [.. accounts.Select(each => each.Name).Append(first.PartnerName).Select(FirstWord)];
+        string[] names = NamesOf(first);
         IEnumerable<JournalEntry> fromPartner = accounts
             .Where(each => target.Payments.Length == 1 && each.HasAccount)
             .SelectMany(each => journal.WithCounterparty(each.Iban ?? each.Number!))
@@ -119,18 +110,16 @@ internal sealed class EntrySuggestions(
             where !reasons.IsEmpty
             orderby reasons.Length descending, bank.Day descending, entry.Id
             select (entry, new Suggestion([.. target.Payments], reasons)))
-            .Where(each => !RepeatsAllocated(each.entry))
+            .Where(each => !Repeats(each.entry, AllocatedLike(each.entry)))
             .Take(BankJournalLimits.SuggestionsMax);
     }
 
     private static ImmutableArray<SuggestionReason> ReasonsFor(
         BankEntry bank, bool isAmount, PaymentAccount[] accounts, string[] names)
     {
-        string text = Fold(string.Join(' ', bank.Texts.Prepend(bank.CounterpartyName)));
         bool isAccount = bank.CounterpartyAccount is { } account
             && accounts.Any(each => each.IsAccount(account));
-        bool isName = names.Any(name =>
-            name.Length >= NameLettersMin && text.Contains(name, StringComparison.Ordinal));
+        bool isName = HasName(bank, names);
         return
         [
             .. isAmount ? [SuggestionReason.Amount] : Array.Empty<SuggestionReason>(),
@@ -145,44 +134,106 @@ internal sealed class EntrySuggestions(
         OwnPayment payment, List<EntryShare> shares) => (
         from paid in shares
         where paid is { Amount: > 0, Problem: null, Entry.Bank.IsPending: false }
-        let original = paid.Entry.Bank
-        from entry in WithAmount(Math.Abs(original.Amount.Amount))
-        where allocation.IsFree(entry) && MayUndo(entry.Bank, original, payment.Payment.IsOpen)
-        let share = new EntryShare(entry, -paid.Amount, EntryProblem.PossibleReturn)
-        where shares.TrueForAll(each => each.Amount > 0 || Duplicates.AreDistinct(each, share))
+        from entry in ReturnCandidates(payment, paid)
+        where allocation.IsFree(entry) && MayUndo(entry.Bank, payment, paid)
+        where !Repeats(entry, shares.Where(each => each.Amount < 0).Select(each => each.Entry))
         orderby entry.Id
-        select share).DistinctBy(each => each.Entry.Id).Take(BankJournalLimits.SuggestionsMax);
+        select new EntryShare(entry, -paid.Amount, EntryProblem.PossibleReturn))
+        .DistinctBy(each => each.Entry.Id).Take(BankJournalLimits.SuggestionsMax);
 
-    /// <summary>While a confirmation is at stake, any equal amount that goes back is a doubt.
-    /// </summary>
-    private static bool MayUndo(BankEntry entry, BankEntry original, bool isOpen)
+    private IEnumerable<JournalEntry> ReturnCandidates(OwnPayment payment, EntryShare paid)
     {
+        BankEntry original = paid.Entry.Bank;
+        long[] amounts = [Math.Abs(original.Amount.Amount), paid.Amount];
+        IEnumerable<JournalEntry> equal = amounts.Distinct().SelectMany(WithAmount);
+        if (!payment.Payment.IsOpen)
+        {
+            return equal;
+        }
+
+        return equal.Concat(allocation.Reversals).Concat(
+            original.CounterpartyAccount is { } account ? journal.WithCounterparty(account) : []);
+    }
+
+    /// <summary>
+    /// While a confirmation is at stake, any equal amount that goes back is a doubt, and so is a
+    /// part of it that goes back to the same party. Fees can change a return's amount.
+    /// </summary>
+    private bool MayUndo(BankEntry entry, OwnPayment payment, EntryShare paid)
+    {
+        BankEntry original = paid.Entry.Bank;
         int? days = entry.Day?.DayNumber - original.Day?.DayNumber;
-        if (days is < 0 or > BankJournalLimits.ReturnDays
-            || entry.Amount.Currency != original.Amount.Currency
-            || Duplicates.Differ(entry.CounterpartyAccount, original.CounterpartyAccount))
+        if (days is < 0 or > BankJournalLimits.ReturnDays)
         {
             return false;
         }
 
+        bool isOpen = payment.Payment.IsOpen;
+        bool isOpposite = Math.Sign(entry.Amount.Amount) == -Math.Sign(original.Amount.Amount);
         bool isSameParty = Duplicates.Equal(entry.CounterpartyAccount, original.CounterpartyAccount)
             || Duplicates.Equal(entry.CounterpartyName, original.CounterpartyName);
-        return entry.IsReversal || (entry.Amount == -original.Amount && (isOpen || isSameParty));
+        long? value = EntryAllocation.ValueOf(entry, payment.Payment.Amount.Currency);
+        bool isEqual = entry.Amount == original.Amount || entry.Amount == -original.Amount
+            || Math.Abs(value ?? 0) == paid.Amount;
+        if (!isEqual)
+        {
+            return isOpen && isOpposite && (entry.IsReversal
+                ? isSameParty || HasName(entry, NamesOf(payment))
+                : isSameParty && Math.Abs(entry.Amount.Amount) < Math.Abs(original.Amount.Amount));
+        }
+
+        // A return can come from an account of the bank.
+        return Duplicates.Differ(entry.CounterpartyAccount, original.CounterpartyAccount)
+            ? entry.IsReversal && isOpen
+            : entry.IsReversal || (isOpposite && (isOpen || isSameParty));
     }
 
-    /// <summary>
-    /// Returns whether an entry may repeat a transfer that already pays a payment. A statement
-    /// often lacks the reference that the notification has.
-    /// </summary>
-    private bool RepeatsAllocated(JournalEntry entry)
+    private EntryProblem ProblemOf(JournalEntry entry, EntryProblem problem)
     {
-        EntryShare candidate = new(entry, entry.Bank.Amount.Amount);
-        return WithAmount(Math.Abs(candidate.Amount)).Any(other =>
-            other.Bank.Amount == entry.Bank.Amount
-            && !other.Bank.IsPending
-            && other.Assigned is not []
-            && !allocation.IsFree(other)
-            && !Duplicates.AreDistinct(candidate, candidate with { Entry = other }));
+        if (!allocation.IsOwnAccount(entry.Bank))
+        {
+            return EntryProblem.OtherAccount;
+        }
+
+        return problem == EntryProblem.NoReference
+            && AllocatedLike(entry).Any(other => Duplicates.MayBeSame(entry, other))
+            ? EntryProblem.PossibleDuplicate
+            : problem;
+    }
+
+    private IEnumerable<JournalEntry> AllocatedLike(JournalEntry entry) =>
+        WithAmount(Math.Abs(entry.Bank.Amount.Amount)).Where(other =>
+            other is { Bank: { IsPending: false, IsFee: false }, Assigned: not [] }
+            && !allocation.IsFree(other));
+
+    /// <summary>
+    /// Returns whether an entry only repeats a transfer that already counts. A statement often
+    /// lacks the reference that the notification has. Of two equal entries, either can be new.
+    /// </summary>
+    private bool Repeats(JournalEntry entry, IEnumerable<JournalEntry> counted)
+    {
+        BankEntry bank = entry.Bank;
+        return counted.Any(other => other.Bank.Day == bank.Day
+                && !Duplicates.Differ(other.Bank.CounterpartyAccount, bank.CounterpartyAccount)
+                && Duplicates.MayBeSame(entry, other))
+            && !WithAmount(Math.Abs(bank.Amount.Amount)).Any(other =>
+                other.Bank.Amount == bank.Amount
+                && other.Bank.Day == bank.Day
+                && allocation.IsFree(other)
+                && !Duplicates.MayBeSame(entry, other));
+    }
+
+    private string[] NamesOf(OwnPayment payment) =>
+    [
+        .. input.Accounts.Accounts.Where(each => each.Company == payment.Partner)
+            .Select(each => each.Name).Append(payment.PartnerName).Select(FirstWord),
+    ];
+
+    private static bool HasName(BankEntry bank, string[] names)
+    {
+        string text = Fold(string.Join(' ', bank.Texts.Prepend(bank.CounterpartyName)));
+        return names.Any(name =>
+            name.Length >= NameLettersMin && text.Contains(name, StringComparison.Ordinal));
     }
 
     private IReadOnlyList<JournalEntry> WithAmount(long amount) =>

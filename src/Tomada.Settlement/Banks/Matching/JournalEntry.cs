@@ -30,16 +30,15 @@ public sealed record JournalEntry(
     /// <param name="hash">A hash that identifies the file.</param>
     public static IEnumerable<(JournalEntry Entry, byte[] Stored)> From(BankFile file, Digest hash)
     {
-        Dictionary<(DateOnly?, DateOnly?, bool), EntrySource> statements = [];
+        Dictionary<int, EntrySource> statements = [];
         Dictionary<(long, Digest), int> repeats = [];
         foreach (BankEntry entry in file.Entries)
         {
             // One file can hold statements that overlap, or an original and its copy.
-            var span = (entry.CoversFrom, entry.CoversUntil, entry.IsCopy);
-            if (!statements.TryGetValue(span, out EntrySource source))
+            if (!statements.TryGetValue(entry.Statement, out EntrySource source))
             {
                 Digest statement = Digest.Of(hash.ToArray(), Bytes(statements.Count));
-                source = statements[span] = new EntrySource(
+                source = statements[entry.Statement] = new EntrySource(
                     BinaryPrimitives.ReadInt64BigEndian(statement.ToArray()), file.Format!);
             }
 

@@ -54,7 +54,8 @@ public enum EntryProblem
 
     OtherCurrency,
 
-    /// <summary>It names several payments, and is not their sum.</summary>
+    /// <summary>It covers several transfers or payments, and is not the sum of those it names.
+    /// </summary>
     SharedTransfer,
 
     AmbiguousReference,
@@ -73,6 +74,10 @@ public enum EntryProblem
 
     /// <summary>It names a payment that this company neither makes nor receives.</summary>
     UnknownReference,
+
+    /// <summary>Another file may list the same transfer, where it counts for another payment.
+    /// </summary>
+    PossibleDuplicate,
 }
 
 /// <summary>The transaction that the bank's entries justify.</summary>
@@ -105,6 +110,10 @@ public enum PaymentHold
 
     /// <summary>The journal comes from a backup, which may lack a payment file.</summary>
     Restored,
+
+    /// <summary>It is a share of a loss, and the payment that it replaced was ordered or paid.
+    /// </summary>
+    ReplacesOrdered,
 }
 
 /// <summary>What an entry has in common with a suggested payment.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Settlement.Banks.Matching;
 
@@ -18,9 +19,13 @@ public static class PaymentMatching
         suggestions.AddPossibleReturns();
 
         ILookup<PaymentId, PaymentOrder> ordersOf = orders.ToLookup(each => each.Payment);
+        HashSet<int> withLoss = [.. input.Open.Where(IsOwnLoss).Select(each => each.Id.Period)];
+        IEnumerable<OwnPayment> ordered = orders
+            .Where(each => withLoss.Contains(each.Payment.Period))
+            .Select(each => allocation.Find(each.Payment)).OfType<OwnPayment>();
         PaymentMatch[] weighed =
         [
-            .. from own in input.Open.Union(allocation.Shares.Keys)
+            .. from own in input.Open.Union(allocation.Shares.Keys).Union(ordered)
                orderby own.Id
                let match = PaymentEvidence.Weigh(own, allocation.Shares.GetValueOrDefault(own, []))
                select match with { Orders = [.. ordersOf[own.Id]] },
@@ -33,11 +38,13 @@ public static class PaymentMatching
                from payment in suggestion.Payments
                select payment.Id,
         ];
+        var replaced = weighed.Where(IsReplacedButSent).Select(x => DebtOf(x.Own)).ToHashSet();
         return new BankMatches(
             [
                 .. weighed.Select(each => Decide(
                     each with { IsSuggested = suggested.Contains(each.Own.Id) },
                     journal.NotesOf(each.Own.Id),
+                    IsOwnLoss(each.Own) && replaced.Contains(DebtOf(each.Own)),
                     input)),
             ],
             unmatched);
@@ -56,7 +63,20 @@ public static class PaymentMatching
             : null;
     }
 
-    private static PaymentMatch Decide(PaymentMatch match, PaymentNotes notes, MatchInput input)
+    private static bool IsOwnLoss(OwnPayment own) =>
+        own is { IsIncoming: false, Payment.Kind: PaymentKind.Loss };
+
+    private static (int Period, Currency Currency) DebtOf(OwnPayment own) =>
+        (own.Id.Period, own.Payment.Amount.Currency);
+
+    /// <summary>Shares of a loss are the same debt as the payment that they replace.</summary>
+    private static bool IsReplacedButSent(PaymentMatch match) =>
+        match.Own is { IsIncoming: false, Payment.State: PaymentState.Returned }
+        && (match.Booked.Amount > 0 || match.HasPending || match.Result == MatchResult.Unclear
+            || match.Returns < match.Orders.Length);
+
+    private static PaymentMatch Decide(
+        PaymentMatch match, PaymentNotes notes, bool replacesSent, MatchInput input)
     {
         // The transfers that a withdrawn or refuted report covered do not justify another report.
         if (IsPaid(match) && match is { IsOwed: true, Own.IsReported: false }
@@ -69,7 +89,7 @@ public static class PaymentMatching
         return match with
         {
             Step = isReleased ? MatchStep.None : StepOf(match, input),
-            Hold = match.IsOwed && !isReleased ? HoldOf(match) : null,
+            Hold = match.IsOwed && !isReleased ? HoldOf(match, replacesSent) : null,
             NeedsReview = NeedsReview(match) && !isReleased && notes.Dismissed != match.Evidence,
         };
     }
@@ -103,11 +123,15 @@ public static class PaymentMatching
         MatchResult.Returned =>
             match.Own.Payment.State is not (PaymentState.WrittenOff or PaymentState.Returned)
             && !(match.IsOwed && match.Orders is [.., var last]
-                && last.ReturnsBefore >= match.Returns),
+                && last.ReturnsBefore >= match.Returns && !LacksEarlierTransfer(match)),
         _ => true,
     };
 
-    private static PaymentHold? HoldOf(PaymentMatch match)
+    /// <summary>A return cannot undo a later transfer, so a statement is missing.</summary>
+    private static bool LacksEarlierTransfer(PaymentMatch match) =>
+        match.Shares.LastOrDefault(each => !each.Entry.Bank.IsPending)?.Amount > 0;
+
+    private static PaymentHold? HoldOf(PaymentMatch match, bool replacesSent)
     {
         if (match.Own.IsReported)
         {
@@ -131,6 +155,17 @@ public static class PaymentMatching
             && (match.Returns < match.Orders.Length || match.Returns <= last.ReturnsBefore))
         {
             return last.Group is null ? PaymentHold.InPixCode : PaymentHold.InFile;
+        }
+
+        // One return can count twice, or hide a later transfer, if the entries do not pair up.
+        if (LacksEarlierTransfer(match) || (match.Booked.Amount < 0 && match.Returns > 1))
+        {
+            return PaymentHold.NeedsReview;
+        }
+
+        if (replacesSent)
+        {
+            return PaymentHold.ReplacesOrdered;
         }
 
         if (match.Own.RestoredAtMs is not null)

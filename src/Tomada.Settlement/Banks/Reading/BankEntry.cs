@@ -76,6 +76,9 @@ public sealed record BankEntry
     /// <summary>Whether the bank has announced the entry but has not booked it.</summary>
     public bool IsPending { get; init; }
 
+    /// <summary>The position of the entry's statement in its file, from 0.</summary>
+    public int Statement { get; init; }
+
     /// <summary>The first day that the entry's statement covers, if the file states it.</summary>
     public DateOnly? CoversFrom { get; init; }
 

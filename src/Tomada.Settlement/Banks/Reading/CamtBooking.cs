@@ -45,6 +45,7 @@ internal sealed class CamtBooking
                 is "CHRG" or "FEES" or "COMM",
             IsCopy = statement.IsCopy,
             IsPending = (entry.TextAt("Sts") ?? entry.TextAt("Sts", "Cd")) != "BOOK",
+            Statement = statement.Position,
             CoversFrom = statement.From,
             CoversUntil = statement.Until,
         };

@@ -6,6 +6,9 @@ namespace Tomada.Settlement.Banks.Reading;
 /// <summary>The header of a camt statement, which applies to all its entries.</summary>
 internal sealed record CamtStatement(string? Account, DateOnly? From, DateOnly? Until, bool IsCopy)
 {
+    /// <summary>The statement's position in its file, from 0.</summary>
+    public int Position { get; init; }
+
     public static CamtStatement Of(XmlPart header) => new(
         AccountIn(header.At("Acct")),
         DayOf(header.TextAt("FrToDt", "FrDtTm")),

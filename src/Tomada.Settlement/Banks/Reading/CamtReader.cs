@@ -19,6 +19,7 @@ internal sealed class CamtReader(XmlReader xml, BankText text, int entriesMax)
     private string? _format;
     private int _envelopeElements;
     private int _elements;
+    private int _statements;
 
     /// <exception cref="FormatException">The file is not a valid camt message.</exception>
     /// <exception cref="XmlException">The file is not well-formed, or has a DOCTYPE.</exception>
@@ -106,7 +107,8 @@ internal sealed class CamtReader(XmlReader xml, BankText text, int entriesMax)
             _elements = 0;
             if (xml.LocalName == "Ntry")
             {
-                ReadEntry(statement ??= CamtStatement.Of(header));
+                statement ??= CamtStatement.Of(header) with { Position = _statements++ };
+                ReadEntry(statement);
             }
             else if (xml.LocalName is "Acct" or "FrToDt" or "CpyDplctInd"
                 && header.At(xml.LocalName) is null)

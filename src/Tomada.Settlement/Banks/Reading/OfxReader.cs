@@ -14,7 +14,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
 
     private readonly Dictionary<string, string> _statement = [];
     private readonly Dictionary<string, string> _transfer = [];
-    private bool _hasStatement;
+    private int _statements;
     private bool _isInTransfer;
     private bool _isPending;
     private bool _isConverted;
@@ -48,7 +48,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             throw new FormatException($"the file ends before </OFX>; {BankFile.DownloadAgain}");
         }
 
-        return _hasStatement
+        return _statements > 0
             ? _entries.DrainToImmutable()
             : throw new FormatException($"the OFX file has no statement; {BankFile.DownloadAgain}");
     }
@@ -75,7 +75,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             case "STMTRS" or "CCSTMTRS" or "INVSTMTRS":
                 EndTransfer();
                 _statement.Clear();
-                _hasStatement = true;
+                _statements++;
                 break;
             case "STMTTRN" or "STMTTRNP":
                 EndTransfer();
@@ -138,6 +138,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             IsReversal = texts.Any(Reversal().IsMatch),
             IsFee = amount.Amount < 0 && type is "FEE" or "SRVCHG",
             IsPending = _isPending || type == "HOLD",
+            Statement = _statements - 1,
             CoversFrom = BankValues.Day(_statement.GetValueOrDefault("DTSTART"), DayFormat),
             CoversUntil = BankValues.Day(_statement.GetValueOrDefault("DTEND"), DayFormat),
             Doubt = Doubt(hasWrongSign),

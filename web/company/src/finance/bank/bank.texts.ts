@@ -159,8 +159,8 @@ export const t = texts({
     'O lançamento não informa um valor na moeda do pagamento.',
   ],
   'problem.SHARED_TRANSFER': [
-    'It names several payments, but its amount is not their sum.',
-    'O lançamento cita vários pagamentos, mas o valor não é a soma deles.',
+    'It covers several transfers or payments, and the amounts do not agree.',
+    'O lançamento reúne várias transferências ou pagamentos, e os valores não conferem.',
   ],
   'problem.AMBIGUOUS_REFERENCE': [
     'Its reference can mean several payments.', 'A referência pode indicar mais de um pagamento.',
@@ -185,6 +185,12 @@ export const t = texts({
   'problem.UNKNOWN_REFERENCE': [
     'Its reference names no payment that you make or receive.',
     'A referência não é de um pagamento que sua empresa faz ou recebe.',
+  ],
+  'problem.POSSIBLE_DUPLICATE': [
+    'Another file may list the same transfer, which already counts for a payment. Accept it only '
+    + 'if there were two transfers.',
+    'Outro arquivo pode conter a mesma transferência, que já conta para um pagamento. Aceite '
+    + 'somente se houve duas transferências.',
   ],
   suggested: ['Suggested ({reasons}):', 'Sugestão ({reasons}):'],
   'reason.AMOUNT': ['same amount', 'mesmo valor'],
@@ -232,6 +238,12 @@ export const t = texts({
   'hold.RESTORED': [
     'The node was restored from a backup, which may lack its payment file.',
     'O nó foi restaurado de um backup, que pode não ter o arquivo deste pagamento.',
+  ],
+  'hold.REPLACES_ORDERED': [
+    'It is a share of a loss, and you have already ordered or paid the payment that it replaces. '
+    + 'Get that money back first.',
+    'É parte de uma perda dividida, e o pagamento substituído já foi enviado ao banco ou pago. '
+    + 'Recupere esse valor primeiro.',
   ],
   release: ['Allow another transfer', 'Liberar outra transferência'],
   'release.means': [
