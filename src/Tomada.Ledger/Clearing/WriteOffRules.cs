@@ -50,7 +50,7 @@ internal static class WriteOffRules
     {
         Outcome? refusal =
             PeriodRules.Find(state, body.Period, body.Number, out var period, out var payment)
-            ?? Refuse(state, context.Sender, body.Period, payment!);
+            ?? Refuse(state, context.Sender, body, payment!);
         if (refusal is not null)
         {
             return refusal;
@@ -93,7 +93,8 @@ internal static class WriteOffRules
         return Math.Min(Governance.QuorumOf(members), voters);
     }
 
-    private static Outcome? Refuse(Working state, CompanyId sender, int period, Payment payment)
+    private static Outcome? Refuse(
+        Working state, CompanyId sender, VoteWriteOff vote, Payment payment)
     {
         if (sender == payment.From)
         {
@@ -109,8 +110,10 @@ internal static class WriteOffRules
         bool mayBeShared = payment.State == PaymentState.Instructed
             || LossReturning.MayReturn(payment);
         Timestamp? next =
-            Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(period));
-        return mayBeShared && next is { } until
+            Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(vote.Period));
+
+        // A vote can outlast the report that allowed it, and its member can always withdraw it.
+        return vote.Approves && mayBeShared && next is { } until
             ? Outcome.Refused(ReasonCode.WriteOffTooEarly, until)
             : null;
     }

@@ -34,10 +34,13 @@ internal static class Corrections
     {
         if (DisputeBefore(state, cdr.Session) is { } dispute
             && dispute.Admitted.Currency == cdr.Total.Currency
-            && dispute.Admitted.Amount < cdr.Total.Amount)
+            && AdmittedFor(state, dispute, cdr) is var admitted
+            && admitted.Amount < cdr.Total.Amount)
         {
             Outcome outcome = DisputeRules.Apply(
-                state, context with { Sender = cdr.Home }, dispute with { Session = cdr.Session });
+                state,
+                context with { Sender = cdr.Home },
+                dispute with { Session = cdr.Session, Admitted = admitted });
             Invariant.Require(outcome.IsApplied, $"the new CDR {cdr.Session} can be disputed");
         }
     }
@@ -60,6 +63,23 @@ internal static class Corrections
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Returns the admitted amount with or without tax, like the new CDR's total. The reverse
+    /// charge rule can change between two reports.
+    /// </summary>
+    private static Money AdmittedFor(Working state, DisputeCdr dispute, Cdr cdr)
+    {
+        if (!state.Cdrs.TryGet(dispute.Session.Session!.Value, out Cdr? disputed)
+            || (disputed.ReverseChargedTax is null) == (cdr.ReverseChargedTax is null))
+        {
+            return dispute.Admitted;
+        }
+
+        return disputed.ReverseChargedTax is { } tax
+            ? ReverseCharging.WithTax(dispute.Admitted, disputed.Total, tax)
+            : ReverseCharging.Scale(dispute.Admitted, cdr.Total, cdr.DriverTotal);
     }
 
     private static bool HasUnpaid(Working state, CompanyId company, int number)

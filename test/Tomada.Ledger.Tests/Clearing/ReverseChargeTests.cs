@@ -131,6 +131,34 @@ public class ReverseChargeTests
     }
 
     [Theory]
+    [InlineData(false, 4_165, 4_000, 3_500)]
+    [InlineData(true, 3_500, 4_760, 4_165)]
+    public void A_dispute_continues_in_the_terms_of_the_corrected_CDR(
+        bool wasOn, long admitted, long total, long admittedAfter)
+    {
+        _world = World(wasOn ? s_on : Rules.Default);
+        AdHocSession session = new(_world);
+        TariffContent tariff = new(null, s_tariff);
+        Voucher voucher = session.Voucher with { Home = s_abroad, Tariffs = [tariff.Hash()] };
+        ReportCharge report =
+            session.With(voucher) with { Tariff = tariff.Hash(), Content = tariff };
+        _world.Apply(B, report);
+        _world.Apply(s_abroad, new DisputeCdr(
+            report.Session, DisputeReason.LessEnergy, Digest.Zero, Brl(admitted)));
+        foreach (CompanyId voter in Companies)
+        {
+            _world.Apply(voter, new SetRules(s_on with { Version = 2, ReverseCharge = !wasOn }));
+        }
+
+        _world.Apply(B, new RevokeCharge(report.Session));
+        report = report with { Attempt = 2 };
+        _world.Apply(B, report);
+
+        Dispute dispute = _world.State.Of(Tables.Disputes)[report.Session];
+        Assert.Equal((Brl(total), Brl(admittedAfter)), (dispute.Total, dispute.Admitted));
+    }
+
+    [Theory]
     [InlineData("nl-aaa", 1_000, 190L)]
     [InlineData("br-aaa", 1_190, null)]
     public void A_no_show_fee_is_treated_like_a_CDR(string emsp, long owed, long? tax)

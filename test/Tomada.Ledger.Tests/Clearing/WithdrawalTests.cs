@@ -138,6 +138,19 @@ public class WithdrawalTests
     }
 
     [Fact]
+    public void A_member_can_withdraw_its_write_off_vote_after_the_report_is_gone()
+    {
+        VoteWriteOff vote = new(1, 1, Approves: true);
+        _world.Apply(A, s_report);
+        _world.Apply(C, vote);
+        _world.Apply(A, s_withdraw);
+
+        Assert.Equal(ReasonCode.WriteOffTooEarly, _world.ReasonOf(s_d, vote));
+        _world.Apply(C, vote with { Approves = false });
+        Assert.Empty(_world.State.Of(Tables.WriteOffVotes));
+    }
+
+    [Fact]
     public void A_former_member_withdraws_its_report()
     {
         _world.Apply(A, s_report);
