@@ -78,6 +78,10 @@ public sealed class SettlementTrailTests : IDisposable
         Assert.Equal(
             "br-aaa paga 15.00 BRL a br-bbb: informado na entrada 95, ainda não confirmado.",
             SettlementStory.Tell(told, Language.Portuguese).Last());
+        told = told with { Payments = [new(told.Payments[0].Payment, null, ConfirmedAt: 97)] };
+        Assert.Equal(
+            "br-aaa pays br-bbb 15.00 BRL: confirmed in entry 97, without a report.",
+            SettlementStory.Tell(told, Language.English).Last());
         told = told with { Payments = [told.Payments[0] with { WrittenOffAt = 99 }] };
         Assert.Equal(
             "br-aaa pays br-bbb 15.00 BRL: not paid; written off by a quorum in entry 99.",
