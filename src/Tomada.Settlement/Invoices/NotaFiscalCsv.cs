@@ -63,7 +63,7 @@ internal static class NotaFiscalCsv
 
     /// <summary>Guards text against formulas. Negative numbers must stay out of it.</summary>
     private static string Texts(params object?[] fields) =>
-        Csv.GuardedRow(fields)[..^Csv.LineEnd.Length] + ",";
+        StatementCsv.GuardSplit(Csv.GuardedRow(fields)[..^Csv.LineEnd.Length], ';') + ",";
 
     private static string Day(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
 

@@ -188,18 +188,34 @@ public sealed class PeriodInvoices(
             .GetZoneOrNull(period.TimeZone ?? source.TimeZone ?? "UTC") ?? DateTimeZone.Utc;
         ILookup<bool, InvoiceCharges> isSale = (await SumAsync(statement, zone, keepsRows, stop))
             .ToLookup(each => each.Key.Seller == statement.Company);
+        Invoice[] all = [.. isSale[true].Select((each, index) => Draft(each, index + 1, accounts))];
+        RequireSame(issued, all);
         return new(
             issued,
-            [
-                .. isSale[true]
-                    .Select((each, index) => Draft(each, index + 1, accounts))
-                    .Where(each => !issued.Any(each.Charges.Key.Matches)),
-            ],
+            [.. all.Where(each => !issued.Any(each.Charges.Key.Matches))],
             [
                 .. isSale[false].Select(each => new ExpectedInvoiceAnswer(
                     each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
             ],
             zone);
+    }
+
+    /// <summary>
+    /// Checks that the statement still gives each issued invoice. Pruned charges can cancel out in
+    /// the position, and a draft would then take the number of an issued invoice.
+    /// </summary>
+    private void RequireSame(InvoiceAnswer[] issued, Invoice[] all)
+    {
+        if (issued.FirstOrDefault(old => !all.Any(each => each.Number == old.Number
+            && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
+            is { Number: var number })
+        {
+            throw UserException.Failed(messages[
+                $"This node no longer has all charges of invoice {number}. Invoice the rest of "
+                + "the period from the statement of a member that keeps all blocks.",
+                $"Este nó não tem mais todas as cobranças da fatura {number}. Fature o restante do "
+                + "período pelo extrato de um membro que guarde todos os blocos."]);
+        }
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Tomada.Common;
 using Tomada.Primitives;
 
@@ -9,7 +10,7 @@ namespace Tomada.Settlement.Statements;
 /// Writes one table of a statement as CSV (RFC 4180). With a decimal comma, it writes what a
 /// spreadsheet expects in Brazil and most of Europe: semicolons, a byte order mark and plain times.
 /// </summary>
-public sealed class StatementCsv : IStatementFile
+public sealed partial class StatementCsv : IStatementFile
 {
     private const int BufferChars = 16 * 1_024;
 
@@ -32,6 +33,16 @@ public sealed class StatementCsv : IStatementFile
     /// <summary>Formats an amount without its currency.</summary>
     public static string Plain(Money money) =>
         StatementTables.Exact(money).ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>
+    /// Guards formulas inside a field. A spreadsheet that splits at the wrong separator does not
+    /// see the field's quotes, and starts a cell after each such separator and line break.
+    /// </summary>
+    internal static string GuardSplit(string text, char wrongSeparator) => FormulaStart().Replace(
+        text,
+        found => found.Value[0] is ',' or ';' && found.Value[0] != wrongSeparator
+            ? found.Value
+            : $"{found.Value}'");
 
     public async ValueTask WriteAsync(StatementLine line, CancellationToken stop)
     {
@@ -60,6 +71,9 @@ public sealed class StatementCsv : IStatementFile
 
     public ValueTask DisposeAsync() => _file.DisposeAsync();
 
+    [GeneratedRegex("""[,;\r\n](?=[ \t"]*[-=+@＝＋－＠])""")]
+    private static partial Regex FormulaStart();
+
     private StringBuilder Format(IReadOnlyList<object?> cells)
     {
         _row.Clear();
@@ -79,7 +93,7 @@ public sealed class StatementCsv : IStatementFile
         Timestamp time when _options.HasDecimalComma =>
             time.ToDateTimeOffset().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
         bool flag => flag ? "true" : "false",
-        TypedText typed => Quote(typed.Text),
+        TypedText typed => Quote(GuardSplit(typed.Text, _options.HasDecimalComma ? ',' : ';')),
         _ => Convert.ToString(cell, CultureInfo.InvariantCulture),
     };
 

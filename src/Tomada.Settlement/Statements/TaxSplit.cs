@@ -83,6 +83,8 @@ internal static class TaxSplit
         Money total, long energyWh, ImmutableArray<PriceLine> lines, Money before, Money after,
         bool isReverseCharged)
     {
+        // A maximum price can put the sum before tax above the sum after it. Tax is never negative.
+        before = before.Amount > after.Amount ? after : before;
         long net = isReverseCharged || after.Amount == 0
             ? total.Amount
             : Share(total.Amount, before.Amount, after.Amount);
@@ -98,12 +100,12 @@ internal static class TaxSplit
                 .GroupBy(each => isUntaxed ? null : each.VatMicros)
                 .OrderBy(each => each.Key)
                 .Select(each => Rate.Of(each.Key, [.. each]))
-                .DefaultIfEmpty(new Rate(isUntaxed ? null : lines.Max(x => x.VatMicros), 0, 0, 0)),
+                .DefaultIfEmpty(
+                    new Rate(isUntaxed ? null : RateWithoutCosts(lines, before, after), 0, 0, 0)),
         ];
 
-        // The costs add up to the sum after tax if the tariff's prices include tax.
-        bool includesTax = 2 * Sum(rates, each => each.Cost)
-            > (BigInteger)(before.Amount + after.Amount) * microsPerMinor;
+        bool includesTax =
+            rates.Length > 1 && IncludesTax(rates, before.Amount, after.Amount, microsPerMinor);
         BigInteger[] bases =
         [
             .. rates.Select(each =>
@@ -119,6 +121,50 @@ internal static class TaxSplit
                 each.Micros, energies[i], Share(nets[i], each.EnergyCost, each.Cost), nets[i],
                 taxes[i], total.Currency)),
         ];
+    }
+
+    /// <summary>Returns the rate of a free session, or of one that costs only the minimum price.
+    /// </summary>
+    private static int? RateWithoutCosts(ImmutableArray<PriceLine> lines, Money before, Money after)
+    {
+        int? named = lines.Max(each => each.VatMicros);
+        long tax = after.Amount - before.Amount;
+        if (tax == 0)
+        {
+            // A minimum price without an amount after tax is owed without tax.
+            return before.Amount > 0 && named > 0 ? null : named;
+        }
+
+        if (named is not null || tax > before.Amount)
+        {
+            return named;
+        }
+
+        // Nothing was priced, so only the two amounts of the minimum price state the rate.
+        int percent = (int)Share(100, tax, before.Amount);
+        return Share(before.Amount, percent, 100) == tax
+            ? percent * (Million / 100)
+            : (int)Share(1_000, tax, before.Amount) * (Million / 1_000);
+    }
+
+    /// <summary>Finds out from the sums whether the tariff's prices include tax.</summary>
+    private static bool IncludesTax(Rate[] rates, long before, long after, long microsPerMinor)
+    {
+        BigInteger cost = Sum(rates, each => each.Cost);
+        BigInteger toBefore = BigInteger.Abs(cost - ((BigInteger)before * microsPerMinor));
+        BigInteger toAfter = BigInteger.Abs(cost - ((BigInteger)after * microsPerMinor));
+        if (BigInteger.Min(toBefore, toAfter) <= microsPerMinor)
+        {
+            return toAfter < toBefore;
+        }
+
+        // A minimum or maximum price replaced the sums, so only their ratio is left to compare.
+        BigInteger ifIncluded = cost * Million * Million
+            / Sum(rates, each => each.Cost * Million * Million / (Million + (each.Micros ?? 0)));
+        BigInteger ifAdded = Sum(rates, each => each.Cost * (Million + (each.Micros ?? 0))) / cost;
+        BigInteger scaled = (BigInteger)after * Million;
+        return BigInteger.Abs((before * ifIncluded) - scaled)
+            < BigInteger.Abs((before * ifAdded) - scaled);
     }
 
     /// <summary>Divides an amount by the largest remainder method.</summary>

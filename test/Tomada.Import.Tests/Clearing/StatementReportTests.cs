@@ -52,6 +52,21 @@ public class StatementReportTests
             rows[1..]);
     }
 
+    [Theory]
+    [InlineData(false, "\"A;'=1+1;B, -2\"")]
+    [InlineData(true, "\"A;=1+1;B,' -2\"")]
+    public async Task A_name_starts_no_formula_if_the_file_is_split_at_the_wrong_separator(
+        bool hasDecimalComma, string cell)
+    {
+        string[] rows = await RowsAsync(await OpenAsync(s_taxed), s_csv with
+        {
+            Report = StatementReport.Totals,
+            HasDecimalComma = hasDecimalComma,
+            Names = new Dictionary<string, string> { ["br-bbb"] = "A;=1+1;B, -2" },
+        });
+        Assert.Contains(cell, rows[1]);
+    }
+
     [Fact]
     public async Task The_advice_shows_what_clears_each_open_item() => Assert.Equal(
         [

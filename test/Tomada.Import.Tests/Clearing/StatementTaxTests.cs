@@ -47,6 +47,36 @@ public class StatementTaxTests
         Assert.Equal("7+19", StatementTables.RatesOf(line));
     }
 
+    [Theory]
+    [InlineData(10_000, 10_000)] // Prices without tax, and a maximum price.
+    [InlineData(1_070, 1_190)] // Prices with tax, and a minimum price.
+    public void A_price_limit_changes_every_rate_in_proportion(long energy, long parking) =>
+        Assert.Equal(
+            [(Eur(5_000), Eur(350)), (Eur(5_000), Eur(950))],
+            StatementLine.Of(Taxed(
+                'a', 10_000, 11_300, Priced(ParkingTime, parking, 19), Priced(Energy, energy, 7)))
+                .Taxes.Select(each => (each.Net, each.Tax)));
+
+    [Fact]
+    public void A_maximum_price_never_makes_the_tax_negative()
+    {
+        StatementLine line = StatementLine.Of(Taxed('a', 5_000, 4_000, Priced(Energy, 9_000, 19)));
+        Assert.Equal((Eur(4_000), Eur(0)), (line.Net, line.Tax));
+        Assert.Null(line.Taxes.Single().RateMicros);
+    }
+
+    [Theory]
+    [InlineData(42, 50, 190_000)]
+    [InlineData(1_000, 1_055, 55_000)]
+    [InlineData(50, 50, null)]
+    public void A_minimum_price_without_priced_lines_has_the_rate_of_its_amounts(
+        long before, long after, int? rate) => Assert.Equal(
+        rate, StatementLine.Of(Taxed('a', before, after)).Taxes.Single().RateMicros);
+
+    [Fact]
+    public void A_minimum_price_without_tax_shows_no_rate() => Assert.Null(
+        StatementLine.Of(Taxed('a', 50, 50, Priced(Energy, 0, 19))).Taxes.Single().RateMicros);
+
     [Fact]
     public void A_rate_that_the_tariff_does_not_apply_is_not_shown() => Assert.Null(
         StatementLine.Of(Taxed('a', 500, 500, Priced(Energy, 500, 19))).Taxes.Single().RateMicros);

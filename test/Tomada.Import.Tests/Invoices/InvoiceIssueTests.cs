@@ -91,6 +91,35 @@ public sealed class InvoiceIssueTests : IDisposable
         Assert.Contains(issued.Files.Ubl!, (await FilesAsync()).Keys);
     }
 
+    [Fact]
+    public async Task Pruned_charges_that_cancel_out_give_no_number_twice()
+    {
+        StatementItemAnswer[] pruned =
+        [
+            _company.Sell("de-bbb", 2_000, 19),
+            _company.Sell("de-aaa", 2_000, 19, seller: "de-bbb"),
+        ];
+        _company.Sell("nl-ccc", 1_000, 19);
+        await _company.IssueAsync(buyer: "de-bbb");
+        Array.ForEach(pruned, _company.Prune);
+
+        InvoiceAnswer[] items = await _company.IssueAsync();
+
+        Assert.Equal(
+            [("AAA-DDDDDDDD-1-01", "2027-01-04"), ("AAA-DDDDDDDD-1-02", null)],
+            items.Select(each => (each.Number, each.IssuedOn)));
+        Assert.StartsWith("This node no longer has all charges", Assert.Single(items[1].Problems));
+    }
+
+    [Fact]
+    public async Task A_location_name_starts_no_formula_after_a_semicolon()
+    {
+        using InvoicedCompany company = new("br-aaa", "BRL") { LocationName = "Posto;=1+1;" };
+        company.Sell("br-bbb", 2_000, 17);
+        InvoiceAnswer draft = Assert.Single((await company.ListAsync()).Items);
+        Assert.Contains(",Posto;'=1+1;,", await company.TextAsync(draft.Files.NotaFiscal));
+    }
+
     [Theory]
     [InlineData(PeriodState.Open, 0, "Period 1 is not closed yet.")]
     [InlineData(PeriodState.CutOff, 0, "Period 1 is not closed yet.")]

@@ -80,6 +80,8 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         Add(period, new(Price: sale.Price, Credit: dispute, CreditedCdr: cdr));
     }
 
+    public void Prune(StatementItemAnswer claim) => _claims[1].Remove(claim);
+
     public void Change(string company, Func<PaymentAccount, PaymentAccount> change)
     {
         int index = Details.FindIndex(each => each.Company.Value == company);
