@@ -239,8 +239,23 @@ newNetwork('Aratu')('staff import a feed after a preview', async ({
   await button(page, 'Publish 2 records').click();
   await expect(page.getByText('The import is complete. 2 records were published.')).toBeVisible();
 
-  await open(page, '#/chargers/new?location=br-aaa%2Fa');
-  await page.getByLabel('New or published').selectOption('br-aaa/a-1');
+  await open(page, '#/');
+  const attention = page.getByRole('region', { name: 'Needs attention' });
+  await expect(attention).toContainText('1 imported charge point has no charging station yet');
+  await expect(attention).not.toContainText('Out of service');
+  await open(page, '#/settings/health');
+  await expect(page.getByRole('region', { name: 'All checks' }))
+    .toContainText(/Recent backup\s*None yet\s*Continuous backup\s*Not set up/);
+  const wide = page.viewportSize()!;
+  await page.setViewportSize({ width: 360, height: 740 });
+  await expect(page.getByRole('link', { name: 'Settings', exact: true })).toBeInViewport();
+  await page.setViewportSize(wide);
+
+  await open(page, '#/chargers/br-aaa%2Fa-1');
+  await expect(page.getByText('imported without a charging station')).toBeVisible();
+  await expect(button(page, 'Put into service')).toHaveCount(0);
+  await follow(page, 'Add charging station');
+  await expect(page.getByLabel('New or published')).toHaveValue('br-aaa/a-1');
   (await addCharger(page)).close();
   expect(await ask(company, '/ocpp/chargers')).toMatchObject([{ evses: ['br-aaa/a-1'] }]);
 

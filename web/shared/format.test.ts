@@ -76,6 +76,12 @@ describe('time', () => {
     expect(relative('soon', 0, 'en')).toBe('');
   });
 
+  test('counts the days of the calendar', () => {
+    const now = new Date(2026, 11, 27, 2, 25).getTime();
+    expect(relative(new Date(2026, 11, 30, 2, 24).toISOString(), now, 'en')).toBe('in 3 days');
+    expect(relative(new Date(2026, 11, 25, 23).toISOString(), now, 'pt-BR')).toBe('anteontem');
+  });
+
   test('is told relative to the ledger clock', () => {
     const now = Date.parse('2026-11-23T14:00:00Z');
     expect(relative('2026-11-23T13:57:00Z', now, 'en')).toBe('3 minutes ago');

@@ -156,10 +156,12 @@ export function relative(iso: string, nowMs: number, language: Language): string
   }
   const seconds = Math.round((at - nowMs) / 1000);
   const [unit, size] = units.find(([, length]) => Math.abs(seconds) >= length) ?? ['second', 1];
-  return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(
-    Math.trunc(seconds / size),
-    unit,
-  );
+  // "Tomorrow" and "in 3 days" count days of the reader's calendar, not spans of 24 hours.
+  const midnight = (ms: number) => new Date(ms).setHours(0, 0, 0, 0) / 1000;
+  const count = unit === 'day'
+    ? Math.round((midnight(at) - midnight(nowMs)) / size)
+    : Math.trunc(seconds / size);
+  return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(count, unit);
 }
 
 /** Ledger time now, from what the node said at a wall time: it may run faster by a whole factor. */

@@ -36,9 +36,11 @@ public sealed record LocationSummaryAnswer(
 /// <param name="Reservations">The number of reservations whose session has not started.</param>
 /// <param name="UptimePermille">Its uptime in the last 30 days, in thousandths. Null if it was not
 /// offered in that time.</param>
+/// <param name="HasStation">False if it was imported and has no charging station yet.</param>
 public sealed record EvseSummaryAnswer(
     string Id, string Location, string? Label, string[] Connectors, int MaxPowerW, string Status,
-    Timestamp? Since, string Offer, Timestamp OfferUntil, int Reservations, int? UptimePermille);
+    Timestamp? Since, string Offer, Timestamp OfferUntil, int Reservations, int? UptimePermille,
+    bool HasStation);
 
 /// <summary>One EVSE with its charging station and history.</summary>
 /// <param name="Evse">Its live status.</param>
@@ -107,10 +109,14 @@ public sealed record RenewOffersAnswer(int Renewed, int Remaining);
 /// <param name="Reservations">The number of reservations whose session has not started.</param>
 /// <param name="OffersExpiring">The number of offers that expire soon.</param>
 /// <param name="OffersExpired">The number of offers that have expired.</param>
-/// <param name="Problems">The most urgent EVSEs that drivers cannot use.</param>
+/// <param name="Problems">The most urgent EVSEs that drivers cannot use, except those that
+/// `withoutStation` counts.</param>
+/// <param name="WithoutStation">The number of imported EVSEs that have no charging station yet, and
+/// no reservation.</param>
 public sealed record OverviewAnswer(
     OverviewDayAnswer[] Days, int? UptimePermille, int Locations, EvseCountAnswer[] Statuses,
-    int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems);
+    int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems,
+    int WithoutStation);
 
 /// <summary>The sessions at this company's EVSEs on one day, in UTC.</summary>
 /// <param name="Day">The start of the day.</param>

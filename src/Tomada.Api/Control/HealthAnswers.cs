@@ -32,7 +32,10 @@ public sealed record HealthProblemAnswer(
 /// <param name="Code">The check's stable code.</param>
 /// <param name="Severity">`critical` or `warning`.</param>
 /// <param name="Passed">Whether it finds no problem.</param>
-public sealed record HealthCheckAnswer(string Code, string Severity, bool Passed);
+/// <param name="IsSetUp">False for `backup-old` until the first backup, and for `shipping-behind`
+/// while shipping is off. Such a check can pass although nothing is backed up.</param>
+public sealed record HealthCheckAnswer(
+    string Code, string Severity, bool Passed, bool IsSetUp = true);
 
 /// <summary>The beginning or the end of a problem.</summary>
 /// <param name="At">When it happened.</param>

@@ -10,7 +10,8 @@ namespace Tomada.Api.Control;
 /// <param name="IsConnected">Whether a charging station is connected now.</param>
 /// <param name="HasDriver">Whether it has a driver.</param>
 /// <param name="HasCdr">Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc
-/// session of one of its own drivers.</param>
+/// session of one of its own drivers. For a company without locations, whether one of its drivers
+/// has a CDR.</param>
 public sealed record SetupAnswer(
     bool HasLocation, bool HasTariff, bool HasCharger, bool IsConnected, bool HasDriver,
     bool HasCdr);

@@ -63,10 +63,12 @@ internal static class CarPlugCommand
             Description = "The directory with the cable sockets of the simulated stations.",
             Required = true,
         };
-        Option<int> energy = new("--kwh")
+        Option<decimal> energy = new("--kwh")
         {
             Description = "Energy to charge, in kWh.",
             DefaultValueFactory = _ => DefaultKwh,
+            CustomParser = result => OptionValue.Parse(result, CarText.Kwh),
+            HelpName = "N",
         };
         command.Add(evse);
         command.Add(shown);
@@ -79,7 +81,7 @@ internal static class CarPlugCommand
                 parsed.GetRequiredValue(data).FullName,
                 parsed.GetRequiredValue(cables).FullName,
                 present(parsed.GetRequiredValue(evse), parsed.GetValue(shown)),
-                parsed.GetValue(energy) * 1_000L,
+                (long)(parsed.GetValue(energy) * 1_000),
                 new Progress(),
                 stop);
             return ExitCodes.Passed;

@@ -14,7 +14,8 @@ internal static class SimulateChargers
         Simulate OCPP 1.6 charging stations to test a gateway.
 
         Simulates every station that was added with --no-password, until you press Ctrl-C. Cars
-        of 'tomada car' on this machine can plug in.
+        of 'tomada car' on this machine can plug in. To simulate one station that has a password,
+        give --station and --password-file.
 
         Example: tomada ocpp simulate --config aratu/ocpp/gateway.json
         """;
@@ -36,27 +37,73 @@ internal static class SimulateChargers
             Description = "The folder through which simulated cars and stations connect.",
             DefaultValueFactory = _ => new DirectoryInfo("cables"),
         };
-        Command command = new("simulate", Help) { config, gateway, cables };
+        Option<string?> station = new("--station")
+        {
+            Description = "The identity of one station. Default: all without a password.",
+            HelpName = "ID",
+        };
+        Option<FileInfo?> password = new("--password-file")
+        {
+            Description = "A file with the password of --station. Default: no password.",
+        };
+        Command command = new("simulate", Help) { config, gateway, cables, station, password };
         command.SetAction((parsed, stop) =>
         {
             GatewayConfig read = GatewayFile.Load(parsed.GetRequiredValue(config).FullName);
+            string? secret = ReadPassword(parsed.GetValue(password));
             return RunAsync(
-                read, parsed.GetValue(gateway) ?? AddressOf(read),
+                Choose(read, parsed.GetValue(station), secret is not null), secret,
+                parsed.GetValue(gateway) ?? AddressOf(read),
                 $"{parsed.GetRequiredValue(cables)}", stop);
         });
         return command;
     }
 
+    private static string? ReadPassword(FileInfo? file)
+    {
+        try
+        {
+            return file is null ? null : File.ReadAllText(file.FullName).TrimEnd('\r', '\n');
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration(
+                $"Cannot read the password: {failure.Message} Check --password-file.");
+        }
+    }
+
+    private static IEnumerable<ChargerConfig> Choose(
+        GatewayConfig config, string? id, bool hasPassword)
+    {
+        if (id is null)
+        {
+            return hasPassword
+                ? throw UserException.Configuration(
+                    "--password-file applies to one station. Name it with --station.")
+                : config.Chargers.Where(each => each.PasswordHash is null);
+        }
+
+        ChargerConfig found = config.Chargers.FirstOrDefault(each => each.Id == id)
+            ?? throw UserException.Configuration(
+                $"There is no station '{id}'. 'tomada ocpp list' shows the identities.");
+        return found.PasswordHash is null || hasPassword
+            ? [found]
+            : throw UserException.Configuration(
+                $"Station '{id}' has a password. Save it in a file, and give --password-file.");
+    }
+
     private static async Task<int> RunAsync(
-        GatewayConfig config, Uri gateway, string cables, CancellationToken stop)
+        IEnumerable<ChargerConfig> stations, string? password, Uri gateway, string cables,
+        CancellationToken stop)
     {
         SimulatedCharger[] chargers =
         [
-            .. config.Chargers.Where(each => each.PasswordHash is null).Select(each =>
+            .. stations.Select(each =>
                 new SimulatedCharger(new SimulatedChargerOptions
                 {
                     Gateway = gateway,
                     Charger = each,
+                    Password = password,
                     CableFolder = cables,
                     Tell = message => Console.WriteLine($"{each.Id}: {message}"),
                 })),
@@ -64,8 +111,8 @@ internal static class SimulateChargers
         if (chargers.Length == 0)
         {
             throw UserException.Configuration(
-                "there is no station without a password to simulate. Add one with "
-                + "'tomada ocpp add --no-password'.");
+                "there is no station without a password to simulate. Give --station and "
+                + "--password-file, or add one with 'tomada ocpp add --no-password'.");
         }
 
         Console.WriteLine($"Cars can plug in through {cables}. Press Ctrl-C to stop.");

@@ -221,14 +221,19 @@ public sealed class CarGrammar
             (parsed, stop) => Shell.Changes.CancelAsync(parsed.GetValue(leg), _ask, stop));
     }
 
+    /// <summary>Creates the option <c>--kwh</c>, whose value is in Wh.</summary>
+    private static Option<long?> Energy(string description) => new("--kwh")
+    {
+        Description = description,
+        CustomParser = result => (long)(OptionValue.Parse(result, CarText.Kwh) * 1_000),
+    };
+
     private Command Extend()
     {
         Argument<int> minutes = new("minutes") { Description = "Extra time in minutes." };
         Option<int?> leg = new("--leg") { Description = "The stop. Default: the next one." };
-        Option<int?> energy = new("--kwh")
-        {
-            Description = "Total energy in kWh. Default: in proportion to the longer time.",
-        };
+        Option<long?> energy =
+            Energy("Total energy in kWh. Default: in proportion to the longer time.");
         return With(
             new Command("extend", "Stay longer at a stop, if the extra time is free.")
             {
@@ -237,7 +242,7 @@ public sealed class CarGrammar
             (parsed, stop) => Shell.Changes.ExtendAsync(
                 TimeSpan.FromMinutes(parsed.GetRequiredValue(minutes)),
                 parsed.GetValue(leg),
-                parsed.GetValue(energy) * 1_000L,
+                parsed.GetValue(energy),
                 _ask,
                 stop));
     }
@@ -294,10 +299,8 @@ public sealed class CarGrammar
             Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => OptionValue.Parse<EvseId?>(result, text => EvseId.Parse(text)),
         };
-        Option<int?> energy = new("--kwh")
-        {
-            Description = "Energy in kWh, without a reservation. Default: a full battery.",
-        };
+        Option<long?> energy =
+            Energy("Energy in kWh, without a reservation. Default: a full battery.");
         Option<int?> plug = new("--plug")
         {
             Description = "Connector number, without a reservation. Default: any.",
@@ -310,7 +313,7 @@ public sealed class CarGrammar
         };
         return With(command, (parsed, stop) => parsed.GetValue(evse) is { } at
             ? Shell.Moves.ChargeNowAsync(
-                at, parsed.GetValue(energy) * 1_000L, parsed.GetValue(plug),
+                at, parsed.GetValue(energy), parsed.GetValue(plug),
                 parsed.GetValue(untilFull), stop)
             : Shell.Moves.ChargeAsync(stop, parsed.GetValue(untilFull)));
     }

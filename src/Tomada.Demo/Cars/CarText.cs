@@ -30,6 +30,16 @@ public static class CarText
                 $"'{text}' is not a percentage. Use 0 to 100 with at most one decimal, such as 12 "
                 + "or 12.5%.");
 
+    /// <exception cref="FormatException">The text is not an energy in kWh.</exception>
+    public static decimal Kwh(string text) =>
+        decimal.TryParse(
+            text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal kwh)
+        && kwh <= int.MaxValue && decimal.Round(kwh, 3) == kwh
+            ? kwh
+            : throw new FormatException(
+                $"'{text}' is not an energy in kWh. Use at most three decimals, such as 20 "
+                + "or 0.3.");
+
     public static string Energy(long wh) =>
         string.Create(CultureInfo.InvariantCulture, $"{wh / 1000m:F1} kWh");
 

@@ -15,6 +15,10 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     public const string FileName = "last-backup.json";
 
     private volatile HealthFinding[] _findings = [];
+    private volatile bool _exists;
+
+    /// <summary>Whether the last check found a backup of any age.</summary>
+    public bool Exists => _exists;
 
     /// <summary>The result of the last check. Reading it never touches the disk.</summary>
     public IEnumerable<HealthFinding> Findings => _findings;
@@ -41,6 +45,7 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     public void Check()
     {
         DateTimeOffset? last = ReadTime();
+        _exists = last is not null;
         // Without a backup, the age counts from the creation of the directory's keys.
         DateTimeOffset since = last
             ?? new FileInfo(Path.Combine(dataDirectory, "keys", "identity.seed")).LastWriteTimeUtc;

@@ -40,13 +40,21 @@ internal sealed class HealthReport(HealthMonitor? monitor)
                 .. HealthCodes.All.Select(check => new HealthCheckAnswer(
                     check.Code,
                     NameOf(check.Severity),
-                    problems.All(each => each.Code != check.Code))),
+                    problems.All(each => each.Code != check.Code),
+                    IsSetUp(check.Code, status))),
             ],
             [
                 .. (monitor?.Changes ?? []).Select(each => new HealthChangeAnswer(
                     Format(each.At), each.HasEnded, Describe(each.Problem))),
             ]);
     }
+
+    private static bool IsSetUp(string code, NodeStatus status) => code switch
+    {
+        HealthCodes.BackupOld => status.HasBackup(),
+        HealthCodes.ShippingBehind => status.Shipper is not null,
+        _ => true,
+    };
 
     private static HealthProblemAnswer Describe(HealthProblem problem) => new(
         problem.Code, problem.Subject, NameOf(problem.Severity), problem.Message,

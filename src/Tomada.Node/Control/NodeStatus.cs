@@ -54,6 +54,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// </summary>
     public Backup.Shipping.EventShipper? Shipper { get; set; }
 
+    /// <summary>Returns whether the data directory has ever been backed up.</summary>
+    public Func<bool> HasBackup { get; set; } = () => false;
+
     /// <summary>The results of the health checks.</summary>
     public HealthReport Health { get; set; } = new(null);
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.WebSockets;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Tomada.Devices;
@@ -14,6 +15,9 @@ public sealed record SimulatedChargerOptions
 
     /// <summary>As the gateway has it.</summary>
     public required ChargerConfig Charger { get; init; }
+
+    /// <summary>The password for HTTP Basic authentication; null sends none.</summary>
+    public string? Password { get; init; }
 
     /// <summary>Where cars of this machine find its sockets.</summary>
     public required string CableFolder { get; init; }
@@ -146,6 +150,13 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
     {
         using ClientWebSocket socket = new();
         socket.Options.AddSubProtocol("ocpp1.6");
+        if (options.Password is { } password)
+        {
+            byte[] credentials = Encoding.UTF8.GetBytes($"{options.Charger.Id}:{password}");
+            socket.Options.SetRequestHeader(
+                "Authorization", $"Basic {Convert.ToBase64String(credentials)}");
+        }
+
         await socket.ConnectAsync(
             new Uri(options.Gateway, $"ocpp/{Uri.EscapeDataString(options.Charger.Id)}"), ct)
             .ConfigureAwait(false);

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -63,6 +64,43 @@ public sealed class SetupRouteTests : IAsyncLifetime
             (await _setup.ChargerKeyAsync(new("CP"), Stop)).Text,
             (await _control.PublishedAsync(Stop)).OfType<PutEvse>().Single().StationKey.ToString());
     }
+
+    [Fact]
+    public async Task A_connector_that_gets_the_default_tariff_is_not_listed_as_skipped()
+    {
+        const string Missing = "connector: refers to a missing tariff";
+        await PublishTariffAsync();
+        string feed = Feed("Praia").Replace(
+            "\"format\"", "\"tariff_ids\": [\"gone\"], \"format\"", StringComparison.Ordinal);
+        ImportPreviewAnswer unpriced = await PreviewAsync(feed, adopt: true, null);
+        Assert.Contains(unpriced.Skipped, each => each.Reason == Missing);
+
+        ImportPreviewAnswer preview = await PreviewAsync(feed, adopt: true, Tariff);
+        Assert.Empty(preview.Skipped);
+        Assert.Contains(preview.Corrected, each => each.Reason == Missing);
+    }
+
+    [Fact]
+    public async Task An_imported_EVSE_is_no_problem_until_it_has_a_station()
+    {
+        await PublishTariffAsync();
+        await RunAsync(await PreviewAsync(Feed("Praia"), adopt: true, Tariff));
+        JsonNode overview = await GetAsync("/overview");
+        Assert.Equal(1, (int)overview["withoutStation"]!);
+        Assert.Empty(overview["problems"]!.AsArray());
+        Assert.False((bool)(await GetAsync("/evses/m1"))["evse"]!["hasStation"]!);
+
+        await _control.AddChargerAsync(new("CP", ["br-aaa/m1"]), Stop);
+        overview = await GetAsync("/overview");
+        Assert.Equal(0, (int)overview["withoutStation"]!);
+        Assert.True((bool)Assert.Single(overview["problems"]!.AsArray())!["evse"]!["hasStation"]!);
+    }
+
+    [Fact]
+    public async Task The_backup_checks_of_a_new_node_are_not_set_up() => Assert.Equal(
+        ["backup-old", "shipping-behind"],
+        (await GetAsync("/health"))["checks"]!.AsArray()
+            .Where(each => !(bool)each!["isSetUp"]!).Select(each => (string)each!["code"]!));
 
     [Fact]
     public async Task An_import_that_the_ledger_partly_rejects_names_the_failed_records()
@@ -142,6 +180,9 @@ public sealed class SetupRouteTests : IAsyncLifetime
             return false;
         }
     }
+
+    private async Task<JsonNode> GetAsync(string path) =>
+        JsonNode.Parse((await _node.CallAsync($"GET {path}")).GetRawText())!;
 
     private static string Feed(string name) =>
         $$"""

@@ -134,9 +134,11 @@ public sealed class BackupMakerTests : IDisposable
         Assert.Empty(Check());
         wall.Advance(TimeSpan.FromHours(3));
         Assert.Contains("never", Assert.Single(Check()).Message, StringComparison.Ordinal);
+        Assert.False(last.Exists);
         new BackupMaker(_site.Data, BackupSite.Silent, wall).Run(_site.Archive, null);
         wall.Advance(TimeSpan.FromHours(2) - TimeSpan.FromSeconds(1));
         Assert.Empty(Check());
+        Assert.True(last.Exists);
         wall.Advance(TimeSpan.FromSeconds(2));
         Assert.Equal(HealthCodes.BackupOld, Assert.Single(Check()).Code);
 

@@ -3860,6 +3860,8 @@ export interface components {
              * @description Its uptime in the last 30 days, in thousandths. Null if it was not offered in that time.
              */
             uptimePermille: null | number;
+            /** @description False if it was imported and has no charging station yet. */
+            hasStation: boolean;
         };
         /** @description An invoice or credit note that another company should send. */
         ExpectedInvoice: {
@@ -3970,6 +3972,11 @@ export interface components {
             severity: string;
             /** @description Whether it finds no problem. */
             passed: boolean;
+            /**
+             * @description False for `backup-old` until the first backup, and for `shipping-behind` while shipping is off. Such a check can pass although nothing is backed up.
+             * @default true
+             */
+            isSetUp: boolean;
         };
         /** @description A problem that a health check has found. */
         HealthProblem: {
@@ -5706,8 +5713,13 @@ export interface components {
              * @description The number of offers that have expired.
              */
             offersExpired: number;
-            /** @description The most urgent EVSEs that drivers cannot use. */
+            /** @description The most urgent EVSEs that drivers cannot use, except those that `withoutStation` counts. */
             problems: components["schemas"]["EvseProblem"][];
+            /**
+             * Format: int32
+             * @description The number of imported EVSEs that have no charging station yet, and no reservation.
+             */
+            withoutStation: number;
         };
         /** @description The sessions at this company's EVSEs on one day, in UTC. */
         OverviewDay: {
@@ -6427,7 +6439,7 @@ export interface components {
             isConnected: boolean;
             /** @description Whether it has a driver. */
             hasDriver: boolean;
-            /** @description Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc session of one of its own drivers. */
+            /** @description Whether one of its EVSEs has a CDR on the ledger, or a finished ad hoc session of one of its own drivers. For a company without locations, whether one of its drivers has a CDR. */
             hasCdr: boolean;
         };
         /** @description The members that get the company's card list. */

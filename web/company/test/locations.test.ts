@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { change, currenciesOf, halves } from '../src/dashboard/figures';
+import { change, currenciesOf, halves, unlisted } from '../src/dashboard/figures';
 import type { Evse } from '../src/locations/api';
 import { duration, locationRows, passes, spansOf } from '../src/locations/status';
 
 const evse = (location: string, status: string, uptimePermille: number | null = null): Evse => ({
   id: `${location}-1`, location, label: null, connectors: [], maxPowerW: 22_000, status,
-  since: null, offer: 'OPEN', offerUntil: '', reservations: 0, uptimePermille,
+  since: null, offer: 'OPEN', offerUntil: '', reservations: 0, uptimePermille, hasStation: true,
 });
 const location = (id: string) =>
   ({ id, name: id, address: '', city: '', latitudeE6: 0, longitudeE6: 0 });
@@ -49,4 +49,12 @@ test('a trend compares two equal ranges, and needs an earlier total', () => {
   expect(currenciesOf(days)).toEqual(['BRL', 'EUR']);
   expect([change(112, 100, 'en'), change(50, 100, 'en'), change(5, 0, 'en')])
     .toEqual(['+12%', '-50%', null]);
+});
+
+test('imported charge points without a station are counted and filtered on their own', () => {
+  const statuses = [{ status: 'OUT_OF_SERVICE', count: 223 }, { status: 'AVAILABLE', count: 2 }];
+  expect(unlisted({ statuses, problems: [], withoutStation: 222 })).toBe(1);
+  const off = evse('a', 'OUT_OF_SERVICE');
+  expect([off, { ...off, hasStation: false }].map((each) => passes(each, 'NO_STATION')))
+    .toEqual([false, true]);
 });

@@ -13,8 +13,8 @@
   interface Props {
     label: string;
     value?: Place | null | undefined;
-    /** Called after the user chose a place or cleared the field. */
-    choose?: ((place: Place | null) => void) | undefined;
+    /** Called after the user chose a place or cleared the field. A search match has details. */
+    choose?: ((place: Place | null, match?: FoundPlace) => void) | undefined;
     /** Shows the label only to screen readers. */
     hideLabel?: boolean;
   }
@@ -46,9 +46,9 @@
     return pending.signal;
   }
 
-  function set(place: Place | null) {
+  function set(place: Place | null, match?: FoundPlace) {
     value = place;
-    choose?.(place);
+    choose?.(place, match);
   }
 
   function close() {
@@ -78,7 +78,7 @@
   async function take(option: FoundPlace | 'me') {
     const signal = close();
     if (option !== 'me') {
-      set({ id: option.id, name: option.name, at: option.at });
+      set({ id: option.id, name: option.name, at: option.at }, option);
       return;
     }
     message = 'locating';

@@ -30,6 +30,11 @@
     background: var(--card);
   }
 
+  .side,
+  .tabs {
+    flex-wrap: wrap;
+  }
+
   .tabs {
     padding: 0;
     background: none;
@@ -66,14 +71,33 @@
     font-weight: 650;
   }
 
-  /* With the icons above their labels, six sections fit on a phone. */
+  /* With the icons above their labels, six sections fit on a phone, or two rows of four. */
   @media (max-width: 719px) {
     .top {
       gap: 0;
       padding: 0 0.3rem;
     }
 
-    .top a {
+    .side {
+      display: grid;
+      grid-template-columns: repeat(4, 1fr);
+      gap: 0;
+      padding: 0 0.3rem;
+    }
+
+    .side a {
+      position: relative;
+    }
+
+    .side .count {
+      position: absolute;
+      top: 3px;
+      left: calc(50% + 8px);
+      font-size: 1em;
+    }
+
+    .top a,
+    .side a {
       flex: auto;
       flex-direction: column;
       justify-content: center;
@@ -82,7 +106,8 @@
       font-size: 11.5px;
     }
 
-    .top a :global(svg) {
+    .top a :global(svg),
+    .side a :global(svg) {
       width: 20px;
       height: 20px;
     }

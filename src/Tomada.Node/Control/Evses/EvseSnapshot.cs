@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
 
@@ -59,6 +60,10 @@ internal sealed class EvseSnapshot(
 
     public string? StationOf(EvseId evse) => _reported.GetValueOrDefault(evse).Station;
 
+    public bool HasStation(Evse evse) =>
+        evse.Published.StationKey != ImportPlan.NoStation
+        || _reported.ContainsKey(evse.Published.Evse);
+
     public EvseSummaryAnswer Describe(Evse evse, StatusHistory history, int? uptimePermille)
     {
         PutEvse published = evse.Published;
@@ -74,7 +79,8 @@ internal sealed class EvseSnapshot(
             OfferOf(evse),
             evse.AvailableUntil,
             Reservations.CountPending(state, published.Evse, now),
-            uptimePermille);
+            uptimePermille,
+            HasStation(evse));
     }
 
     private string OfferOf(Evse evse) => evse switch

@@ -45,13 +45,15 @@ internal static class Overview
             offers.Count(until => until <= seen.Now),
             [
                 .. all.Where(each => s_problems.Contains(each.Status))
+                    .Where(each => seen.HasStation(each.Evse) || each.Reservations > 0)
                     .OrderByDescending(each => each.Reservations > 0)
                     .ThenBy(each => Array.IndexOf(s_problems, each.Status))
                     .Take(EvseLimits.ProblemsMax)
                     .Select(each => new EvseProblemAnswer(
                         seen.Describe(each.Evse, statuses, null),
                         seen.State.Locations[each.Evse.Published.Location].Name)),
-            ]);
+            ],
+            all.Count(each => !seen.HasStation(each.Evse) && each.Reservations == 0));
     }
 
     public static IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(NodeStatus status, int days) =>

@@ -16,7 +16,7 @@ internal sealed class ImportPlan
     /// The key of an EVSE that has no charging station yet. It is a hash, so nobody can sign with
     /// it. Adding an OCPP station replaces it.
     /// </summary>
-    private static readonly PublicKey s_noStation = new(Digest.Of("no charging station"u8));
+    public static readonly PublicKey NoStation = new(Digest.Of("no charging station"u8));
 
     private readonly LedgerState _state;
     private readonly List<(Body Body, string Change)> _records = [];
@@ -89,7 +89,7 @@ internal sealed class ImportPlan
         }
 
         PutEvse wanted = new(
-            evse.Id, evse.Location, known?.Published.StationKey ?? s_noStation, evse.Connectors,
+            evse.Id, evse.Location, known?.Published.StationKey ?? NoStation, evse.Connectors,
             evse.Tariff, evse.Label, known?.Published.MeterKey);
         PutEvse? published = known is { IsWithdrawn: false } ? known.Published : null;
         Repriced += published is not null && published.Tariff != wanted.Tariff ? 1 : 0;

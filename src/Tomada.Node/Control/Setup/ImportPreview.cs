@@ -16,8 +16,16 @@ internal sealed class ImportPreview
 {
     private const int IdLength = 16;
 
+    /// <summary>How the reasons start that leave a connector with the default tariff.</summary>
+    private static readonly string[] s_unpriced =
+    [
+        "connector: refers to a missing tariff", "connector: tariff of type ",
+        "connector: no price, ",
+    ];
+
     private readonly OcpiImport _import;
     private readonly StationList _list;
+    private readonly bool _hasDefaultTariff;
 
     /// <param name="files">The content of each file.</param>
     /// <param name="adopts">Whether records of other companies become this company's.</param>
@@ -28,6 +36,7 @@ internal sealed class ImportPreview
         ReadOnlyMemory<byte>[] files, bool adopts, TariffId? tariff, LedgerClient ledger)
     {
         _import = new OcpiImport(ledger.Self);
+        _hasDefaultTariff = tariff is not null;
         int left = SetupLimits.ImportBytesMax;
         foreach ((int i, ReadOnlyMemory<byte> file) in files.Index())
         {
@@ -59,18 +68,21 @@ internal sealed class ImportPreview
         Dictionary<string, string> first = report.LeftOut.DistinctBy(each => each.Rule)
             .ToDictionary(each => each.Rule, each => each.First);
         // An import offers nothing for reservations, so notes about offers do not apply.
-        IEnumerable<ImportNoteAnswer> skipped = Stations.LeftOut
+        ILookup<bool, ImportNoteAnswer> notes = Stations.LeftOut
             .Where(each => !each.Key.StartsWith("offer:", StringComparison.Ordinal))
             .Select(each => new ImportNoteAnswer(
                 each.Key, each.Value, first.GetValueOrDefault(each.Key)))
-            .Append(new("EVSE: already published at another location", plan.Moved, null));
+            .Append(new("EVSE: already published at another location", plan.Moved, null))
+            .Where(each => each.Count > 0)
+            .ToLookup(IsSkipped);
         return new ImportPreviewAnswer(
             Id, [.. _list.OtherCompanies.Select(each => each.Value)],
             plan.Count(each => each is PutLocation), plan.Count(each => each is PutEvse),
             plan.Count(each => each is PutOcpiTariff), plan.Repriced,
             Stations.LeftOut.GetValueOrDefault(FolderStations.NoTariff), plan.Rows(),
-            [.. skipped.Where(each => each.Count > 0)],
+            [.. notes[true]],
             [
+                .. notes[false],
                 .. report.Warnings.Concat(report.Corrections.Except(report.LeftOut))
                     .Select(each => new ImportNoteAnswer(each.Rule, each.Count, each.First)),
             ],
@@ -81,4 +93,7 @@ internal sealed class ImportPreview
                     usual.Micros)
                 : null);
     }
+
+    private bool IsSkipped(ImportNoteAnswer note) => !_hasDefaultTariff
+        || !s_unpriced.Any(each => note.Reason.StartsWith(each, StringComparison.Ordinal));
 }

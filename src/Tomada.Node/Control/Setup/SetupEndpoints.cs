@@ -34,14 +34,16 @@ internal static class SetupEndpoints
         LedgerState state = status.RequireLedger().State;
         CompanyDevices devices = status.RequireDevices();
         IReadOnlyList<KnownCredential> credentials = devices.Registry.Credentials;
+        bool hasLocation = state.Locations.Any(each => each.Key.Company == status.Company);
         return new SetupAnswer(
-            state.Locations.Any(each => each.Key.Company == status.Company),
+            hasLocation,
             state.TariffHashes.Any(each => each.Key.Company == status.Company),
             credentials.Any(each => each.Device.Kind == DeviceKind.Station),
             (await devices.StationsAsync(stop)).Any(each => each.IsOnline),
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
-            state.Cdrs.Values.Any(each => each.Evse.Company == status.Company)
+            state.Cdrs.Values.Any(each => (hasLocation ? each.Evse.Company : each.Home)
+                == status.Company)
             || status.Cpo?.Store.HasOwnSession() == true);
     }
 

@@ -6,13 +6,15 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
+  import type { KeyOf } from '../../../shared/texts';
   import type { Facts } from '../answers';
   import type { Overview } from '../locations/api';
-  import { evseLink, nameOf, problems, toneOf } from '../locations/status';
+  import { evseLink, nameOf, toneOf } from '../locations/status';
   import { statusText } from '../locations/status.texts';
   import { mattersOf, tones, type Matter, type Tone } from '../matters';
   import { t as matterText } from '../matters.texts';
   import { cash, control, ledgerMs, named, when } from '../world';
+  import { unlisted } from './figures';
   import { t } from './texts';
 
   const { facts, overview }: { facts: Facts; overview: Overview | undefined } = $props();
@@ -46,18 +48,17 @@
     ].join(' · '),
   });
 
-  const counted = (text: 'more' | 'expiring' | 'expired' | 'reports', n: number, href: string): Item[] =>
-    (n > 0 ? [{ tone: 'wait', text: $t(text, { n }), href }] : []);
+  const counted = (text: KeyOf<typeof t>, n: number, href: string, tone: Tone = 'wait'): Item[] =>
+    (n > 0 ? [{ tone, text: $t(text, { n }), href }] : []);
 
-  const unusable = $derived((overview?.statuses ?? [])
-    .reduce((sum, { status, count }) => sum + (problems.includes(status) ? count : 0), 0));
   const items = $derived([
     ...mattersOf(facts, $ledgerMs).map(ofMatter),
-    ...(overview?.problems ?? []).map(ofProblem),
-    ...counted('more', unusable - (overview?.problems.length ?? 0), '#/chargers?status=PROBLEM'),
     ...counted('reports', reports.data?.openCount ?? 0, '#/reports'),
+    ...(overview?.problems ?? []).map(ofProblem),
+    ...counted('more', overview ? unlisted(overview) : 0, '#/chargers?status=PROBLEM'),
     ...counted('expired', overview?.offersExpired ?? 0, '#/chargers?status=EXPIRED'),
     ...counted('expiring', overview?.offersExpiring ?? 0, '#/chargers'),
+    ...counted('noStation', overview?.withoutStation ?? 0, '#/chargers?status=NO_STATION', 'calm'),
   ].sort((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone)));
 </script>
 

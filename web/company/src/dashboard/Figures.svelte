@@ -40,7 +40,7 @@
       href="#/finance"
     />
   {:else}
-    <Stat label={$t('revenue')} icon={Banknote} value="0" detail={trend(() => 0)} />
+    <Stat label={$t('revenue')} icon={Banknote} value={$t('revenue.none')} detail={trend(() => 0)} />
   {/each}
   <Stat
     label={$t('sessions')}

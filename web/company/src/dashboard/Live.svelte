@@ -50,7 +50,7 @@
     </li>
     <li class="row spread">
       <span class="soft">{$t('balance', { n: facts.accounts?.period ?? 1 })}</span>
-      <strong>{balances.join(', ') || '0'}</strong>
+      <strong>{balances.join(', ') || $t('balance.none')}</strong>
     </li>
     {#if peers.length > 0}
       <li class="row spread">

@@ -2,6 +2,7 @@
 import { sumsOf, type Language } from '../../../shared/format';
 import type { Money } from '../answers';
 import type { Overview } from '../locations/api';
+import { problems } from '../locations/status';
 
 type Day = Overview['days'][number];
 
@@ -25,3 +26,10 @@ export const change = (now: number, before: number, language: Language): string 
     ? null
     : new Intl.NumberFormat(language, { style: 'percent', signDisplay: 'exceptZero' })
         .format(now / before - 1));
+
+/** Counts the unusable charge points that have a charging station and no line of their own. */
+export const unlisted = (
+  overview: Pick<Overview, 'statuses' | 'problems' | 'withoutStation'>,
+): number => overview.statuses
+  .reduce((sum, { status, count }) => sum + (problems.includes(status) ? count : 0), 0)
+  - overview.problems.length - overview.withoutStation;

@@ -6,9 +6,10 @@ export const t = texts({
   days: ['{n} days', '{n} dias'],
   energy: ['Energy', 'Energia'],
   revenue: ['Revenue', 'Receita'],
+  'revenue.none': ['None', 'Nenhuma'],
   sessions: ['Sessions', 'Sessões'],
   uptime: ['Uptime', 'Disponibilidade'],
-  'uptime.detail': ['Offline time counts as down', 'Tempo offline conta como parada'],
+  'uptime.detail': ['Offline time counts as down', 'O tempo offline reduz o índice'],
   trend: ['{change} vs. previous {n} days', '{change} sobre os {n} dias anteriores'],
   'trend.none': ['Last {n} days', 'Últimos {n} dias'],
   'chart.energy': ['Energy per day', 'Energia por dia'],
@@ -25,7 +26,8 @@ export const t = texts({
   all: ['View all', 'Ver todos'],
   upcoming: ['Upcoming reservations', 'Reservas futuras'],
   balance: ['Roaming balance, period {n}', 'Saldo de roaming, período {n}'],
-  peers: ['Companies connected', 'Empresas conectadas'],
+  'balance.none': ['None', 'Nenhum'],
+  peers: ['Other members connected', 'Outros membros conectados'],
   attention: ['Needs attention', 'Requer atenção'],
   calm: ['No open problems', 'Nenhuma pendência'],
   atRisk: [
@@ -36,6 +38,11 @@ export const t = texts({
   more: [
     '{n|# more charge point|# more charge points} cannot be used',
     'Mais {n|# ponto de recarga indisponível|# pontos de recarga indisponíveis}',
+  ],
+  noStation: [
+    '{n|# imported charge point has|# imported charge points have} no charging station yet',
+    '{n|# ponto de recarga importado ainda está|# pontos de recarga importados ainda estão} sem '
+      + 'estação',
   ],
   expiring: [
     '{n|# offer expires|# offers expire} within 7 days',

@@ -5,6 +5,7 @@
   import Badge from '../../../shared/ui/Badge.svelte';
   import Copy from '../../../shared/ui/Copy.svelte';
   import Dialog from '../../../shared/ui/Dialog.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import QrCode from '../../../shared/ui/QrCode.svelte';
   import Table from '../../../shared/ui/Table.svelte';
@@ -76,32 +77,36 @@
 </div>
 <Loaded from={devices}>
   {#snippet children(rows)}
-    <Table
-      label={$t('tab.devices')}
-      {rows}
-      {columns}
-      idOf={(row) => `${row.id} ${row.credential}`}
-      searchText={(row) => row.id}
-    >
-      {#snippet cell(row, key)}
-        {#if key === 'id'}
-          {row.id}
-        {:else if key === 'credential'}
-          <Badge
-            tone={row.credential === 'TOKEN' ? 'wait' : 'calm'}
-            text={$t(`credential.${credentialOf(row)}`)}
-          />
-        {:else}
-          <Action
-            label={$t('revoke')}
-            meaning={$t('revoke.means', { id: row.id })}
-            needs="operate"
-            act={revoke(row)}
-            quiet
-          />
-        {/if}
-      {/snippet}
-    </Table>
+    {#if rows.length === 0}
+      <Empty title={$t('devices.none')} text={$t('devices.noneWhy')} />
+    {:else}
+      <Table
+        label={$t('tab.devices')}
+        {rows}
+        {columns}
+        idOf={(row) => `${row.id} ${row.credential}`}
+        searchText={(row) => row.id}
+      >
+        {#snippet cell(row, key)}
+          {#if key === 'id'}
+            {row.id}
+          {:else if key === 'credential'}
+            <Badge
+              tone={row.credential === 'TOKEN' ? 'wait' : 'calm'}
+              text={$t(`credential.${credentialOf(row)}`)}
+            />
+          {:else}
+            <Action
+              label={$t('revoke')}
+              meaning={$t('revoke.means', { id: row.id })}
+              needs="operate"
+              act={revoke(row)}
+              quiet
+            />
+          {/if}
+        {/snippet}
+      </Table>
+    {/if}
   {/snippet}
 </Loaded>
 {#if token}

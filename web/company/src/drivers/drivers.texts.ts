@@ -110,6 +110,11 @@ export const t = texts({
     'These stations use the MQTT API. Add OCPP stations under Locations.',
     'Estas estações usam a API MQTT. Adicione estações OCPP em Locais.',
   ],
+  'devices.none': ['No MQTT stations', 'Nenhuma estação MQTT'],
+  'devices.noneWhy': [
+    'You need a token only for a device that uses the MQTT API directly.',
+    'O token só é necessário para um dispositivo que usa a API MQTT diretamente.',
+  ],
   'device.id': ['Device ID', 'ID do dispositivo'],
   'device.id.hint': [
     'Lowercase letters, digits and hyphens.',

@@ -33,6 +33,7 @@
   const vote = $derived(contest?.votes.find((each) => each.company === self));
   // Earlier editions have no withdrawal, and no confirmation without a report.
   const isEdition3 = $derived(($facts?.rules?.rules.edition ?? 1) >= 3);
+  const hasDeadline = $derived($facts?.rules?.rules.paymentMs !== undefined);
   const isReportedAgain = $derived(contest?.reportedAgainAt !== undefined);
   let draft = $state(emptyDraft());
 
@@ -54,8 +55,11 @@
   <dl class="facts">
     <dt>{$t('periodColumn')}</dt>
     <dd>{period}</dd>
-    <dt>{$t('pay.due')}</dt>
-    <dd><When at={open.due} /></dd>
+    <dt>{$t(hasDeadline ? 'pay.due' : 'pay.expected')}</dt>
+    <dd>
+      <When at={open.due} />
+      {#if !hasDeadline}<div class="soft small">{$t('pay.noDeadline')}</div>{/if}
+    </dd>
     <dt>{$t('pay.reference')}</dt>
     <dd><code>{reference}</code> <Copy value={reference} what={$t('pay.reference')} /></dd>
     {#each contest?.votes ?? [] as each (each.company)}

@@ -7,7 +7,7 @@ export const t = texts({
   charged: ['Charged', 'Cobrado'],
   admitted: ['Undisputed', 'Reconhecido'],
   deadline: ['Deadline', 'Prazo'],
-  status: ['Status', 'Situação'],
+  status: ['Status', 'Status'],
   parties: [
     '{debtor} disputes a charge from {creditor}',
     '{debtor} contesta uma cobrança de {creditor}',
@@ -84,7 +84,9 @@ export const t = texts({
     'Contestada automaticamente, sob a alegação de que os valores assinados pelo medidor não '
     + 'comprovam a energia.',
   ],
-  accepts: ['It accepts {admitted} of {total}.', 'Reconhece {admitted} de {total}.'],
+  accepts: [
+    '{debtor} agrees to pay {admitted} of {total}.', '{debtor} aceita pagar {admitted} de {total}.',
+  ],
   maintains: ['It upholds the full charge of {total}.', 'Mantém a cobrança integral de {total}.'],
   'statement.of': ['Statement of {company}', 'Justificativa de {company}'],
   'statement.yours': ['Your statement', 'Sua justificativa'],

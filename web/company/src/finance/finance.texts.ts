@@ -21,7 +21,7 @@ export const t = texts({
   'tab.limits': ['Credit limits', 'Limites de crédito'],
   'tab.periods': ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],
-  status: ['Status', 'Situação'],
+  status: ['Status', 'Status'],
 
   'stat.balance': ['Your balance', 'Seu saldo'],
   'stat.balanceHint': ['If period {n} closed now', 'Se o período {n} fechasse agora'],
@@ -85,10 +85,15 @@ export const t = texts({
     'Payments are created when a period closes.',
     'Os pagamentos são gerados quando um período fecha.',
   ],
-  'pay.to': ['You pay {to}', 'Você paga a {to}'],
+  'pay.to': ['You pay {to}', 'Você paga à {to}'],
   'pay.from': ['{from} pays you', '{from} paga a você'],
-  'pay.between': ['{from} pays {to}', '{from} paga a {to}'],
+  'pay.between': ['{from} pays {to}', '{from} paga à {to}'],
   'pay.due': ['Due', 'Vencimento'],
+  'pay.expected': ['Expected by', 'Previsto até'],
+  'pay.noDeadline': [
+    'The network’s rules set no deadline. Your node expects payment within 3 days.',
+    'As regras da rede não definem prazo. Seu nó espera o pagamento em até 3 dias.',
+  ],
   'pay.reference': ['Payment reference', 'Referência do pagamento'],
   'stage.open': ['Open', 'Em aberto'],
   'stage.overdue': ['Overdue', 'Vencido'],
@@ -159,19 +164,19 @@ export const t = texts({
     'A devedora marcou este pagamento como pago novamente. Ele conta como pago quando mais da '
     + 'metade dos outros membros votar que foi.',
   ],
-  writeOff: ['Vote to write off', 'Votar pela baixa'],
+  writeOff: ['Vote to write off', 'Votar para cancelar a cobrança'],
   'writeOff.means': [
     'Once a quorum has voted, the payment is closed unpaid and {to} bears the loss of '
     + '{amount}. This cannot be undone.',
     'Quando houver quórum, o pagamento é encerrado sem ser pago e {to} arca com a perda de '
     + '{amount}. Não é possível desfazer.',
   ],
-  'writeOff.withdraw': ['Withdraw write-off vote', 'Retirar voto pela baixa'],
+  'writeOff.withdraw': ['Withdraw write-off vote', 'Retirar voto pelo cancelamento'],
   'writeOff.withdrawMeans': [
     'Your vote to write off the {amount} owed to {to} no longer counts.',
-    'Seu voto pela baixa de {amount} devidos a {to} deixa de contar.',
+    'Seu voto para cancelar a cobrança de {amount} devidos a {to} deixa de contar.',
   ],
-  'writeOff.votes': ['Votes to write off', 'Votos pela baixa'],
+  'writeOff.votes': ['Votes to write off', 'Votos pelo cancelamento'],
 
   'limit.default': [
     'Where no limit is set, a company can owe all other members together {limit}.',

@@ -4,9 +4,11 @@
   import CalendarClock from '@lucide/svelte/icons/calendar-clock';
   import Gauge from '@lucide/svelte/icons/gauge';
   import PlugZap from '@lucide/svelte/icons/plug-zap';
+  import Plus from '@lucide/svelte/icons/plus';
   import { power, visible } from '../../../shared/format';
   import { HttpError } from '../../../shared/http';
   import { resource } from '../../../shared/resource.svelte';
+  import { link } from '../../../shared/router';
   import { plugName } from '../../../shared/station';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Navigation from '../../../shared/ui/Navigation.svelte';
@@ -14,7 +16,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import FaultReports from '../reports/FaultReports.svelte';
   import SessionList from '../sessions/SessionList.svelte';
-  import { language, may, when } from '../world';
+  import { control, language, may, when } from '../world';
   import { readEvse, refreshMs } from './api';
   import { t } from './charger.texts';
   import EvseDetails from './EvseDetails.svelte';
@@ -32,6 +34,8 @@
   const { id, view }: { id: string; view: string } = $props();
 
   const page = resource((signal) => readEvse(id, signal), refreshMs);
+  const reports = resource((signal) => control.get<{ items: unknown[] }>(
+    `/fault-reports?open=true&evse=${encodeURIComponent(id)}`, signal), 3 * refreshMs);
   const views = $derived([
     'overview', 'sessions', 'reports',
     ...($may('operate') ? ['log'] as const : []),
@@ -51,12 +55,17 @@
   <Loaded from={page}>
     {#snippet children(detail)}
       {@const { evse, location, charger, history } = detail}
-      {@const advice = `advice.${evse.status}`}
+      {@const advice = `advice.${evse.hasStation ? evse.status : 'NO_STATION'}`}
       <PageHeader
         title={nameOf(evse)}
         subtitle={addressOf(location)}
         back={{ href: locationLink(location.id), label: visible(location.name) }}
       >
+        {#if !evse.hasStation && $may('operate')}
+          <a class="button primary" href={link(['chargers', 'new'], { location: location.id, evse: id })}>
+            <Plus aria-hidden="true" />{$common('addCharger')}
+          </a>
+        {/if}
         <ServiceActions evses={[evse]} scope={{ evse: id }} changed={page.refresh} />
       </PageHeader>
       {#if t.has(advice)}
@@ -64,6 +73,9 @@
           {$t(advice)}
           {#if evse.reservations > 0}<strong>{$t('atRisk', { n: evse.reservations })}</strong>{/if}
         </p>
+      {/if}
+      {#if current === 'overview' && reports.data?.items.length}
+        <p class="note"><a href={evseLink(id, 'reports')}>{$t('reported', { n: reports.data.items.length })}</a></p>
       {/if}
       <Navigation label={$t('views')} items={tabs} />
       {#if current === 'sessions'}<SessionList evse={id} />

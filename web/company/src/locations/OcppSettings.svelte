@@ -2,6 +2,7 @@
   import { visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
   import Dialog from '../../../shared/ui/Dialog.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import { control } from '../world';
@@ -33,24 +34,28 @@
 
 <Loaded from={read}>
   {#snippet children({ settings: rows })}
-    <Table
-      label={$t('settings')} {rows} {columns} idOf={(row) => row.key} searchText={(row) => row.key}
-      sort="key"
-    >
-      {#snippet cell(row, column)}
-        {#if column === 'key'}<code>{visible(row.key)}</code>
-        {:else if column === 'value'}<code>{visible(row.value ?? row.error ?? '')}</code>
-        {:else if row.readOnly}<span class="soft">{$t('readOnly')}</span>
-        {:else}
-          <button
-            type="button"
-            class="link"
-            onclick={() => (edited = { key: row.key, value: row.value ?? '' })}
-            >{$t('change')}<span class="hidden"> {visible(row.key)}</span></button
-          >
-        {/if}
-      {/snippet}
-    </Table>
+    {#if rows.length === 0}
+      <Empty title={$t('settings.none')} text={$t('settings.noneWhy')} />
+    {:else}
+      <Table
+        label={$t('settings')} {rows} {columns} idOf={(row) => row.key} searchText={(row) => row.key}
+        sort="key"
+      >
+        {#snippet cell(row, column)}
+          {#if column === 'key'}<code>{visible(row.key)}</code>
+          {:else if column === 'value'}<code>{visible(row.value ?? row.error ?? '')}</code>
+          {:else if row.readOnly}<span class="soft">{$t('readOnly')}</span>
+          {:else}
+            <button
+              type="button"
+              class="link"
+              onclick={() => (edited = { key: row.key, value: row.value ?? '' })}
+              >{$t('change')}<span class="hidden"> {visible(row.key)}</span></button
+            >
+          {/if}
+        {/snippet}
+      </Table>
+    {/if}
   {/snippet}
 </Loaded>
 {#if edited}

@@ -28,7 +28,8 @@
 
 {#if $may('operate')}
   {#each changes as { change, icon: Glyph, offers } (change)}
-    {@const affected = evses.filter((evse) => offers.some((offer) => offer === evse.offer))}
+    {@const affected = evses.filter((evse) => offers.some((offer) => offer === evse.offer)
+      && (evse.hasStation || change === 'off'))}
     {#if affected.length > 0}
       <button
         type="button"

@@ -12,7 +12,7 @@
     onchange={(event) => setQuery({ status: event.currentTarget.value, page: '' })}
   >
     <option value="">{$t('all')}</option>
-    {#each ['PROBLEM', ...statuses, 'PAUSED', 'EXPIRED'] as each (each)}
+    {#each ['PROBLEM', ...statuses, 'NO_STATION', 'PAUSED', 'EXPIRED'] as each (each)}
       <option value={each}>{$statusText(each)}</option>
     {/each}
   </select>

@@ -29,6 +29,21 @@ export const t = texts({
     'Drivers cannot use this charge point until you put it into service.',
     'Os motoristas só poderão usar este ponto de recarga quando você o colocar em serviço.',
   ],
+  'advice.NO_STATION': [
+    'This charge point was imported without a charging station. Add its station so that drivers '
+      + 'can use it.',
+    'Este ponto foi importado sem estação de recarga. Adicione a estação para que os motoristas '
+      + 'possam usá-lo.',
+  ],
+  reported: [
+    '{n|# open fault report|# open fault reports} from drivers',
+    '{n|# relato de falha em aberto|# relatos de falha em aberto}',
+  ],
+  'settings.none': ['No settings', 'Nenhuma configuração'],
+  'settings.noneWhy': [
+    'The charging station responded, but did not list any settings.',
+    'A estação de recarga respondeu, mas não informou nenhuma configuração.',
+  ],
   details: ['Details', 'Detalhes'],
   tariff: ['Tariff', 'Tarifa'],
   id: ['EVSE ID', 'ID do EVSE'],
@@ -91,9 +106,10 @@ export const t = texts({
     'A estação de recarga não aceitou a solicitação: {result}',
   ],
   'log.text': [
-    'The newest status reports, and the OCPP messages of sessions. Card IDs are masked.',
-    'Os informes de status mais recentes e as mensagens OCPP das sessões. Os IDs de cartão são '
-      + 'mascarados.',
+    'The newest status reports of this charge point, and the OCPP messages of sessions at the '
+      + 'whole charging station. Card IDs are masked.',
+    'Os informes de status mais recentes deste ponto e as mensagens OCPP das sessões de toda a '
+      + 'estação. Os IDs de cartão são mascarados.',
   ],
   'log.none': ['No messages yet', 'Nenhuma mensagem ainda'],
   time: ['Time', 'Horário'],

@@ -57,7 +57,8 @@ export const t = texts({
     'Para cumprir essas reservas, escolha “Pausar novas reservas”.',
   ],
   'off.charging': [
-    '{n|# session is|# sessions are} in progress.', '{n|# sessão está|# sessões estão} em andamento.',
+    '{n|# session is|# sessions are} in progress. This does not stop {n|it|them}.',
+    '{n|# sessão está|# sessões estão} em andamento. Esta ação não {n|a|as} interrompe.',
   ],
   unaffected: [
     'No reservation is affected. You owe no penalty.', 'Nenhuma reserva é afetada. Não há multa.',

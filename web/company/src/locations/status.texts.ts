@@ -12,6 +12,7 @@ export const t = texts({
   SWITCHED_OFF: ['Switched off', 'Desligado'],
   OUT_OF_SERVICE: ['Out of service', 'Fora de serviço'],
   PROBLEM: ['Any problem', 'Qualquer problema'],
+  NO_STATION: ['No charging station', 'Sem estação de recarga'],
   OPEN: ['Taking reservations', 'Aceitando reservas'],
   PAUSED: ['Reservations paused', 'Reservas pausadas'],
   EXPIRED: ['Offer expired', 'Oferta vencida'],

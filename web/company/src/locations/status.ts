@@ -40,9 +40,10 @@ export const locationLink = (id: string, ...rest: string[]): string =>
   link(['locations', id, ...rest]);
 export const evseLink = (id: string, ...rest: string[]): string => link(['chargers', id, ...rest]);
 
-/** Whether a charge point passes a filter: a status, a state of its offer, PROBLEM, or ''. */
+/** Whether a charge point passes a filter: a status, an offer state, PROBLEM, NO_STATION or ''. */
 export const passes = (evse: Evse, filter: string): boolean =>
   filter === '' || evse.status === filter || evse.offer === filter
+  || (filter === 'NO_STATION' && !evse.hasStation)
   || (filter === 'PROBLEM' && problems.includes(evse.status));
 
 export interface LocationRow extends Location {

@@ -195,9 +195,10 @@ export const t = texts({
     'Apague a duração do período de liquidação ou este fuso horário.',
   ],
   'help.paymentMs': [
-    'The time to pay after a period closes. If not set, the ledger enforces no deadline.',
+    'The time to pay after a period closes. If not set, the ledger enforces no deadline, '
+    + 'and this app shows a payment as overdue after 3 days.',
     'O prazo para pagar após o fechamento do período. Se não definido, o livro-razão não '
-    + 'impõe prazo.',
+    + 'impõe prazo, e este app mostra o pagamento como vencido após 3 dias.',
   ],
   'help.creditLimit': [
     'The most that a company can owe all members that set no limit of their own. Shown for a '

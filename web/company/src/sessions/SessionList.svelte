@@ -11,6 +11,7 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import Table from '../../../shared/ui/Table.svelte';
+  import { shortId } from '../locations/status';
   import { cash, control, facts, language, ledgerMs, named, when } from '../world';
   import Driver from './Driver.svelte';
   import {
@@ -165,7 +166,7 @@
             <a href={sessionLink(row.id)}>{$when(row.startedAt, 'minute')}</a>
           {:else if key === 'place'}
             {visible(place(row))}
-            <small>{[visible(row.label ?? ''), $named(row.cpo)].filter(Boolean).join(' · ')}</small>
+            <small>{[row.label ? visible(row.label) : shortId(row.evse), $named(row.cpo)].join(' · ')}</small>
           {:else if key === 'driver'}
             <Driver {row} />
           {:else if key === 'kind' || (key === 'energy' && row.kind === 'NO_SHOW')}

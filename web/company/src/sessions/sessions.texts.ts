@@ -50,7 +50,7 @@ export const t = texts({
   type: ['Type', 'Tipo'],
   energy: ['Energy', 'Energia'],
   amount: ['Amount', 'Valor'],
-  status: ['Status', 'Situação'],
+  status: ['Status', 'Status'],
   all: ['All', 'Todas'],
   estimate: ['Estimate', 'Estimativa'],
   original: ['Original amount:', 'Valor original:'],
@@ -76,7 +76,7 @@ export const t = texts({
   'state.CREDITED': ['Credited', 'Estornada'],
   'state.OWN': ['Completed', 'Concluída'],
   'state.FREE': ['Not billed', 'Sem cobrança'],
-  'state.WRITTEN_OFF': ['Written off', 'Baixada'],
+  'state.WRITTEN_OFF': ['Written off', 'Cobrança cancelada'],
 
   details: ['Details', 'Detalhes'],
   owedBeforeTax: ['Owed under reverse charge', 'Devido com cobrança reversa'],
@@ -189,7 +189,7 @@ export const t = texts({
     'The current CDR is credited in full and replaced by a new one with this energy.',
     'O CDR atual é estornado integralmente e substituído por outro com esta energia.',
   ],
-  writeOff: ['Write off', 'Dar baixa'],
+  writeOff: ['Write off', 'Cancelar cobrança'],
   'writeOff.means': [
     'Nobody pays for this session. If it has a CDR, that is credited in full.',
     'Ninguém paga por esta sessão. Se houver um CDR, ele é estornado integralmente.',

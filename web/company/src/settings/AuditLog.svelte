@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import type { components } from '../api-types';
   import { control, when } from '../world';
   import { actorName } from './actors';
-  import { label, t } from './settings.texts';
+  import { describe } from './audit';
+  import { t } from './settings.texts';
 
   let before = $state<number | null>(null);
   const log = resource(
@@ -14,8 +14,6 @@
       `/audit-log?before=${before ?? ''}`, signal),
     15_000,
   );
-
-  const shorten = (subject: string) => subject.replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/, '$1');
 </script>
 
 <section class="card stack" aria-label={$t('tab.audit')}>
@@ -31,11 +29,12 @@
         </thead>
         <tbody>
           {#each page.items as { number, time, actor, address, action, subject, status } (number)}
+            {@const { title, detail } = $describe(action, subject)}
             <tr>
               <td data-name={$t('audit.time')}>{$when(time, 'minute')}</td>
               <td data-name={$t('audit.actor')}>{$actorName(actor)}<small>{address}</small></td>
               <td data-name={$t('audit.action')}>
-                {$label(`action.${action}`)}<small>{visible(shorten(subject ?? ''))}</small>
+                {title}<small>{detail}</small>
               </td>
               <td data-name={$t('audit.result')}>
                 {#if status === null}<Badge text={$t('audit.unknown')} tone="wait" />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import CircleDashed from '@lucide/svelte/icons/circle-dashed';
   import CircleX from '@lucide/svelte/icons/circle-x';
   import { integer, visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
@@ -22,7 +23,7 @@
 
 <Loaded from={health}>
   {#snippet children({ ready, problems, checks, changes })}
-    {@const passed = checks.filter((each) => each.passed).length}
+    {@const passed = checks.filter((each) => each.passed && each.isSetUp).length}
     <div class="grid" style:--column="9.5rem">
       <Stat label={$t('node')} value={$t(ready ? 'ready' : 'notReady')} />
       <Stat label={$t('passed')} value={$t('of', { n: passed, all: checks.length })} />
@@ -51,11 +52,14 @@
       <h2 id="checks">{$t('checks')}</h2>
       <ul class="grid checks" style:--column="17rem">
         {#each checks as check (check.code)}
-          {@const Icon = check.passed ? CircleCheck : CircleX}
+          {@const isUnused = check.passed && !check.isSetUp}
+          {@const Icon = isUnused ? CircleDashed : check.passed ? CircleCheck : CircleX}
           <li>
-            <span class={check.passed ? 'good' : 'bad'}><Icon aria-hidden="true" /></span>
+            <span class={isUnused ? 'wait' : check.passed ? 'good' : 'bad'}><Icon aria-hidden="true" /></span>
             {$label(`check.${check.code}`)}
-            <span class="hidden">{$t(check.passed ? 'ok' : 'failed')}</span>
+            {#if isUnused}
+              <Badge text={$t(check.code === 'backup-old' ? 'noneYet' : 'notSetUp')} tone="wait" />
+            {:else}<span class="hidden">{$t(check.passed ? 'ok' : 'failed')}</span>{/if}
           </li>
         {/each}
       </ul>
@@ -83,6 +87,10 @@
     margin: 0;
     padding: 0;
     list-style: none;
+  }
+
+  .wait {
+    color: var(--wait);
   }
 
   .good {

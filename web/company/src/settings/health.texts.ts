@@ -15,6 +15,8 @@ export const t = texts({
   warning: ['Warning', 'Aviso'],
   ok: ['Passed', 'Aprovada'],
   failed: ['Failed', 'Falhou'],
+  noneYet: ['None yet', 'Nenhum ainda'],
+  notSetUp: ['Not set up', 'Não configurado'],
   resolved: ['Resolved', 'Resolvido'],
   since: ['since {time}', 'desde {time}'],
   runbook: [

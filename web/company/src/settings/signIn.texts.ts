@@ -4,8 +4,8 @@ export const t = texts({
   title: ['Sign in', 'Entrar'],
   invited: ['Accept your invitation', 'Aceite seu convite'],
   'invited.how': [
-    'Choose how you will sign in. The invitation works once.',
-    'Escolha como você vai entrar. O convite funciona uma vez.',
+    'Set up your sign-in. The invitation works once.',
+    'Configure seu acesso. O convite funciona uma vez.',
   ],
   account: ['Use your staff account.', 'Use sua conta da equipe.'],
   noAccount: [

@@ -25,14 +25,21 @@
     /** Whether the ledger's edition stores the number that is printed on an EVSE. */
     hasLabels: boolean;
     back: string;
+    /** A published EVSE that the station is for. */
+    evse: string | null;
   }
-  const { locations, evses, tariffs, chargers, gateway: loaded, hasLabels, back }: Props = $props();
+  const {
+    locations, evses, tariffs, chargers, gateway: loaded, hasLabels, back, evse: wanted,
+  }: Props = $props();
 
   let gateway = $derived(loaded);
   const form = $state(untrack(() => ({
     identity: '',
     location: locations.length === 1 ? locations[0]?.location ?? '' : '',
-    points: [nextPoint([], tariffs[0] ?? '')],
+    points: [{
+      ...nextPoint([], tariffs[0] ?? ''),
+      existing: evses.find((each) => each.evse === wanted)?.evse ?? '',
+    }],
     listen: loaded.listen ?? '0.0.0.0:9000',
     opens: true,
   })));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  // The page that adds an OCPP charging station: #/chargers/new?location=ID.
+  // The page that adds an OCPP charging station: #/chargers/new?location=ID&evse=ID.
   import MapPin from '@lucide/svelte/icons/map-pin';
   import Tag from '@lucide/svelte/icons/tag';
   import { resource } from '../../../shared/resource.svelte';
@@ -42,7 +42,7 @@
       </Empty>
     {:else}
       {#key data}
-        <ChargerEditor {...data} {back} hasLabels={(facts.network.upgrade?.edition ?? 1) >= 3} />
+        <ChargerEditor {...data} {back} evse={$address.query.get('evse')} hasLabels={(facts.network.upgrade?.edition ?? 1) >= 3} />
       {/key}
     {/if}
   {/snippet}

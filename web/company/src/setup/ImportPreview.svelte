@@ -7,7 +7,7 @@
   import Table from '../../../shared/ui/Table.svelte';
   import type { Schemas } from './api';
   import { t } from './import.texts';
-  import { explain } from './importReasons';
+  import { explain, nameRecord } from './importReasons';
 
   const { preview }: { preview: Schemas['ImportPreview'] } = $props();
 
@@ -29,7 +29,7 @@
     {#each list as { reason, count, first } (reason)}
       <li>
         <strong>{integer(count, $language)} ×</strong> {visible(explain(reason, $language))}
-        {#if first}<div class="soft small">{$t('first', { record: visible(first) })}</div>{/if}
+        {#if first}<div class="soft small">{$t('first', { record: visible(nameRecord(first, $language)) })}</div>{/if}
       </li>
     {/each}
   </ul>

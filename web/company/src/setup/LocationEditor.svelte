@@ -3,6 +3,7 @@
   import { ownZone } from '../../../shared/format';
   import { parseCoordinates, type Position } from '../../../shared/map/geo';
   import PlaceSearch from '../../../shared/map/PlaceSearch.svelte';
+  import type { FoundPlace, Place } from '../../../shared/map/places';
   import { language } from '../../../shared/reader';
   import { go, link } from '../../../shared/router';
   import Lazy from '../../../shared/ui/Lazy.svelte';
@@ -45,6 +46,13 @@
   function show(center: Position) {
     form.coordinates = typed(center);
     focus = { center, zoom: streetZoom };
+  }
+
+  function choose(place: Place | null, match?: FoundPlace) {
+    if (place) {
+      show(place.at);
+    }
+    form.city ||= match?.kind === 'town' ? match.name : match?.kind === 'street' ? match.detail : '';
   }
 
   /** Kept after a failure, so that a retry cannot create the location twice. */
@@ -125,7 +133,7 @@
     </section>
     <section class="card stack top">
       <h2>{$t('location.position')}</h2>
-      <PlaceSearch label={$t('location.search')} choose={(place) => place && show(place.at)} />
+      <PlaceSearch label={$t('location.search')} {choose} />
       <div class="map">
         <Lazy script={() => import('../../../shared/map/Map.svelte')}>
           {#snippet children(View)}

@@ -74,3 +74,7 @@ export function explain(reason: string, language: Language): string {
   const text = pattern && wording ? rest.replace(pattern, wording) : rest;
   return subject === '' ? text : `${subjects[subject]?.[isEnglish ? 0 : 1] ?? subject}: ${text}`;
 }
+
+/** Translates "record 16". The ID and the OCPI field names after it stay as in the file. */
+export const nameRecord = (record: string, language: Language): string =>
+  (language === 'en' ? record : record.replace(/^record (?=\d)/, 'registro '));

@@ -113,10 +113,10 @@ export const t = texts({
   ],
   'charger.added': ['{name} was added.', 'A estação {name} foi adicionada.'],
   'charger.notOpen': [
-    'The charge points are not in service yet. Put them into service on the station’s page.',
-    'Os pontos ainda não estão em serviço. Coloque-os em serviço na página da estação.',
+    'The charge points are not in service yet. Put them into service on the location’s page.',
+    'Os pontos ainda não estão em serviço. Coloque-os em serviço na página do local.',
   ],
-  'charger.open': ['View station', 'Ver estação'],
+  'charger.open': ['View charge point', 'Ver ponto de recarga'],
   points: ['Charge points', 'Pontos de recarga'],
   'points.hint': [
     'Add one for each car that can charge at the same time. If two OCPP connectors share a '
@@ -194,8 +194,8 @@ export const t = texts({
   'access.connected': ['Connected', 'Conectada'],
   'access.waiting': ['Waiting for the station…', 'Aguardando a estação…'],
   'access.once': [
-    'The password is shown only once. If you lose it, create a new one on the station’s page.',
-    'A senha é exibida uma única vez. Se você a perder, gere outra na página da estação.',
+    'The password is shown only once. If you lose it, create a new one on a charge point’s page.',
+    'A senha é exibida uma única vez. Se você a perder, gere outra na página do ponto.',
   ],
   'access.plain': [
     'A ws:// connection is not encrypted. Use a private network, or set up TLS.',

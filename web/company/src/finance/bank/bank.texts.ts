@@ -96,10 +96,10 @@ export const t = texts({
     'Seu banco pagou, mas o aviso de pagamento foi retirado ou rejeitado. Consulte o banco. Depois '
     + 'marque como pago de novo em Pagamentos ou libere outra transferência.',
   ],
-  'result.WRITTEN_OFF': ['Written off', 'Baixado como perda'],
+  'result.WRITTEN_OFF': ['Written off', 'Cobrança cancelada'],
   'means.WRITTEN_OFF': [
     'The bank booked {booked} for a payment that the members wrote off. Record it in your books.',
-    'O banco lançou {booked} para um pagamento baixado como perda. Registre na sua contabilidade.',
+    'O banco lançou {booked} para uma cobrança cancelada. Registre na sua contabilidade.',
   ],
   'result.REPLACED': ['Replaced', 'Substituído'],
   'means.REPLACED': [
@@ -294,7 +294,7 @@ export const t = texts({
   files: ['Payment files', 'Arquivos de pagamentos'],
   'files.file': ['File', 'Arquivo'],
   'files.total': ['Total', 'Total'],
-  'files.status': ['Status', 'Situação'],
+  'files.status': ['Status', 'Status'],
   'files.created': [
     '{n|# payment|# payments}, created {time}', '{n|# pagamento|# pagamentos}, gerado em {time}',
   ],

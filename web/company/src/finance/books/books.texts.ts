@@ -72,7 +72,7 @@ export const t = texts({
   'state.CONFIRMED': ['Confirmed', 'Confirmado'],
   'state.OVERDUE': ['Overdue', 'Vencido'],
   'state.RETURNED': ['Not paid, loss shared', 'Não pago, perda rateada'],
-  'state.WRITTEN_OFF': ['Written off', 'Baixado como perda'],
+  'state.WRITTEN_OFF': ['Written off', 'Cobrança cancelada'],
 
   books: ['Compare with your books', 'Conciliar com sua contabilidade'],
   'books.file': ['Your books (CSV)', 'Seus lançamentos (CSV)'],
