@@ -108,7 +108,7 @@ internal sealed class TestBank : IDisposable
     public NewPaymentFileAnswer Pay(int? period = 1, bool isDryRun = false) =>
         PaymentFiles.Create(Session, new PaymentFileRequest(period, DryRun: isDryRun));
 
-    /// <summary>Opens the journal again. It loses what was not committed.</summary>
+    /// <summary>Opens the journal again. It loses what was not saved.</summary>
     public void Reopen()
     {
         _journal.Dispose();
