@@ -4,6 +4,7 @@ using Tomada.Audit;
 using Tomada.Ledger;
 using Tomada.Node.Control;
 using Tomada.Node.PublicApi.Trips;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -73,6 +74,28 @@ public sealed class AdHocHistoryTests : IDisposable
         Assert.Equal(reported.Transactions[0]!.Id, cdr.Transaction);
         Assert.NotNull(cdr.RevokedAt);
         Assert.Equal(15_000, answers.Session(history.Report(second.Session)!).EnergyWh);
+    }
+
+    [Fact]
+    public void A_dispute_after_netting_shows_in_public_and_to_the_driver()
+    {
+        SessionId id = Report(1, 20_000).Session;
+        Bill(Report(1, 20_000));
+        Append(s_cpo, new ClosePeriod(1));
+        Assert.Equal((CdrState.Settled, null, CdrState.Accepted), Shown());
+
+        Append(s_emsp, new DisputeCdr(id, DisputeReason.LessEnergy, Digest.Zero, Brl(0)));
+        Assert.Equal((CdrState.Settled, DisputeState.AwaitsOwner, CdrState.Disputed), Shown());
+
+        Append(s_emsp, new WithdrawDispute(id));
+        Assert.Equal((CdrState.Settled, DisputeState.Withdrawn, CdrState.Accepted), Shown());
+
+        (CdrState, DisputeState?, CdrState) Shown()
+        {
+            HistoryView history = History();
+            CdrAnswer cdr = new TripAnswers(history, null!).Cdr(history.Report(id)!);
+            return (cdr.State, cdr.Dispute, BilledSession.Of(_state, _state.Cdrs[id]).State);
+        }
     }
 
     [Fact]

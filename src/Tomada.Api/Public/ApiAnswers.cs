@@ -22,6 +22,7 @@ namespace Tomada.Api.Public;
         typeof(OpenEnumConverter<OutcomeCode>), typeof(OpenEnumConverter<ReasonCode>),
         typeof(OpenEnumConverter<TripState>), typeof(OpenEnumConverter<LegState>),
         typeof(OpenEnumConverter<SessionState>), typeof(OpenEnumConverter<CdrState>),
+        typeof(OpenEnumConverter<DisputeState>),
         typeof(OpenEnumConverter<PeriodState>), typeof(OpenEnumConverter<PaymentState>),
         typeof(OpenEnumConverter<PriorityClass>), typeof(OpenEnumConverter<EvidenceKind>),
         typeof(OpenEnumConverter<RecoveryKind>),

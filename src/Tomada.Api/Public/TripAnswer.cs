@@ -133,6 +133,11 @@ public record LegCdrAnswer(
 {
     /// <summary>Present under reverse charge: the tax that was left out of the total.</summary>
     public Money? ReverseChargedTax { get; init; }
+
+    /// <summary>
+    /// The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED.
+    /// </summary>
+    public DisputeState? Dispute { get; init; }
 }
 
 /// <summary>

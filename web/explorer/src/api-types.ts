@@ -1055,6 +1055,8 @@ export interface components {
             transaction?: components["schemas"]["Digest"];
             /** @description Present under reverse charge: the tax that was left out of the total. */
             reverseChargedTax?: components["schemas"]["Money"];
+            /** @description The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED, or what later rules add. */
+            dispute?: string;
         };
         /** @description A page of a list. */
         CdrPage: {
@@ -2931,6 +2933,8 @@ export interface components {
             transaction?: components["schemas"]["Digest"];
             /** @description Present under reverse charge: the tax that was left out of the total. */
             reverseChargedTax?: components["schemas"]["Money"];
+            /** @description The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED, or what later rules add. */
+            dispute?: string;
         };
         /** @description A summary of a charging session. */
         LegSession: {

@@ -96,13 +96,20 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Cap = report.Voucher.Voucher.Cap,
             Witness = report.Witness,
             RevokedAt = whole.Reported.RevokedAt,
+            Dispute = whole.Dispute?.State,
         };
     }
 
     public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) => Cdr(
         cdr,
         whole.Prices.FirstOrDefault(each => each.Session == cdr.Session),
-        Short(cdr, history.Steps(whole.Trip)).Transaction);
+        Short(whole, cdr, history.Steps(whole.Trip)).Transaction) with
+    {
+        Dispute = DisputeOf(whole, cdr),
+    };
+
+    private static DisputeState? DisputeOf(RetiredTrip whole, Cdr cdr) =>
+        (whole.Disputes ?? []).FirstOrDefault(each => each.Session == (ChargeId)cdr.Session)?.State;
 
     private CdrAnswer Cdr(Cdr cdr, CdrPrice? price, TransactionId? transaction) =>
         new(new LegCdrAnswer(cdr.Session, cdr.Total, cdr.EnergyWh, cdr.State, transaction))
@@ -156,7 +163,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         return Leg(leg.Number, leg.Request, leg.State, steps.Of(leg.Number)) with
         {
             Session = session is null ? null : Short(session, steps),
-            Cdr = cdr is null ? null : Short(cdr, steps),
+            Cdr = cdr is null ? null : Short(whole, cdr, steps),
             ReplacedBy = leg.ReplacedBy,
         };
     }
@@ -184,7 +191,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         session.EnergyWh,
         steps.Newest(session.Id.Leg.Number, StepKind.Starts));
 
-    private static LegCdrAnswer Short(Cdr cdr, TripSteps steps) => new(
+    private static LegCdrAnswer Short(RetiredTrip whole, Cdr cdr, TripSteps steps) => new(
         cdr.Session,
         cdr.Total,
         cdr.EnergyWh,
@@ -192,5 +199,6 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         steps.Newest(cdr.Session.Leg.Number, StepKind.Ends))
     {
         ReverseChargedTax = cdr.ReverseChargedTax,
+        Dispute = DisputeOf(whole, cdr),
     };
 }

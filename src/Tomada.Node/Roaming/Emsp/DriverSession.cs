@@ -152,7 +152,7 @@ internal sealed record BilledSession(
     /// <summary>Reads a CDR and the outcome of its dispute from a state.</summary>
     public static BilledSession Of(LedgerState state, Cdr cdr)
     {
-        // A CDR that is credited after its settlement stays settled.
+        // A CDR that is disputed or credited after its settlement stays settled.
         Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(cdr.Session);
         bool isCredited = cdr.State == CdrState.Credited || dispute?.State == DisputeState.Credited;
         Money owed = isCredited ? dispute?.Admitted ?? Money.Zero(cdr.Total.Currency) : cdr.Total;
@@ -160,6 +160,7 @@ internal sealed record BilledSession(
         CdrState stage = cdr.State switch
         {
             _ when isCredited => CdrState.Credited,
+            _ when dispute is { IsOpen: true } => CdrState.Disputed,
             CdrState.Acknowledged => CdrState.Issued,
             CdrState.Settled => CdrState.Accepted,
             _ => cdr.State,
