@@ -50,6 +50,19 @@ async function closeWithoutErrors(page: Page, complaints: string[]): Promise<voi
   expect(complaints.splice(0).filter((each) => !expected.test(each))).toEqual([]);
 }
 
+test('a signed-out driver who scans a code sees the charger and how to go on', async ({
+  page, companies: [company],
+}) => {
+  await page.goto(`${company.address}/drive#/charge/br-ccc%2Fmaragogi-al-101-2`);
+  await expect(page.getByRole('heading', { name: 'Charger maragogi-al-101-2' })).toBeVisible();
+  await expect(page.getByText(/R\$1\.49/)).toBeVisible();
+  const providers = page.getByRole('link', { name: /^Continue with/ });
+  await expect(providers).toHaveCount(2);
+  await expect(providers.first())
+    .toHaveAttribute('href', /^http.*\/drive#\/charge\/br-ccc%2Fmaragogi-al-101-2$/);
+  await glance(page, 'a scanned charger while signed out');
+});
+
 test('a driver scans a code, starts, follows and stops a charge at another company', async ({
   page, context, request, complaints, companies: [company],
 }) => {

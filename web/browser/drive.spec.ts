@@ -90,7 +90,7 @@ test('a trip and its cancellation survive tabs, reloads, no signal and cleared s
     await other.getByText('Details and changes').last().click();
     await button(other, 'Cancel stop').last().click();
     await button(other, 'Cancel reservation').click();
-    await expect(states(page).last()).toHaveText('Cancelled');
+    await expect(states(page).last()).toHaveText('Canceled');
     await other.close();
   });
 
@@ -117,7 +117,7 @@ test('a trip and its cancellation survive tabs, reloads, no signal and cleared s
     await context.setOffline(false);
     await expect(heading(page, 'Chargers nearby')).toBeAttached();
     await tab(page, 'Activity');
-    await page.getByRole('link', { name: /^Salvador → Recife.*Cancelled/ }).click();
+    await page.getByRole('link', { name: /^Salvador → Recife.*Canceled/ }).click();
     expect((await legsOf(page, company)).map((each) => each.state))
       .toEqual(Array<string>(count).fill('CANCELED'));
     expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
@@ -160,7 +160,7 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await ask(owner, '/transactions', {
     kind: 'BreakLeg', body: { break: { leg, evse, reason: 'FAULTED', at } },
   });
-  await expect(page.getByRole('alert')).toContainText('The operator cancelled your reservation');
+  await expect(page.getByRole('alert')).toContainText('The operator canceled your reservation');
   await button(page, 'Choose another charger').click();
   const maximum = await fact(dialog(page), 'Maximum').innerText();
   await glance(page, 'other chargers');

@@ -143,6 +143,7 @@ test('who looks for a free plug finds its site on the map and in the list', asyn
   await page.getByRole('searchbox', { name: 'Name or city' }).fill('pituba');
   await map.getByRole('button').press('Enter');
   await expect(page.getByRole('heading', { name: /Pituba/ })).toBeVisible();
+  await expect(map.getByRole('button')).toHaveCount(1);
 });
 
 test('a state changes on the map without a reload', async ({ page, companies }) => {

@@ -173,6 +173,7 @@ test('a session names the driver, and a third company decides its dispute on the
   await page.goto(`${cpo.address}/#/bills/${encodeURIComponent(row.id)}`);
   await expect(dispute).toContainText('Your browser verified this dispute');
   await expect(dispute).toContainText('R$1.50');
+  await expect(page.getByRole('definition').filter({ hasText: /^Credited$/ })).toBeVisible();
   await glance(page, 'a disputed CDR in the explorer');
 });
 

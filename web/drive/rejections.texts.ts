@@ -13,7 +13,7 @@ const priceChanged = [
   'A operadora alterou o preço. Confira o novo preço antes de continuar.',
 ] as const;
 const notChangeable = [
-  'This reservation can no longer be changed or cancelled.',
+  'This reservation can no longer be changed or canceled.',
   'Esta reserva não pode mais ser alterada nem cancelada.',
 ] as const;
 

@@ -53,7 +53,7 @@ describe('money', () => {
 describe('time', () => {
   test("is absolute and has its zone's name", () => {
     const at = '2026-11-23T02:00:05.120Z';
-    expect(time(at, 'full', 'en', 'America/Recife')).toBe('22 Nov 2026, 23:00:05 GMT-3');
+    expect(time(at, 'full', 'en', 'America/Recife')).toBe('22 Nov 2026, 23:00:05 GMT−3');
     expect(time(at, 'clock', 'en', 'UTC')).toBe('02:00:05 UTC');
     expect(time(at, 'minute', 'pt-BR', 'America/Recife')).toBe('22/11, 23:00 BRT');
     expect(time(at, 'hour', 'pt-BR', 'UTC')).toBe('02:00');
@@ -63,7 +63,7 @@ describe('time', () => {
   test('has its day and zone once in a stretch, and both days over midnight', () => {
     const from = '2026-11-23T11:03:00Z';
     expect(plain(span(from, '2026-11-23T11:43:00Z', 'en', 'America/Recife'))).toBe(
-      '23 Nov, 08:03–08:43 GMT-3',
+      '23 Nov, 08:03–08:43 GMT−3',
     );
     expect(plain(span(from, '2026-11-24T01:00:00Z', 'pt-BR', 'UTC'))).toBe(
       '23/11, 11:03 UTC – 24/11, 01:00 UTC',

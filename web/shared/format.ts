@@ -122,10 +122,15 @@ function formatOf(form: TimeForm, language: Language, zone?: string): Intl.DateT
   });
 }
 
+/** A line can break after a hyphen, but not after a minus sign. */
+const withMinus = (text: string) => text.replaceAll('GMT-', 'GMT−');
+
 /** An instant with its zone's name; the reader's zone where none is given. */
 export function time(iso: string, form: TimeForm, language: Language, zone?: string): string {
   const at = new Date(iso);
-  return Number.isNaN(at.getTime()) ? iso || '—' : formatOf(form, language, zone).format(at);
+  return Number.isNaN(at.getTime())
+    ? iso || '—'
+    : withMinus(formatOf(form, language, zone).format(at));
 }
 
 /** A stretch of time; what both ends share is said once. */
@@ -133,7 +138,7 @@ export function span(from: string, until: string, language: Language, zone?: str
   const ends = [new Date(from), new Date(until)] as const;
   return ends.some((each) => Number.isNaN(each.getTime()))
     ? `${from} – ${until}`
-    : formatOf('minute', language, zone).formatRange(...ends);
+    : withMinus(formatOf('minute', language, zone).formatRange(...ends));
 }
 
 /** The reader's own zone, as IANA names it: America/Recife. */

@@ -88,3 +88,13 @@ async function orUnreachable<T>(signal: AbortSignal | undefined, run: () => Prom
     throw new HttpError(0, cause instanceof Error ? cause.message : String(cause));
   }
 }
+
+/** Returns the text if it is exactly an HTTP or HTTPS origin. */
+export function originOf(text: string | null): string | null {
+  try {
+    const { origin, protocol } = new URL(text ?? '');
+    return origin === text && /^https?:$/.test(protocol) ? origin : null;
+  } catch {
+    return null;
+  }
+}

@@ -3,10 +3,12 @@ import { texts } from './texts';
 export const t = texts({
   ENERGY: ['Energy', 'Energia'],
   TIME: ['Charging time', 'Tempo de recarga'],
-  FLAT: ['Session fee', 'Taxa de ativação'],
+  FLAT: ['Session fee', 'Taxa por sessão'],
   PARKING_TIME: ['Parking fee', 'Taxa de permanência'],
   RESERVATION: ['Reservation fee', 'Taxa de reserva'],
   RESERVATION_EXPIRES: ['No-show fee', 'Taxa de não comparecimento'],
+  other: ['Other', 'Outros'],
+  adjustment: ['Taxes and adjustments', 'Impostos e ajustes'],
   minimum: ['Minimum price', 'Preço mínimo'],
   maximum: ['Price cap', 'Teto de preço'],
   beforeTax: ['before tax', 'sem impostos'],

@@ -8,15 +8,15 @@ const statuses = texts({
   CHARGING: ['In use', 'Em uso'],
   RESERVED: ['Reserved', 'Reservado'],
   BLOCKED: ['Occupied', 'Ocupado'],
-  OUTOFORDER: ['Out of order', 'Fora de serviço'],
-  INOPERATIVE: ['Switched off', 'Desativado'],
+  OUTOFORDER: ['Out of order', 'Com defeito'],
+  INOPERATIVE: ['Out of service', 'Fora de serviço'],
   UNKNOWN: ['Status unknown', 'Status desconhecido'],
   CLOSED: ['Closed now', 'Fechado agora'],
 });
 
 const tones = new Map<string, Tone>([
   ['AVAILABLE', 'good'], ['CHARGING', 'wait'], ['RESERVED', 'wait'], ['BLOCKED', 'wait'],
-  ['OUTOFORDER', 'bad'], ['INOPERATIVE', 'bad'],
+  ['OUTOFORDER', 'bad'],
 ]);
 
 /** Translates an OCPI status. One that this app does not know is shown as it is. */
@@ -43,7 +43,8 @@ const plugs: Record<string, string> = {
 };
 
 /** Returns a connector's common name, or else its OCPI name. */
-export const plugName = (standard: string): string => plugs[standard] ?? standard;
+export const plugName = (standard: string, language: Language): string =>
+  plugs[standard]?.replace('Type', language === 'en' ? 'Type' : 'Tipo') ?? standard;
 
 export const weekdays = [
   'MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY',

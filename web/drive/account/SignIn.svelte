@@ -3,8 +3,9 @@
   import Zap from '@lucide/svelte/icons/zap';
   import { onMount } from 'svelte';
   import { visible } from '../../shared/format';
-  import { go } from '../../shared/router';
+  import { address, go } from '../../shared/router';
   import { errorText } from '../../shared/ui/errors';
+  import Lazy from '../../shared/ui/Lazy.svelte';
   import { driver } from '../driver.svelte';
   import { connect } from '../wire';
   import { call } from './api';
@@ -17,6 +18,8 @@
   const opened = location.hash;
   const link = readLink(opened);
   const isOffer = /^#\/(link|pair)\b/.test(opened);
+  const scanned = $derived($address.parts[0] === 'charge' ? $address.parts.slice(1).join('/') : '');
+  const loadScanned = () => import('./ScannedCharger.svelte');
   const names = $derived({ company: visible(company.name) });
 
   let entered = $state('');
@@ -100,6 +103,11 @@
       </button>
     </div>
   {:else}
+    {#if scanned !== ''}
+      <Lazy script={loadScanned}>
+        {#snippet children(Charger)}<Charger id={scanned} />{/snippet}
+      </Lazy>
+    {/if}
     <form class="card stack" onsubmit={submit}>
       {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>
       {:else if problem}<p class="note bad" role="alert">{$t(problem)}</p>

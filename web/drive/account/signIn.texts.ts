@@ -6,6 +6,13 @@ export const t = texts({
     'Find a charger, reserve it and charge with {company}.',
     'Encontre um carregador, reserve e recarregue com {company}.',
   ],
+  charger: ['Charger {label}', 'Carregador {label}'],
+  roaming: ['Do you use another provider?', 'Você usa outro provedor?'],
+  'roaming.how': [
+    'You do not need an account with {company}. Open your provider’s app, tap Scan to charge and scan the code again.',
+    'Você não precisa de uma conta na {company}. Abra o app do seu provedor, toque em Ler QR code e leia o código de novo.',
+  ],
+  'roaming.open': ['Continue with {company}', 'Continuar com {company}'],
   working: ['Signing you in…', 'Entrando…'],
   field: ['Sign-in link or code', 'Link ou código de acesso'],
   link: ['Have a link or QR code?', 'Tem um link ou QR code?'],

@@ -46,11 +46,11 @@
   >
   <!-- A select is as wide as its longest option, so it lies invisibly over a short label. -->
   <span class="button" class:on={filters.standard}>
-    <span aria-hidden="true">{visible(plugName(filters.standard)) || $t('connector')}</span>
+    <span aria-hidden="true">{visible(plugName(filters.standard, $language)) || $t('connector')}</span>
     <select aria-label={$t('connector')} bind:value={filters.standard}>
       <option value="">{$t('any')}</option>
       {#each withChosen(standards, filters.standard) as standard (standard)}
-        <option value={standard}>{visible(plugName(standard))}</option>
+        <option value={standard}>{visible(plugName(standard, $language))}</option>
       {/each}
     </select>
   </span>

@@ -73,7 +73,7 @@
   </a>
   <section class="card">
     <h2>{$t('choose')}</h2>
-    <p class="soft small">{$t('chooseHint')}</p>
+    <p class="soft small">{$t(evses.every((each) => each.label) ? 'chooseHint' : 'chooseUnlabeled')}</p>
     <ul>
       {#each evses as evse (evse.id)}<EvseRow {evse} status={statusOf(evse.id)} />{/each}
     </ul>

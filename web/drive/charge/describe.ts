@@ -8,7 +8,7 @@ import type { Connector, Evse } from '../node';
 const connectorsOf = (evses: readonly Evse[]) => evses.flatMap((each) => each.connectors);
 
 export const describeConnector = ({ standard, maxPowerW }: Connector, language: Language): string =>
-  `${visible(plugName(standard))} · ${power(maxPowerW, language)}`.replaceAll(' ', '\u00a0');
+  `${visible(plugName(standard, language))} · ${power(maxPowerW, language)}`.replaceAll(' ', '\u00a0');
 
 /** Lists each connector type with its highest power, the fastest first. */
 export function describeConnectors(evses: readonly Evse[], language: Language): string {

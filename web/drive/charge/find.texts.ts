@@ -32,6 +32,10 @@ export const t = texts({
   navigateTo: ['Navigate to {name}', 'Como chegar a {name}'],
   map: ['Map', 'Mapa'],
   choose: ['Choose your charger', 'Escolha seu carregador'],
+  chooseUnlabeled: [
+    'Tap the one you want to use. Chargers without a printed number are listed by their ID.',
+    'Toque no que você quer usar. Carregadores sem número impresso aparecem pelo ID.',
+  ],
   chooseHint: ['Tap the number that is printed on it.', 'Toque no número impresso nele.'],
   prices: ['Prices', 'Preços'],
   pricesOf: ['Prices at {labels}', 'Preços em {labels}'],

@@ -2,15 +2,13 @@
 import { decodePath, type Position } from '../../shared/map/geo';
 import type { Leg, Plan } from '../contract';
 import { Limits } from '../limits';
-import type { Itinerary, Places, Planned } from '../trips/model';
+import { lossFactor, type Itinerary, type Places, type Planned } from '../trips/model';
 
 /** How much energy each stop reserves. The charger stops there. */
 export type Allowance = 'margin' | 'battery';
 
 /** For a driver who arrives with less charge than planned, as a share of the battery. */
 const marginShare = 0.15;
-/** The meter also counts what the car loses while charging. */
-const lossFactor = 1.1;
 
 export function legsOf(plan: Plan, batteryWh: number, allowance: Allowance): Leg[] {
   const fullWh = batteryWh * lossFactor;

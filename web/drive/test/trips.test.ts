@@ -7,7 +7,7 @@ import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
 import { cancellationText } from '../trips/format';
 import {
-  journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip,
+  journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip, usefulLimits,
 } from '../trips/model';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
@@ -158,4 +158,15 @@ test('two tabs keep each other\'s items, and those of an earlier version', () =>
   other.put({ id: 'b' });
   expect(open().items.map((each) => each.id)).toEqual(['a', 'b', 'old']);
   vi.unstubAllGlobals();
+});
+
+test.each([
+  [20_000, 44_900, [45_000]],
+  [45_000, 44_900, []],
+  [30_000, 35_000, [45_000]],
+  [20_000, undefined, [45_000, 55_000]],
+])('a limit of %i Wh with a battery of %s Wh rises to %j', (limitWh, batteryWh, expected) => {
+  const offers = [{ energyWh: 45_000 }, { energyWh: 55_000 }]
+    .filter((each) => each.energyWh > limitWh);
+  expect(usefulLimits(offers, limitWh, batteryWh).map((each) => each.energyWh)).toEqual(expected);
 });

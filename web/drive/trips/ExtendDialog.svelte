@@ -2,7 +2,8 @@
   import { energy, money } from '../../shared/format';
   import { language, when } from '../../shared/reader';
   import Dialog from '../../shared/ui/Dialog.svelte';
-  import type { Stop } from './model';
+  import { driver } from '../driver.svelte';
+  import { usefulLimits, type Stop } from './model';
   import Options from './Options.svelte';
   import { trips } from './store.svelte';
   import { t } from './trips.texts';
@@ -10,7 +11,10 @@
   const { stop, close }: { stop: Stop; close: () => void } = $props();
 
   let chosen = $state(0);
-  const offers = $derived([...stop.costs?.moreEnergy ?? [], ...stop.costs?.more ?? []]);
+  const offers = $derived([
+    ...usefulLimits(stop.costs?.moreEnergy ?? [], stop.energyWh, driver.vehicle?.batteryWh),
+    ...stop.costs?.more ?? [],
+  ]);
 
   function act() {
     const { until, energyWh } = offers[chosen] ?? {};

@@ -35,6 +35,8 @@
       </p>
     {:else if stop.fee && stop.fee.amount > 0}
       <p>{$t('billed.fee', { price: money(stop.fee, $language) })}</p>
+    {:else if stop.state === 'CANCELED' && !stop.canceledAt}
+      <p>{$t('billed.nothing')}</p>
     {/if}
     {@render children()}
   </div>

@@ -241,3 +241,15 @@ export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: b
 
 /** Splits a code into groups that are easy to type. */
 export const grouped = (code: string) => code.match(/.{1,4}/g)?.join(' ') ?? code;
+
+/** The meter also counts what the car loses while charging. */
+export const lossFactor = 1.1;
+
+/** Leaves out higher energy limits that the battery cannot use. */
+export function usefulLimits<T extends { energyWh: number }>(
+  offers: readonly T[], limitWh: number, batteryWh = Infinity,
+): T[] {
+  const fitting = offers.filter((each) => each.energyWh <= batteryWh * lossFactor);
+  // A driver whose limit is below a full battery can always raise it.
+  return fitting.length === 0 && limitWh < batteryWh ? offers.slice(0, 1) : fitting;
+}

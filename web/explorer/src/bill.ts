@@ -71,3 +71,13 @@ export function linesOf(prices: readonly Price[], lengthMs: number, energyWh: nu
       : [{ type, priceMicros: price.priceMicros, volume: volumeOf(price, lengthMs, energyWh) }];
   });
 }
+
+/** A dispute outranks the CDR's own state, which stays SETTLED once the CDR is netted. */
+export function cdrStatus(
+  { state, dispute }: { state: string | null; dispute: string | null },
+): string {
+  if (dispute === 'AWAITS_OWNER' || dispute === 'AWAITS_VOTES') {
+    return 'DISPUTED';
+  }
+  return dispute === 'CREDITED' ? dispute : state ?? '';
+}

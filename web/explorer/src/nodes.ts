@@ -1,5 +1,6 @@
 // Whose node this page reads: its own, and another company's while that one does not answer.
 // Framework-free: it is a Svelte store by having `subscribe`.
+import { originOf } from '../../shared/http';
 import type { Company, Fetch, Network } from './api';
 import { Limits } from './limits';
 
@@ -39,16 +40,6 @@ export interface NodesWorld {
 }
 
 const isLoopback = (host: string) => /^(localhost|\[::1\]|127(\.\d+){3})$/.test(host);
-
-/** The text when it is an origin of the web and nothing more. */
-export function originOf(text: string | null): string | null {
-  try {
-    const { origin, protocol } = new URL(text ?? '');
-    return origin === text && /^https?:$/.test(protocol) ? origin : null;
-  } catch {
-    return null;
-  }
-}
 
 /** Browsers let no encrypted page read in the clear, but for this machine's own addresses. */
 function reachable(page: string | null, from: NodesWorld['location']): string | null {

@@ -60,24 +60,31 @@ const session = part<Contract['LegSession']>()({
 
 const cdr = part<Contract['LegCdr']>()({
   id: text, total: maybe(money), energyWh: maybe(integer), state: maybe(text),
-  transaction: maybe(text),
+  transaction: maybe(text), dispute: maybe(text),
 });
 
 const cdrLine = part<Contract['LedgerCdrLine']>()({
   type: text, volume: integer, priceMicros: integer,
 });
 
+const cdrPrice = part<Contract['LedgerCdrPrice']>()({
+  lines: list(part<Contract['LedgerPriceLine']>()({
+    type: text, reservation: maybe(text), billed: integer, priceMicros: integer,
+    costMicros: integer,
+  })),
+});
+
 export const readCdr = part<Contract['Cdr']>()({
   id: text, home: text, owner: text, evse: text, location: maybe(text), tariff: text,
-  period: window, lines: list(cdrLine), price: any, issuedAt: or(text, ''),
+  period: window, lines: list(cdrLine), price: maybe(cdrPrice), issuedAt: or(text, ''),
   settledIn: maybe(text), total: money, energyWh: integer, state: or(text, ''),
   transaction: maybe(text), voucher: maybe(text), cap: maybe(money),
-  reverseChargedTax: maybe(money),
+  reverseChargedTax: maybe(money), dispute: maybe(text),
 });
 
 const leg = part<Contract['Leg']>()({
   number: integer, evse: text, owner: or(text, ''), location: maybe(text), window,
-  energyWh: maybe(integer), priceCap: maybe(money), estimatedPrice: maybe(money),
+  energyWh: maybe(integer), priceCap: maybe(money),
   state: or(text, ''), transactions: or(list(text), []), session: maybe(session), cdr: maybe(cdr),
 });
 

@@ -5,7 +5,9 @@ import type { Location } from './api';
 import { shownBy, type Shown } from './station';
 
 /** A site shows the best of its charging points; this is the order, in OCPI's words. */
-export const siteStates = ['AVAILABLE', 'CHARGING', 'RESERVED', 'OUTOFORDER', 'UNKNOWN'] as const;
+export const siteStates = [
+  'AVAILABLE', 'CHARGING', 'RESERVED', 'OUTOFORDER', 'UNKNOWN', 'INOPERATIVE',
+] as const;
 export type SiteState = (typeof siteStates)[number];
 
 export const signs: Record<SiteState, { shape: Shape; tone: Tone }> = {
@@ -14,13 +16,13 @@ export const signs: Record<SiteState, { shape: Shape; tone: Tone }> = {
   RESERVED: { shape: 'diamond', tone: 'wait' },
   OUTOFORDER: { shape: 'cross', tone: 'bad' },
   UNKNOWN: { shape: 'ring', tone: 'faint' },
+  INOPERATIVE: { shape: 'cross', tone: 'faint' },
 };
 
 const states = new Map<string, SiteState>([
   ...siteStates.map((each) => [each, each] as const),
   // Somebody stands there, and nobody can charge there: more is said on the site's own page.
   ['BLOCKED', 'CHARGING'],
-  ['INOPERATIVE', 'OUTOFORDER'],
 ]);
 
 /** What a reader looks for; an empty text and 0 narrow nothing. */

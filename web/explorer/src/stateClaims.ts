@@ -35,7 +35,15 @@ async function standingCdr(rows: Rows, id: string): Promise<CdrRow | null> {
     : { ...cdr, state: 'SETTLED', settledIn: cdr.dueIn };
 }
 
-async function chargeOf(rows: Rows, id: string): Promise<object> {
+/** An older node does not report disputes, so only a reported one is verified. */
+async function disputeOf(rows: Rows, id: string, shown: unknown): Promise<string | undefined> {
+  const row = shown ? await rows('dispute', id) as { state: string } | null : null;
+  return row?.state;
+}
+
+async function chargeOf(rows: Rows, id: string, shown: Trip): Promise<object> {
+  const leg = shown.legs.find((each) => each.cdr?.id === id);
+  const dispute = await disputeOf(rows, id, leg?.cdr?.dispute);
   const [session, cdr] = await Promise.all([rows('session', id), standingCdr(rows, id)]) as
     [SessionRow | null, CdrRow | null];
   return {
@@ -44,7 +52,7 @@ async function chargeOf(rows: Rows, id: string): Promise<object> {
       endedAt: session.state === 'COMPLETED' ? session.lastAt : null,
       energyWh: session.lastMeterWh - session.start.meterWh,
     },
-    cdr: cdr && { id, total: cdr.total, energyWh: cdr.energyWh, state: cdr.state },
+    cdr: cdr && { id, total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, dispute },
   };
 }
 
@@ -52,20 +60,20 @@ async function chargeOf(rows: Rows, id: string): Promise<object> {
 export const tripClaim = (id: string): Claim<Trip> => ({
   said: ({ reason, transaction, legs, ...trip }) => ({
     ...trip,
-    legs: legs.map(({ location, estimatedPrice, transactions, session, cdr, ...leg }) => ({
+    legs: legs.map(({ location, transactions, session, cdr, ...leg }) => ({
       ...leg,
       session: session && { ...session, transaction: null },
       cdr: cdr && { ...cdr, transaction: null },
     })),
   }),
-  async truth(rows) {
+  async truth(rows, shown) {
     const trip = await rows('trip', id) as TripRow | null;
     return trip && {
       id, home: trip.home, state: trip.state, proposedAt: trip.proposedAt, decideBy: trip.decideBy,
       legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, request }) => ({
         number, state, evse: request.evse, owner: ownerOf(request.evse), window: request.window,
         energyWh: request.energyWh, priceCap: request.priceCap,
-        ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`)),
+        ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`, shown)),
       }))),
     };
   },
@@ -96,7 +104,7 @@ export const billClaim: Claim<WholeBill> = {
   said: ({ cdr: { location, price, transaction, cap, ...cdr }, prices, leg, idlePermille }) => ({
     ...cdr, prices, window: leg?.window, priceCap: leg?.priceCap, idlePermille,
   }),
-  async truth(rows, { cdr: { id }, prices, leg, idlePermille }) {
+  async truth(rows, { cdr: { id, dispute }, prices, leg, idlePermille }) {
     const [trip = '', number] = id.split('/');
     const [cdr, whole] = await Promise.all([standingCdr(rows, id), rows('trip', trip)]) as
       [CdrRow | null, TripRow | null];
@@ -112,7 +120,7 @@ export const billClaim: Claim<WholeBill> = {
       id, home: cdr.home, owner: ownerOf(cdr.evse), evse: cdr.evse, tariff: cdr.tariff,
       period: cdr.period, issuedAt: cdr.issuedAt, settledIn: cdr.settledIn?.toString(),
       total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, voucher: cdr.voucher,
-      reverseChargedTax: cdr.reverseChargedTax,
+      reverseChargedTax: cdr.reverseChargedTax, dispute: await disputeOf(rows, id, dispute),
       idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
       lines: cdr.lines.map(({ costMicros, ...line }) => line),
       prices: list?.elements.flatMap((each) => each.components),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canPrice, costMicros, halfEven, linesOf, totalOf } from '../src/bill';
+import { canPrice, cdrStatus, costMicros, halfEven, linesOf, totalOf } from '../src/bill';
 
 const energy = { type: 'ENERGY', priceMicros: 2_190_000, stepSize: 1 };
 const time = { type: 'TIME', priceMicros: 12_000_000, stepSize: 60 };
@@ -50,4 +50,11 @@ describe('A bill', () => {
 test('A half goes to the even neighbour', () => {
   const rounded = [5, 15, 25, 14, 16].map((each) => halfEven(BigInt(each), 10n));
   expect(rounded).toEqual([0n, 2n, 2n, 1n, 2n]);
+});
+
+test.each([
+  [null, 'SETTLED'], ['AWAITS_OWNER', 'DISPUTED'], ['AWAITS_VOTES', 'DISPUTED'],
+  ['CREDITED', 'CREDITED'], ['UPHELD', 'SETTLED'], ['WITHDRAWN', 'SETTLED'],
+])('A netted CDR with the dispute %s is shown as %s', (dispute, status) => {
+  expect(cdrStatus({ state: 'SETTLED', dispute })).toBe(status);
 });

@@ -61,7 +61,7 @@ test('Without the price list or the stop a bill is checked in part', () => {
 });
 
 test('A price list that is not simple is not judged', () => {
-  expect(checkBill({ ...cdr, price: {} }, prices, leg, null)).toBeNull();
+  expect(checkBill({ ...cdr, price: { lines: [] } }, prices, leg, null)).toBeNull();
   const parking = { type: 'PARKING_TIME', priceMicros: 1, stepSize: 1 };
   expect(checkBill(cdr, [parking], leg, null)).toBeNull();
 });

@@ -14,7 +14,8 @@ test('a small network states what it cannot withstand', () => {
   expect(tolerance('en', { f: 0, crashesSurvived: 1 })).toBe(
     'The network works with 1 company offline. It is too small to withstand a dishonest company.',
   );
-  expect(tolerance('pt-BR', { f: 0, crashesSurvived: 0 })).toMatch(/^A rede para se qualquer/);
+  expect(tolerance('pt-BR', { f: 0, crashesSurvived: 0 }))
+    .toMatch(/^A rede é interrompida se qualquer/);
   expect(tolerance('en', { f: 3, crashesSurvived: 3 })).toBe(
     'The network works with 3 companies offline. It withstands 3 dishonest companies.',
   );

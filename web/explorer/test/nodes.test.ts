@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Limits } from '../src/limits';
-import { Nodes, originOf, type Known, type NodesWorld } from '../src/nodes';
+import { originOf } from '../../shared/http';
+import { Nodes, type Known, type NodesWorld } from '../src/nodes';
 
 const page = (company: string) => `https://${company}.example`;
 

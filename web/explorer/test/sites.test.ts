@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { statusName } from '../../shared/station';
 import type { Location } from '../src/api';
 import { byName, endsOf, lastEnd, plugsOf, sitesNow, type Wish } from '../src/sites';
 
@@ -80,4 +81,13 @@ test('Between two ends nothing changes by itself', () => {
     .toEqual([-nowMs, -nowMs, 60_000, 60_000, 120_000]);
   const states = (ledgerMs: number) => sitesNow(sites, all, ledgerMs).map(({ state }) => state);
   expect(states(lastEnd(ends, nowMs + 90_000))).toEqual(states(nowMs + 90_000));
+});
+
+test('A location that is out of service is not shown as out of order', () => {
+  const states = sitesNow(
+    [site('A', [evse('INOPERATIVE')]), site('B', [evse('OUTOFORDER')])], all, nowMs);
+  expect(states.map(({ state }) => statusName(state, 'en')))
+    .toEqual(['Out of service', 'Out of order']);
+  expect(states.map(({ state }) => statusName(state, 'pt-BR')))
+    .toEqual(['Fora de serviço', 'Com defeito']);
 });

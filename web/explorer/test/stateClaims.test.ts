@@ -24,8 +24,17 @@ test.each([
 ])('The row %j beside a period that is %s proves %s', async (cdr, period, proven, settledIn) => {
   const rows = state(cdr, period);
   expect(await billClaim.truth(rows, bill)).toMatchObject({ state: proven, settledIn });
-  expect(await tripClaim('ab').truth(rows, {} as Trip))
+  expect(await tripClaim('ab').truth(rows, { legs: [] as Trip['legs'] } as Trip))
     .toMatchObject({ legs: [{ cdr: { state: proven } }] });
+});
+
+test.each(['AWAITS_OWNER', undefined])('A reported dispute is compared with %s', async (stored) => {
+  const others = state({ state: 'SETTLED' }, 'OPEN');
+  const rows: Rows = (table, key) =>
+    table === 'dispute' && stored ? Promise.resolve({ state: stored }) : others(table, key);
+  const shown = { ...bill, cdr: { ...bill.cdr, dispute: 'CREDITED' } };
+
+  expect(await billClaim.truth(rows, shown)).toMatchObject({ dispute: stored });
 });
 
 test('The bill of an ad hoc session is checked against the cap of its voucher', async () => {

@@ -90,13 +90,20 @@
     color: var(--ink);
     text-align: left;
     white-space: normal;
+    scroll-padding-bottom: 5rem;
   }
 
   dialog::backdrop {
     background: rgb(0 0 0 / 50%);
   }
 
+  /* The buttons stay in view while a long dialog scrolls. */
   .actions {
+    position: sticky;
+    bottom: -1.2rem;
     justify-content: end;
+    margin: -0.5rem -1.2rem -1.2rem;
+    padding: 0.5rem 1.2rem 1.2rem;
+    background: var(--card);
   }
 </style>

@@ -145,12 +145,19 @@
     table.folds thead tr {
       display: flex;
       flex-wrap: wrap;
-      gap: 0;
+      gap: 0.4rem;
       padding: 0;
     }
 
     th {
+      padding: 0;
       border: 0;
+    }
+
+    th button {
+      padding: 0.2rem 0.7rem;
+      border: 1px solid var(--line);
+      border-radius: 1rem;
     }
 
     th:not(:has(button)) {

@@ -106,7 +106,7 @@
           <Stat
             label={$common('connectors')}
             icon={PlugZap}
-            value={visible(evse.connectors.map(plugName).join(', '))}
+            value={visible(evse.connectors.map((each) => plugName(each, $language)).join(', '))}
             detail={$t('upTo', { power: power(evse.maxPowerW, $language) })}
           />
         </div>

@@ -25,8 +25,8 @@ export const shortId = (id: string): string => visible(id.slice(id.indexOf('/') 
 export const nameOf = (evse: Evse): string => (evse.label ? visible(evse.label) : shortId(evse.id));
 
 export const connectorsOf = (evse: Evse, language: Language): string =>
-  `${visible([...new Set(evse.connectors.map(plugName))].join(', '))} · ${
-    power(evse.maxPowerW, language)}`;
+  `${visible([...new Set(evse.connectors.map((each) => plugName(each, language)))].join(', '))
+  } · ${power(evse.maxPowerW, language)}`;
 
 export const addressOf = ({ address, city }: Location): string =>
   visible(address.includes(city) ? address : `${address}, ${city}`);

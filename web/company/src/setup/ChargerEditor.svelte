@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { visible } from '../../../shared/format';
   import { link } from '../../../shared/router';
+  import { language } from '../../../shared/reader';
   import { plugName } from '../../../shared/station';
   import { errorText } from '../../../shared/ui/errors';
   import type { PutEvse, PutLocation } from '../answers';
@@ -151,7 +152,7 @@
                 {#each unassigned as { evse, label, connectors } (evse)}
                   <option value={evse}>
                     {visible(label ?? nameOf(evse))} ·
-                    {connectors.map((each) => plugName(each.standard)).join(', ')}
+                    {connectors.map((each) => plugName(each.standard, $language)).join(', ')}
                   </option>
                 {/each}
               </select>

@@ -1,5 +1,6 @@
 <script lang="ts">
   // The type, current and power of one connector.
+  import { language } from '../../../shared/reader';
   import { plugName } from '../../../shared/station';
   import { commonConnectors, type ConnectorDraft } from './chargePoints';
   import { t } from './setup.texts';
@@ -22,7 +23,7 @@
       Object.assign(connector, commonConnectors[currentTarget.value])}
   >
     {#each standards as standard (standard)}
-      <option value={standard}>{plugName(standard)}</option>
+      <option value={standard}>{plugName(standard, $language)}</option>
     {/each}
   </select>
 </label>

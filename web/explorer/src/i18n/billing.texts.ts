@@ -4,15 +4,16 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   'cdrs.title': ['Charge detail records (CDRs)', 'Registros de recarga (CDRs)'],
   'cdrs.lead': [
-    'Each charging session has one CDR, which states what the driver’s company owes the operator.',
-    'Cada sessão de recarga tem um CDR, que informa quanto a empresa do motorista deve à '
-      + 'operadora.',
+    'A CDR states what the driver’s company owes the operator for a session. Sessions without a '
+      + 'reservation at the driver’s own company have no CDR.',
+    'Um CDR informa quanto a empresa do motorista deve à operadora por uma sessão. Sessões sem '
+      + 'reserva na própria empresa do motorista não têm CDR.',
   ],
   'cdrs.none': ['No charging sessions yet', 'Ainda não há recargas'],
   'cdrs.inPeriod': ['CDRs in this settlement', 'CDRs desta liquidação'],
   'cdrs.noneInPeriod': [
-    'No CDRs have been settled in this period.',
-    'Nenhum CDR foi liquidado neste período.',
+    'No CDRs have been netted in this period.',
+    'Nenhum CDR foi compensado neste período.',
   ],
   'cdrs.periodNote': [
     'Balances also include penalties and credits. Sessions at a company’s own chargers do not '
@@ -60,9 +61,9 @@ export const t = texts({
       + 'total.',
   ],
   'bill.notSimple': [
-    'This tariff has conditions, limits or taxes, so your browser does not recalculate it. '
-      + 'Every company does, and so does “tomada audit”.',
-    'Esta tarifa tem condições, limites ou impostos, por isso seu navegador não a recalcula. '
+    'Your browser does not recalculate tariffs of this type. Every member company does, and so '
+      + 'does “tomada audit”.',
+    'Seu navegador não recalcula tarifas deste tipo. '
       + 'Todas as empresas fazem esse cálculo, assim como o “tomada audit”.',
   ],
 
@@ -72,8 +73,8 @@ export const t = texts({
     'Contestação da multa da parada {number}',
   ],
   'dispute.awaitsOwner': [
-    '{creditor} must reply by the deadline. Otherwise {debtor} owes only {admitted}.',
-    '{creditor} deve responder dentro do prazo. Caso contrário, {debtor} deve apenas {admitted}.',
+    '{creditor} must reply by the deadline. Otherwise the charge drops to {admitted}.',
+    '{creditor} deve responder dentro do prazo. Caso contrário, a cobrança cai para {admitted}.',
   ],
   'dispute.awaitsVotes': [
     '{creditor} maintains the charge of {total}. The other companies now vote. If they do not '
@@ -87,11 +88,11 @@ export const t = texts({
   ],
   'dispute.upheld': [
     'The charge was upheld. {debtor} owes {creditor} the full {total}.',
-    'A cobrança foi mantida. {debtor} deve a {creditor} o valor integral de {total}.',
+    'A cobrança foi mantida. {debtor} deve à {creditor} o valor integral de {total}.',
   ],
   'dispute.credited': [
     'The charge was credited. {debtor} owes {creditor} {admitted} instead of {total}.',
-    'A cobrança foi estornada. {debtor} deve a {creditor} {admitted} em vez de {total}.',
+    'A cobrança foi estornada. {debtor} deve à {creditor} {admitted} em vez de {total}.',
   ],
   'dispute.revoked': [
     '{creditor} revoked this CDR, so {debtor} does not owe the {total}.',

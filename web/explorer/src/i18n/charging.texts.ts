@@ -12,7 +12,7 @@ export const t = texts({
       + 'the companies are recorded in a public ledger that anyone can verify.',
     'Esta rede permite que motoristas de carros elétricos reservem e usem os carregadores de '
       + '{n|# empresa|# empresas independentes} com uma única conta. Preços, reservas e '
-      + 'pagamentos entre as empresas ficam em um registro público que qualquer pessoa pode '
+      + 'pagamentos entre as empresas ficam em um livro-razão público que qualquer pessoa pode '
       + 'verificar.',
   ],
   'overview.find': ['Find a charger', 'Encontrar carregador'],
@@ -30,12 +30,12 @@ export const t = texts({
   'overview.fees': ['Other fees may apply', 'Pode haver outras taxas'],
   'overview.year': ['Last 365 days', 'Últimos 365 dias'],
   'overview.latest': ['Recent charging sessions', 'Recargas recentes'],
-  'overview.ledger': ['Public ledger', 'Registro público'],
+  'overview.ledger': ['Public ledger', 'Livro-razão público'],
   'overview.ledgerNote': [
     'The companies sign every block. Your browser verifies their signatures.',
     'As empresas assinam cada bloco. Seu navegador verifica as assinaturas.',
   ],
-  'overview.explore': ['Explore the ledger', 'Explorar o registro'],
+  'overview.explore': ['Explore the ledger', 'Explorar o livro-razão'],
   'overview.unverified': [
     'The figures above come from this server. Open a location, CDR or transaction to verify '
       + 'it in your browser.',
@@ -127,7 +127,6 @@ export const t = texts({
   'trip.evse': ['Charge point', 'Ponto de recarga'],
   'trip.energy': ['Energy', 'Energia'],
   'trip.cap': ['Maximum cost', 'Custo máximo'],
-  'trip.estimate': ['Estimate', 'Estimativa'],
   'trip.session': ['Session', 'Sessão'],
   'trip.cdr': ['CDR', 'CDR'],
   'trip.leg': ['Stop {number}', 'Parada {number}'],
@@ -141,14 +140,24 @@ export const t = texts({
     'This server’s statistics start at block {height}.',
     'As estatísticas deste servidor começam no bloco {height}.',
   ],
+  'numbers.scope': [
+    'These figures cover roaming and reserved sessions. Sessions without a reservation at the '
+      + 'driver’s own company are not public.',
+    'Estes números incluem as sessões em roaming e as com reserva. Sessões sem reserva na '
+      + 'própria empresa do motorista não são públicas.',
+  ],
+  'numbers.nettingNone': [
+    'No debts offset each other, so the full {owed} is payable.',
+    'Não houve dívidas a compensar entre si, por isso o total de {owed} é devido.',
+  ],
   'numbers.energy': ['Energy delivered', 'Energia fornecida'],
   'numbers.sessions': ['{n|# session|# sessions}', '{n|# sessão|# sessões}'],
   'numbers.revenue': ['Amount billed', 'Valor faturado'],
   'numbers.revenueNote': ['After credits', 'Descontados os estornos'],
   'numbers.roaming': ['Roaming', 'Roaming'],
   'numbers.roamingNote': [
-    'of the energy went to other companies’ drivers',
-    'da energia foi para motoristas de outras empresas',
+    'of this energy went to other companies’ drivers',
+    'desta energia foi para motoristas de outras empresas',
   ],
   'numbers.use': ['Utilization', 'Utilização'],
   'numbers.useNote': ['of charge point time', 'do tempo dos pontos de recarga'],
@@ -173,7 +182,7 @@ export const t = texts({
   'numbers.waitingByDay': ['Waiting list per day', 'Lista de espera por dia'],
   'numbers.waited': ['Joined the list', 'Entraram na lista'],
   'numbers.served': ['Got their stops', 'Atendidas'],
-  'numbers.own': ['Own drivers', 'Motoristas próprios'],
+  'numbers.own': ['Own drivers (reserved)', 'Motoristas próprios (com reserva)'],
   'numbers.others': ['Roaming drivers', 'Motoristas em roaming'],
   'numbers.refusals': ['Rejected reservations', 'Reservas recusadas'],
   'numbers.cause': ['Reason', 'Motivo'],
@@ -182,11 +191,11 @@ export const t = texts({
   'numbers.up': ['Uptime', 'Disponibilidade'],
   'numbers.below': ['Charge points below target', 'Pontos abaixo da meta'],
   'numbers.uptimeNote': [
-    'A charge point counts as down while it is offline, faulty or switched off. The mark '
+    'A charge point counts as down while it is offline, faulty or out of service. The mark '
       + 'shows a target of more than 97%, taken from the US standard for publicly funded chargers '
       + '(23 CFR 680.116).',
     'Um ponto de recarga conta como indisponível enquanto está offline, com defeito ou '
-      + 'desligado. A marca indica a meta de mais de 97%, tirada da norma dos EUA para '
+      + 'fora de serviço. A marca indica a meta de mais de 97%, tirada da norma dos EUA para '
       + 'carregadores com financiamento público (23 CFR 680.116).',
   ],
   'numbers.netting': [
@@ -212,8 +221,8 @@ export const t = texts({
       + 'demais valores estão na menor unidade da moeda, como centavos.',
   ],
 
-  'company.member': ['Member', 'Participante'],
-  'company.left': ['Former member', 'Ex-participante'],
+  'company.member': ['Member', 'Membro'],
+  'company.left': ['Former member', 'Ex-membro'],
   'company.faulty': ['Misconduct proven', 'Irregularidade comprovada'],
   'company.keys': ['ID and public keys', 'ID e chaves públicas'],
   'company.identityKey': ['Identity key', 'Chave de identidade'],
@@ -230,5 +239,5 @@ export const t = texts({
     'The companies that run the network. Rates cover the last 30 days.',
     'As empresas que mantêm a rede. As taxas se referem aos últimos 30 dias.',
   ],
-  'company.page': ['Its explorer', 'Explorador da empresa'],
+  'company.page': ['Company’s explorer', 'Explorador da empresa'],
 });

@@ -8,7 +8,7 @@ export const t = texts({
   'nav.activity': ['Activity', 'Atividade'],
   'nav.billing': ['Billing', 'Financeiro'],
   'nav.network': ['Network', 'Rede'],
-  'nav.ledger': ['Ledger', 'Registro'],
+  'nav.ledger': ['Ledger', 'Livro-razão'],
   'nav.stations': ['Map', 'Mapa'],
   'nav.prices': ['Prices', 'Preços'],
   'nav.trips': ['Trips', 'Viagens'],
@@ -29,7 +29,7 @@ export const t = texts({
   'time.own': ['Show local times', 'Ver horários locais'],
   'footer.text': [
     'Every member company serves this site from its own copy of the ledger.',
-    'Cada empresa participante publica este site a partir da sua própria cópia do registro.',
+    'Cada empresa membro publica este site a partir da sua própria cópia do livro-razão.',
   ],
   'footer.api': ['API', 'API'],
 
@@ -51,7 +51,7 @@ export const t = texts({
 
   'tolerance.allNeeded': [
     'The network stops if any company is offline.',
-    'A rede para se qualquer empresa ficar offline.',
+    'A rede é interrompida se qualquer empresa ficar offline.',
   ],
   'tolerance.offline': [
     'The network works with {n|# company|# companies} offline.',
@@ -67,9 +67,9 @@ export const t = texts({
   ],
 
   'filter.label': ['Filters', 'Filtros'],
-  'filter.any': ['All', 'Tudo'],
+  'filter.any': ['All', 'Todas'],
   'filter.kind': ['Type', 'Tipo'],
-  'filter.kindHint': ['e.g. ProposeTrip', 'ex.: ProposeTrip'],
+  'filter.anyType': ['All', 'Todos'],
   'filter.outcome': ['Result', 'Resultado'],
   'filter.company': ['Company', 'Empresa'],
   'filter.clear': ['Clear filters', 'Limpar filtros'],
@@ -134,7 +134,7 @@ export const t = texts({
   'list.all': ['View all', 'Ver tudo'],
   loading: ['Loading…', 'Carregando…'],
 
-  'problem.notFound': ['Not found on the ledger.', 'Não encontrado no registro.'],
+  'problem.notFound': ['Not found on the ledger.', 'Não encontrado no livro-razão.'],
   'problem.refused': [
     'The server rejected the request: {detail}',
     'O servidor recusou a solicitação: {detail}',

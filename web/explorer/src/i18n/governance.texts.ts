@@ -5,11 +5,11 @@ export const t = texts({
   'governance.lead': [
     'No single company controls the network. A change to its members or rules needs the votes '
       + 'of {needed} of {n|# member|# members}.',
-    'Nenhuma empresa controla a rede sozinha. Mudar os participantes ou as regras exige os '
-      + 'votos de {needed} de {n|# participante|# participantes}.',
+    'Nenhuma empresa controla a rede sozinha. Mudar os membros ou as regras exige os '
+      + 'votos de {needed} de {n|# membro|# membros}.',
   ],
   'governance.proven': ['the rules, proposals and votes', 'as regras, as propostas e os votos'],
-  'governance.members': ['Membership proposals', 'Propostas sobre participantes'],
+  'governance.members': ['Membership proposals', 'Propostas sobre membros'],
   'governance.none': ['No open proposals', 'Nenhuma proposta em aberto'],
   'governance.reason': ['Reason', 'Motivo'],
   'governance.at': ['Proposed', 'Proposta em'],
@@ -31,8 +31,8 @@ export const t = texts({
   'governance.past': ['History', 'Histórico'],
   'governance.pastMembers': [
     'Past membership proposals',
-    'Propostas anteriores sobre participantes',
+    'Propostas anteriores sobre membros',
   ],
-  'governance.pastVotes': ['Membership votes', 'Votos sobre participantes'],
+  'governance.pastVotes': ['Membership votes', 'Votos sobre membros'],
   'governance.pastRules': ['Rule votes', 'Votos sobre regras'],
 });

@@ -2,10 +2,10 @@
 import { texts } from '../../../shared/texts';
 
 export const t = texts({
-  'ledger.title': ['Public ledger', 'Registro público'],
+  'ledger.title': ['Public ledger', 'Livro-razão público'],
   'ledger.lead': [
     'Every company keeps its own copy of the ledger. New entries are added in blocks, by vote.',
-    'Cada empresa mantém sua própria cópia do registro. Novas entradas são adicionadas em '
+    'Cada empresa mantém sua própria cópia do livro-razão. Novas entradas são adicionadas em '
       + 'blocos, por votação.',
   ],
   'ledger.height': ['Latest block', 'Último bloco'],
@@ -26,9 +26,9 @@ export const t = texts({
     'It would take {n|# dishonest company|# dishonest companies} to create two versions of '
       + 'the ledger, and the signatures would prove it.',
     '{n|Bastaria # empresa desonesta|Seriam necessárias # empresas desonestas} para criar '
-      + 'duas versões do registro, e as assinaturas comprovariam isso.',
+      + 'duas versões do livro-razão, e as assinaturas comprovariam isso.',
   ],
-  'ledger.members': ['Members', 'Participantes'],
+  'ledger.members': ['Members', 'Membros'],
   'ledger.quorum': ['Votes needed per block', 'Votos necessários por bloco'],
   'ledger.id': ['Network ID', 'ID da rede'],
   'ledger.protocol': ['Protocol version', 'Versão do protocolo'],
@@ -108,7 +108,7 @@ export const t = texts({
   'consensus.title': ['Network status', 'Status da rede'],
   'standing.alone': [
     'The network has only one company, and stops if that company goes offline.',
-    'A rede tem apenas uma empresa e para se ela ficar offline.',
+    'A rede tem apenas uma empresa e é interrompida se ela ficar offline.',
   ],
   'standing.all': [
     'All {n} companies are online. The network keeps working if {spare|# goes|# go} offline.',
@@ -122,8 +122,8 @@ export const t = texts({
       + 'ficar|# ficarem} offline.',
   ],
   'standing.just': [
-    '{here} of {n} companies are online. The network stops if one more goes offline.',
-    '{here} de {n} empresas estão online. A rede para se mais uma ficar offline.',
+    '{here} of {n} companies are online. The network stops if any of them goes offline.',
+    '{here} de {n} empresas estão online. A rede é interrompida se uma delas ficar offline.',
   ],
   'standing.stopped': [
     'The network has stopped. It needs {q} of its {n} companies, and only {here|# is|# are} '
@@ -250,7 +250,7 @@ export const t = texts({
     'Too few companies were able to vote. To resume voting, a quorum of members signed this '
       + 'block with their identity keys.',
     'Faltavam empresas em condições de votar. Para retomar a votação, um quórum de '
-      + 'participantes assinou este bloco com suas chaves de identidade.',
+      + 'membros assinou este bloco com suas chaves de identidade.',
   ],
   'recovery.breakBlock': [
     'No quorum voted for this block. These companies signed it with their identity keys to '

@@ -3,10 +3,10 @@ import { texts } from '../../../shared/texts';
 
 export const t = texts({
   'trust.checked': ['Verified in your browser', 'Verificado no seu navegador'],
-  'trust.differs': ['Does not match the signed ledger', 'Não confere com o registro assinado'],
+  'trust.differs': ['Does not match the signed ledger', 'Não confere com o livro-razão assinado'],
   'trust.size': [
     'Your browser verified the ledger’s signatures up to entry {size}.',
-    'Seu navegador verificou as assinaturas do registro até a entrada {size}.',
+    'Seu navegador verificou as assinaturas do livro-razão até a entrada {size}.',
   ],
   'trust.alarm': ['Do not trust this page.', 'Não confie nesta página.'],
   'trust.record': [
@@ -15,23 +15,23 @@ export const t = texts({
   ],
   'trust.log': [
     'The server sent entries that are not in the signed ledger.',
-    'O servidor enviou entradas que não estão no registro assinado.',
+    'O servidor enviou entradas que não estão no livro-razão assinado.',
   ],
   'trust.signatures': [
     'The server’s ledger is signed by too few companies.',
-    'O registro do servidor não tem assinaturas suficientes.',
+    'O livro-razão do servidor não tem assinaturas suficientes.',
   ],
   'trust.keys': [
     'The ledger’s signing keys have changed since your last visit. Ask a member company '
       + 'whether that is expected.',
-    'As chaves que assinam o registro mudaram desde a sua última visita. Pergunte a uma '
-      + 'empresa participante se a mudança é legítima.',
+    'As chaves que assinam o livro-razão mudaram desde a sua última visita. Pergunte a uma '
+      + 'empresa membro se a mudança é legítima.',
   ],
   'trust.newKeys': ['Trust the new keys', 'Confiar nas novas chaves'],
   'trust.fork': [
     'The companies signed two different ledgers. Save both checkpoints: they prove who signed '
       + 'twice.',
-    'As empresas assinaram dois registros diferentes. Salve os dois checkpoints: eles '
+    'As empresas assinaram dois livros-razão diferentes. Salve os dois checkpoints: eles '
       + 'comprovam quem assinou duas vezes.',
   ],
   'trust.head': ['Checkpoint at entry {size}', 'Checkpoint na entrada {size}'],

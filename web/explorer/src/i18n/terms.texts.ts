@@ -3,15 +3,15 @@ import { texts } from '../../../shared/texts';
 
 export const t = texts({
   title: ['Glossary', 'Glossário'],
-  'term.member': ['Member', 'Participante'],
+  'term.member': ['Member', 'Membro'],
   'meaning.member': [
     'A company that keeps a copy of the ledger and votes on its blocks.',
-    'Empresa que mantém uma cópia do registro e vota nos blocos.',
+    'Empresa que mantém uma cópia do livro-razão e vota nos blocos.',
   ],
   'term.quorum': ['Quorum', 'Quórum'],
   'meaning.quorum': [
     'The number of members needed for a decision: about two thirds.',
-    'Número de participantes necessário para uma decisão: cerca de dois terços.',
+    'Número de membros necessário para uma decisão: cerca de dois terços.',
   ],
   'term.rules': ['Network rules', 'Regras da rede'],
   'meaning.rules': [
@@ -79,7 +79,7 @@ export const t = texts({
   'term.bill': ['Charge detail record (CDR)', 'Registro de recarga (CDR)'],
   'meaning.bill': [
     'What the driver’s company owes the operator for one session. Every member calculates it.',
-    'Quanto a empresa do motorista deve à operadora por uma sessão. Todos os participantes '
+    'Quanto a empresa do motorista deve à operadora por uma sessão. Todos os membros '
       + 'fazem o cálculo.',
   ],
   'term.dispute': ['Dispute', 'Contestação'],
@@ -87,7 +87,7 @@ export const t = texts({
     'A claim that a charge is too high. The other company credits it, or the remaining '
       + 'members vote.',
     'Alegação de que uma cobrança é indevida. A outra empresa faz o estorno, ou os demais '
-      + 'participantes votam.',
+      + 'membros votam.',
   ],
   'term.period': ['Settlement period', 'Período de liquidação'],
   'meaning.period': [
@@ -97,7 +97,7 @@ export const t = texts({
   'term.payment': ['Payment', 'Pagamento'],
   'meaning.payment': [
     'A bank transfer. The ledger records only that it was sent and received.',
-    'Transferência bancária. O registro informa apenas que ela foi enviada e recebida.',
+    'Transferência bancária. O livro-razão informa apenas que ela foi enviada e recebida.',
   ],
   'term.limit': ['Credit limit', 'Limite de crédito'],
   'meaning.limit': [
@@ -108,17 +108,17 @@ export const t = texts({
   'term.transaction': ['Transaction', 'Transação'],
   'meaning.transaction': [
     'A request signed by a company. The ledger records it whether it is accepted or rejected.',
-    'Solicitação assinada por uma empresa. Ela fica no registro, seja aceita ou recusada.',
+    'Solicitação assinada por uma empresa. Ela fica no livro-razão, seja aceita ou recusada.',
   ],
   'term.block': ['Block', 'Bloco'],
   'meaning.block': [
     'A batch of transactions that the members have agreed on. It is final.',
-    'Lote de transações aprovado pelos participantes. É definitivo.',
+    'Lote de transações aprovado pelos membros. É definitivo.',
   ],
   'term.index': ['Log index', 'Índice no log'],
   'meaning.index': [
     'The position of an entry in the ledger, starting at 0.',
-    'Posição de uma entrada no registro, a partir de 0.',
+    'Posição de uma entrada no livro-razão, a partir de 0.',
   ],
   'term.lane': ['Stream and sequence number', 'Fluxo e número sequencial'],
   'meaning.lane': [
@@ -136,6 +136,6 @@ export const t = texts({
     'A file that proves that an entry is in a checkpoint: a fingerprint of the ledger, signed '
       + 'by a quorum.',
     'Arquivo que comprova que uma entrada faz parte de um checkpoint: um resumo criptográfico '
-      + 'do registro, assinado por um quórum.',
+      + 'do livro-razão, assinado por um quórum.',
   ],
 });

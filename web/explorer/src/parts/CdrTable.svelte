@@ -2,6 +2,7 @@
   import { energy } from '../../../shared/format';
   import { link } from '../../../shared/router';
   import type { Cdr } from '../api';
+  import { cdrStatus } from '../bill';
   import { language, nameOf, t } from '../world';
   import Amount from './Amount.svelte';
   import Company from './Company.svelte';
@@ -34,7 +35,7 @@
         <td data-name={$t('bill.payee')}><Company id={cdr.owner} /></td>
         <td data-name={$t('trip.energy')} class="number">{energy(cdr.energyWh, $language)}</td>
         <td data-name={$t('settlement.amount')} class="number"><Amount value={cdr.total} /></td>
-        <td data-name={$t('trip.state')}><State state={cdr.state} /></td>
+        <td data-name={$t('trip.state')}><State state={cdrStatus(cdr)} /></td>
       </tr>
     {/each}
   </tbody>

@@ -11,7 +11,7 @@
   {@const currency = all.owed.currency}
   <DayChart
     title={$t('numbers.netting', { currency })}
-    note={$t('numbers.nettingSum', {
+    note={$t(all.paid.amount < all.owed.amount ? 'numbers.nettingSum' : 'numbers.nettingNone', {
       owed: money(all.owed, $language),
       debts: all.debts,
       paid: money(all.paid, $language),

@@ -6,7 +6,7 @@
   import { Limits } from '../limits';
   import { linkToStations } from '../route';
   import { anySite, plugsOf, type Wish } from '../sites';
-  import { nameOf, t } from '../world';
+  import { language, nameOf, t } from '../world';
 
   interface Props {
     wish: Wish;
@@ -44,8 +44,10 @@
   <label class="field">
     <span>{$t('stations.plug')}</span>
     <select value={wish.plug} onchange={(event) => narrow({ plug: event.currentTarget.value })}>
-      <option value="">{$t('filter.any')}</option>
-      {#each plugs as plug (plug)}<option value={plug}>{visible(plugName(plug))}</option>{/each}
+      <option value="">{$t('filter.anyType')}</option>
+      {#each plugs as plug (plug)}
+        <option value={plug}>{visible(plugName(plug, $language))}</option>
+      {/each}
     </select>
   </label>
   <label class="field">

@@ -9,15 +9,15 @@
 
   const tones: [Tone, string[]][] = [
     ['good', [
-      'ACCEPTED', 'AVAILABLE', 'COMPLETED', 'CONFIRMED', 'FINAL', 'FULFILLED', 'PAID', 'SETTLED',
+      'ACCEPTED', 'AVAILABLE', 'COMPLETED', 'CONFIRMED', 'FINAL', 'FULFILLED', 'PAID',
     ]],
     ['bad', [
-      'BROKEN', 'CONTESTED', 'DISPUTED', 'EXPIRED', 'INOPERATIVE', 'NO_SHOW', 'OUTOFORDER',
+      'BROKEN', 'CONTESTED', 'DISPUTED', 'EXPIRED', 'NO_SHOW', 'OUTOFORDER',
       'OVERDUE', 'REFUSED', 'RETURNED', 'UNUSED', 'WRITTEN_OFF',
     ]],
     ['wait', [
-      'ACTIVE', 'AWAITS_OWNER', 'AWAITS_VOTES', 'CHARGING', 'HELD', 'INSTRUCTED', 'OPEN', 'PENDING',
-      'REPORTED', 'WAITING',
+      'ACTIVE', 'AWAITS_OWNER', 'AWAITS_VOTES', 'CHARGING', 'CLOSED', 'HELD', 'INSTRUCTED', 'OPEN',
+      'PENDING', 'REPORTED', 'WAITING',
     ]],
   ];
   const tone = $derived(tones.find(([, states]) => states.includes(state))?.[0] ?? 'calm');

@@ -37,15 +37,15 @@ export const t = texts({
   ],
   change: [
     '{who} [proposed|tried to propose] a membership change',
-    '{who} [propôs|tentou propor] uma mudança de participantes',
+    '{who} [propôs|tentou propor] uma mudança de membros',
   ],
   approve: [
     '{who} [voted|tried to vote] for a membership change',
-    '{who} [votou|tentou votar] a favor de uma mudança de participantes',
+    '{who} [votou|tentou votar] a favor de uma mudança de membros',
   ],
   unapprove: [
     '{who} [withdrew|tried to withdraw] its vote for a membership change',
-    '{who} [retirou|tentou retirar] seu voto a favor de uma mudança de participantes',
+    '{who} [retirou|tentou retirar] seu voto a favor de uma mudança de membros',
   ],
   rotateKey: [
     '{who} [replaced|tried to replace] one of its keys',
@@ -73,7 +73,7 @@ export const t = texts({
   ],
   ready: [
     '{who} [reported|tried to report] that it is ready for a membership change',
-    '{who} [informou|tentou informar] que está pronta para uma mudança de participantes',
+    '{who} [informou|tentou informar] que está pronta para uma mudança de membros',
   ],
   setRules: [
     '{who} [voted|tried to vote] for version {version} of the network rules',
@@ -109,12 +109,12 @@ export const t = texts({
     '{who} [suspendeu|tentou suspender] novas reservas de um ponto de recarga em {place}',
   ],
   inoperative: [
-    '{who} [marked|tried to mark] a charge point at {place} as switched off',
-    '{who} [marcou|tentou marcar] um ponto de recarga em {place} como desligado',
+    '{who} [marked|tried to mark] a charge point at {place} as out of service',
+    '{who} [marcou|tentou marcar] um ponto de recarga em {place} como fora de serviço',
   ],
   outOfOrder: [
     '{who} [marked|tried to mark] a charge point at {place} as out of order',
-    '{who} [marcou|tentou marcar] um ponto de recarga em {place} como fora de serviço',
+    '{who} [informou|tentou informar] um defeito em um ponto de recarga em {place}',
   ],
   withdrawEvse: [
     '{who} [removed|tried to remove] a charge point at {place}',

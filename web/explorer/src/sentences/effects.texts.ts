@@ -7,7 +7,7 @@ export const t = texts({
     'A versão {version} das regras entrou em vigor',
   ],
   memberApproved: ['The change has enough votes', 'A mudança tem votos suficientes'],
-  membersChanged: ['The membership has changed', 'Os participantes mudaram'],
+  membersChanged: ['The membership has changed', 'Os membros mudaram'],
   deadlineRan: ['A scheduled task ran', 'Uma tarefa agendada foi executada'],
   workParked: [
     'A scheduled task failed and is suspended until the rules change',
@@ -57,22 +57,22 @@ export const t = texts({
   ],
   penalty: [
     '{debtor} owes {creditor} a penalty of {amount}',
-    '{debtor} deve a {creditor} uma multa de {amount}',
+    '{debtor} deve à {creditor} uma multa de {amount}',
   ],
   noPenalty: ['{company} owes no penalty', '{company} não deve multa'],
   cdrIssued: [
     '{debtor} owes {creditor} {amount} for {energy}',
-    '{debtor} deve a {creditor} {amount} por {energy}',
+    '{debtor} deve à {creditor} {amount} por {energy}',
   ],
   cdrReversed: [
     '{debtor} owes {creditor} {amount} before tax for {energy} (reverse charge)',
-    '{debtor} deve a {creditor} {amount} sem impostos por {energy} (cobrança reversa)',
+    '{debtor} deve à {creditor} {amount} sem impostos por {energy} (cobrança reversa)',
   ],
   ownCdrIssued: ['The session cost {amount} for {energy}', 'A recarga de {energy} custou {amount}'],
   cdrAccepted: ['The CDR for {stop} is accepted', 'O CDR da {stop} foi aceito'],
   nearLimit: [
     '{debtor} owes {creditor} {amount} and is close to its credit limit',
-    '{debtor} deve {amount} a {creditor} e está perto do limite de crédito',
+    '{debtor} deve {amount} à {creditor} e está perto do limite de crédito',
   ],
   awaitsOwner: [
     'The other company must reply by {time}, or the charge is credited',
@@ -127,8 +127,11 @@ export const t = texts({
     'another car is using the charge point',
     'outro carro está usando o ponto de recarga',
   ],
-  'why.FAULTED': ['the charge point is out of order', 'o ponto de recarga está fora de serviço'],
-  'why.INOPERATIVE': ['the charge point was switched off', 'o ponto de recarga foi desligado'],
+  'why.FAULTED': ['the charge point is out of order', 'o ponto de recarga está com defeito'],
+  'why.INOPERATIVE': [
+    'the charge point is out of service',
+    'o ponto de recarga está fora de serviço',
+  ],
   'why.STATION_UNREACHABLE': [
     'the charging station is offline',
     'a estação de recarga está offline',

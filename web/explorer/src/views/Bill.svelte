@@ -1,8 +1,9 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
-  import { costMicros, type Line } from '../bill';
+  import { cdrStatus, costMicros, type Line } from '../bill';
   import type { Finding } from '../claims';
   import { exactEnergy, money, unitPrice, visible } from '../../../shared/format';
+  import { fromBilled, itemize } from '../../../shared/priceLines';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
@@ -11,7 +12,6 @@
   import Company from '../parts/Company.svelte';
   import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
-  import JsonTree from '../parts/JsonTree.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
   import { link } from '../../../shared/router';
@@ -94,7 +94,7 @@
             <dd>{$t('bill.taxLeftOut', { amount: money(cdr.reverseChargedTax, $language) })}</dd>
           {/if}
           <dt>{$t('trip.state')}</dt>
-          <dd><State state={cdr.state} /></dd>
+          <dd><State state={cdrStatus(cdr)} /></dd>
           {#if cdr.voucher === null}
             <dt>{$t('trip.title')}</dt>
             <dd>
@@ -138,8 +138,18 @@
             </p>
           {/if}
         {:else}
-          <p>{$t('bill.notSimple')}</p>
-          {#if cdr.price !== null}<JsonTree value={cdr.price} />{/if}
+          {#if cdr.price !== null}
+            {@const rows = itemize(cdr.price.lines.map(fromBilled), cdr.total, $language)}
+            <dl class="sum">
+              {#each rows as { name, rate, cost }, at (at)}
+                <dt>{name} <span class="soft small">{rate}</span></dt>
+                <dd><Amount value={cost} /></dd>
+              {/each}
+              <dt class="line">{$t('bill.sum')}</dt>
+              <dd class="line"><Amount value={cdr.total} /></dd>
+            </dl>
+          {/if}
+          <p class="soft small unchecked">{$t('bill.notSimple')}</p>
         {/if}
       </section>
 
@@ -199,9 +209,13 @@
     font-weight: 600;
   }
 
+  .unchecked,
   .verdict {
     max-width: 36rem;
     margin-top: 0.9rem;
+  }
+
+  .verdict {
     padding: 0.6rem 0.9rem;
     border-left: 3px solid;
     border-radius: 4px;

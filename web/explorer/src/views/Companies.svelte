@@ -8,7 +8,7 @@
   import { evidenceByCompany } from '../evidence';
   import { evidenceList, keys } from '../lists';
   import { load, loadList } from '../load.svelte';
-  import { originOf } from '../nodes';
+  import { originOf } from '../../../shared/http';
   import Company from '../parts/Company.svelte';
   import Hash from '../parts/Hash.svelte';
   import Misconduct from '../parts/Misconduct.svelte';

@@ -43,6 +43,7 @@
   <Result from={loaded}>
     {#snippet children(statistics)}
       {@const sum = totals(statistics)}
+      <p class="soft">{$t('numbers.scope')}</p>
       {#if statistics.countedFrom}
         <p class="soft">{$t('numbers.from', { height: statistics.countedFrom })}</p>
       {/if}

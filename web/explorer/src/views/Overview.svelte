@@ -103,6 +103,7 @@
       {#snippet children(figures)}
         <DayChart
           title={$t('numbers.byDay')}
+          note={$t('numbers.scope')}
           bars={filled(figures.days, energyOf, { today: $today, days })}
           whole={$t('numbers.energy')}
           part={$t('numbers.others')}

@@ -14,7 +14,8 @@
   import PriceList from '../parts/PriceList.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
-  import { positionOf } from '../sites';
+  import SiteMap from '../parts/SiteMap.svelte';
+  import { anySite, endsOf, lastEnd, positionOf, sitesNow } from '../sites';
   import { pricesClaim, pricesOf } from '../stateClaims';
   import { shownBy, withCity } from '../station';
   import { api, language, ledgerMs, t } from '../world';
@@ -38,6 +39,8 @@
     site?.evses.map((evse) => ({ ...evse, shown: shownBy(evse, $ledgerMs) })) ?? [],
   );
   const at = $derived(site && positionOf(site));
+  const changedMs = $derived(lastEnd(endsOf(site ? [site] : []), $ledgerMs));
+  const mapped = $derived(sitesNow(site && at ? [site] : [], anySite, changedMs));
   /** The tariffs, each with its connectors and the power of the slowest one. */
   const prices = $derived.by(() => {
     const all = points.flatMap((each) => each.connectors);
@@ -45,7 +48,7 @@
       const own = all.filter((each) => each.tariff === tariff);
       return {
         tariff,
-        plugs: [...new Set(own.map(({ standard }) => visible(plugName(standard))))],
+        plugs: [...new Set(own.map(({ standard }) => visible(plugName(standard, $language))))],
         powerW: Math.min(...own.map(({ maxPowerW }) => maxPowerW ?? 0)),
       };
     });
@@ -83,7 +86,7 @@
                   <Badge tone={statusTone(status)} text={statusName(status, $language)} />
                 </div>
                 {#each point.connectors as { standard, maxPowerW }, i (i)}
-                  {@const plug = visible(plugName(standard))}
+                  {@const plug = visible(plugName(standard, $language))}
                   <p>
                     {maxPowerW === null
                       ? plug
@@ -95,6 +98,7 @@
             {/each}
           </ul>
         </section>
+        {#if mapped.length > 0}<div class="map"><SiteMap sites={mapped} /></div>{/if}
         <section class="card" aria-labelledby="hours">
           <h2 id="hours">{$t('site.hours')}</h2>
           <Hours site={id} zone={site.timeZone} />
@@ -127,6 +131,10 @@
 <style>
   .grid {
     align-items: start;
+  }
+
+  .map {
+    height: 16rem;
   }
 
   #prices {

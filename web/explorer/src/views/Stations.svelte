@@ -88,7 +88,7 @@
                 <div class="row spread soft small">
                   <span>{$nameOf(site.company)}</span>
                   <span>
-                    {site.plugs.map((plug) => visible(plugName(plug))).join(', ')}
+                    {site.plugs.map((plug) => visible(plugName(plug, $language))).join(', ')}
                     {site.powerW > 0 ? `· ${power(site.powerW, $language)}` : ''}
                   </span>
                 </div>

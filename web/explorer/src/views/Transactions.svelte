@@ -1,6 +1,8 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { visible } from '../../../shared/format';
   import { isRefused } from '../api';
+  import { t as names } from '../i18n/kinds.texts';
   import { transactionList } from '../lists';
   import { loadList } from '../load.svelte';
   import More from '../parts/More.svelte';
@@ -16,46 +18,14 @@
   }
   const { kind, outcome, company }: Props = $props();
 
-  // Kinds that are common enough to offer; any other can be typed.
-  const kinds = [
-    'ProposeTrip',
-    'AnswerLeg',
-    'AcceptLegs',
-    'CancelTrip',
-    'SnoozeTrip',
-    'ExtendLeg',
-    'BreakLeg',
-    'StartSession',
-    'ReportMeter',
-    'EndSession',
-    'ReportCharge',
-    'RevokeCharge',
-    'AcknowledgeCdr',
-    'AcceptCdr',
-    'DisputeCdr',
-    'WithdrawDispute',
-    'CreditCdr',
-    'UpholdCdr',
-    'VoteDispute',
-    'SetCreditLimit',
-    'ClosePeriod',
-    'ReportPayment',
-    'WithdrawPaymentReport',
-    'ConfirmPayment',
-    'DenyPayment',
-    'VotePayment',
-    'VoteWriteOff',
-    'PutLocation',
-    'PutEvse',
-    'PutTariff',
-    'PutOcpiTariff',
-    'SetEvseAvailability',
-    'WithdrawEvse',
-    'WithdrawTariff',
-    'WithdrawLocation',
-    'SetRules',
-    'PublishPage',
-  ];
+  // Any other type can be named in the address.
+  const kinds = $derived([
+    ...new Set([...Object.keys(names.table).map((key) => key.slice('kind.'.length)), kind]),
+  ].filter((each) => each !== ''));
+  const kindName = $derived((each: string) => {
+    const key = `kind.${each}`;
+    return names.has(key) ? $names(key) : visible(each);
+  });
 
   const list = loadList(() => transactionList({ kind, outcome, company }));
   const filtered = $derived(kind !== '' || outcome !== '' || company !== '');
@@ -81,22 +51,15 @@
   >
     <label class="field">
       <span>{$t('filter.kind')}</span>
-      <input
-        list="kinds"
-        value={kind}
-        placeholder={$t('filter.kindHint')}
-        maxlength="40"
-        spellcheck="false"
-        onchange={(event) => narrow({ kind: event.currentTarget.value.trim() })}
-      />
-      <datalist id="kinds"
-        >{#each kinds as each (each)}<option value={each}></option>{/each}</datalist
-      >
+      <select value={kind} onchange={(event) => narrow({ kind: event.currentTarget.value })}>
+        <option value="">{$t('filter.anyType')}</option>
+        {#each kinds as each (each)}<option value={each}>{kindName(each)}</option>{/each}
+      </select>
     </label>
     <label class="field">
       <span>{$t('filter.outcome')}</span>
       <select value={outcome} onchange={(event) => narrow({ outcome: event.currentTarget.value })}>
-        <option value="">{$t('filter.any')}</option>
+        <option value="">{$t('filter.anyType')}</option>
         <option value="APPLIED">{$t('outcome.accepted')}</option>
         <option value="REFUSED">{$t('outcome.refused')}</option>
       </select>
@@ -137,7 +100,7 @@
     flex: 0 1 10rem;
   }
 
-  .field > :is(input, select) {
+  .field > select {
     width: 100%;
   }
 </style>

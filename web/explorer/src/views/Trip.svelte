@@ -2,9 +2,10 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { isRefused, reasonOf, type Leg, type Trip } from '../api';
   import { energy, money, visible } from '../../../shared/format';
+  import { evseLabel } from '../../../shared/station';
+  import { cdrStatus } from '../bill';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
-  import { localName } from '../names';
   import Amount from '../parts/Amount.svelte';
   import State from '../parts/State.svelte';
   import Checked from '../parts/Checked.svelte';
@@ -41,6 +42,9 @@
     const found = locations.data?.items.find((each) => each.id === leg.location);
     return found ? withCity(found.name, found.city) : leg.location;
   };
+
+  const labelOf = ({ location, evse: id }: Leg) => evseLabel(locations.data?.items
+    .find((each) => each.id === location)?.evses.find((each) => each.id === id) ?? { id });
 
   // The trip's id is that of the transaction that asked for it, which has the exact reason in both
   // languages.
@@ -137,7 +141,7 @@
             </div>
             <dl class="facts">
               <dt>{$t('trip.evse')}</dt>
-              <dd>{visible(localName(leg.evse))}</dd>
+              <dd>{labelOf(leg)}</dd>
               <dt>{$t('bill.payee')}</dt>
               <dd><Company id={leg.owner} linked /></dd>
               <dt>{$t('trip.window')}</dt>
@@ -147,11 +151,7 @@
               <dt>{$t('trip.energy')}</dt>
               <dd>{leg.energyWh === null ? '—' : energy(leg.energyWh, $language)}</dd>
               <dt>{$t('trip.cap')}</dt>
-              <dd>
-                <Amount value={leg.priceCap} />{#if leg.estimatedPrice}{' '}<span class="soft"
-                    >· {$t('trip.estimate')} <Amount value={leg.estimatedPrice} /></span
-                  >{/if}
-              </dd>
+              <dd><Amount value={leg.priceCap} /></dd>
               {#if leg.session}
                 {@const session = leg.session}
                 <dt>{$t('trip.session')}</dt>
@@ -180,7 +180,7 @@
                   >
                   {#if leg.cdr.energyWh !== null}<span>{energy(leg.cdr.energyWh, $language)}</span
                     >{/if}
-                  {#if leg.cdr.state}<State state={leg.cdr.state} />{/if}
+                  <State state={cdrStatus(leg.cdr)} />
                 </dd>
               {/if}
               {#if leg.transactions.length > 0}
