@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ask } from './control';
 import type { Company } from './network';
-import { expect, glance, isLong, test } from './test';
+import { expect, glance, hasNoViolation, isLong, test } from './test';
 
 interface Row {
   id: string; kind: string; state: string; emsp: string; cpo: string; driver: string | null;
@@ -370,6 +370,48 @@ test('staff pay by Pix or bank file, and confirm from a statement', async ({ pag
     const body = { period: each.period, number: each.payment.number, referenceHash: each.referenceHash };
     await ask(found(nodes.get(each.payment.to)), '/transactions', { kind: 'ConfirmPayment', body });
   }
+});
+
+test('a changed bank account must be confirmed, and stays marked', async ({
+  page, companies, complaints,
+}) => {
+  const { company } = await ask(companies[1], '/sign-in') as { company: string };
+  await open(page, companies[0], 'finance/accounts');
+  const card = page.getByRole('region').filter({ hasText: company });
+  const dialog = page.getByRole('dialog');
+  const save = dialog.getByRole('button', { name: 'Save' });
+
+  await card.getByRole('button', { name: /^Add / }).click();
+  await dialog.getByLabel('Account holder').fill('<b>Baobá</b> Ltda');
+  await dialog.getByLabel('Only for this currency').fill('chf');
+  await dialog.getByLabel('IBAN').fill('DE89370400440532013001');
+  await expect(save).toBeDisabled();
+  await dialog.getByRole('checkbox').check();
+  await save.click();
+  await expect(dialog.getByRole('alert')).toContainText('check its digits');
+  await dialog.getByLabel('IBAN').fill('de89 3704 0044 0532 0130 00');
+  await expect(save).toBeDisabled();
+  await dialog.getByRole('checkbox').check();
+  await save.click();
+  await expect(card).toContainText('<b>Baobá</b> Ltda');
+  await expect(card).toContainText('This account was entered or changed by');
+  await glance(page, 'the company details');
+
+  await card.getByRole('button', { name: 'Edit' }).last().click();
+  await dialog.getByLabel('Town').fill('Recife');
+  await expect(save).toBeEnabled();
+  await dialog.getByLabel('IBAN').fill('DE79000000000000000002');
+  await expect(dialog).toContainText('Before: DE89 3704 0044 0532 0130 00');
+  await expect(dialog).toContainText('After: DE79 0000 0000 0000 0000 02');
+  await dialog.getByRole('checkbox').check();
+  await hasNoViolation(page, 'a changed account');
+  await save.click();
+  await expect(card).toContainText('DE79 0000');
+
+  await card.getByRole('button', { name: 'Remove' }).last().click();
+  await dialog.getByRole('button', { name: 'Remove' }).click();
+  await expect(card).not.toContainText('DE79 0000');
+  expect(complaints.splice(0).filter((each) => !each.includes('400 (Bad Request)'))).toEqual([]);
 });
 
 test('staff propose a rule, and another member sees the change', async ({ page, companies }) => {
