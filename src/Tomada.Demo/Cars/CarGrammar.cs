@@ -6,9 +6,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Cars;
 
-/// <summary>
-/// Defines the commands of the car shell, for people and for scripts.
-/// </summary>
+/// <summary>Defines the commands of the car shell, for people and for scripts.</summary>
 public sealed class CarGrammar
 {
     private const string About =

@@ -119,6 +119,18 @@ public sealed class PayingTests : IDisposable
     }
 
     [Fact]
+    public void A_return_that_lost_a_fee_is_paid_in_full_after_its_entries_are_dismissed()
+    {
+        _bank.Import(s_debit, s_return with { Amount = 95 });
+        foreach (string entry in _bank[One].Entries.Select(each => each.Id))
+        {
+            _bank.Decide("DISMISS", entry);
+        }
+
+        Assert.Equal([new Money(10_000, Currency.Eur)], _bank.Pay().File!.Totals);
+    }
+
+    [Fact]
     public void After_a_partial_payment_a_released_file_has_the_remainder()
     {
         _bank.Import(s_debit with { Amount = -60 });
