@@ -144,7 +144,7 @@ internal static class InvoicesCommand
         }
         else if (list.Items.Any(each => each.IssuedOn is null))
         {
-            yield return "Save the drafts with --out and check them. Then add --issue.";
+            yield return "Check the drafts, which --out saves. Then add --issue.";
         }
     }
 

@@ -156,13 +156,34 @@ internal static class PaymentsCommand
                where each.Payment.From == node.Self || each.Payment.To == node.Self
                select each,
         ];
+        BankPaymentAnswer[] matches = open.Length == 0 ? [] : await ReadMatchesAsync(node);
         foreach (UnpaidPayment each in open)
         {
             Screen.Write(
                 string.Join('\n', MoneyCommand.Lines(each, node.Status.Network, node.Names)));
+            if (matches.FirstOrDefault(match => match.Period == each.Period
+                && match.Payment.Number == each.Payment.Number) is
+                { Hold: not (null or "REPORTED") } held)
+            {
+                Screen.Write($"  {MatchText.Hold(held)}");
+            }
         }
 
         Console.WriteLine($"You have {Display.Count(open.Length, "open payment")}.");
         return ExitCodes.Passed;
+    }
+
+    /// <summary>The list must work without the journal, for example with an older node.</summary>
+    private static async Task<BankPaymentAnswer[]> ReadMatchesAsync(CompanyNode node)
+    {
+        try
+        {
+            return (await new BankClient(node.Control).ReviewAsync(node.Stop)).Payments;
+        }
+        catch (UserException error)
+        {
+            Screen.Write($"Cannot show which payments you have ordered: {error.Message}");
+            return [];
+        }
     }
 }

@@ -110,7 +110,7 @@ internal static class ReconcileCommand
         yield return $"Read {Display.Count(rows.Rows.Length, "row")} from {file}."
             + (rows.LeftOut.IsEmpty
                 ? ""
-                : $" Skipped {Display.Count(rows.LeftOut.Length, "total row")}:");
+                : $" Skipped {Display.Count(rows.LeftOut.Length, "total")}:");
         foreach (string each in rows.LeftOut.Take(SumsShown))
         {
             yield return $"  {each}";

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using CsvHelper;
 using CsvHelper.Configuration;
 using Tomada.Primitives.Encoding;
@@ -28,7 +29,7 @@ public sealed record BookedRow(int Line, string Id, string Amount, string? Curre
 
 /// <summary>The content of a file of books.</summary>
 /// <param name="Rows">The rows, in their order.</param>
-/// <param name="LeftOut">Rows with an amount but no ID, which are taken as totals.</param>
+/// <param name="LeftOut">The amounts in rows of totals.</param>
 public sealed record BookedRows(
     ImmutableArray<BookedRow> Rows, ImmutableArray<string> LeftOut);
 
@@ -36,7 +37,7 @@ public sealed record BookedRows(
 /// Reads CSV as people save it: with any of the usual separators, encodings and line ends, a title
 /// above the column names, and the columns in any order.
 /// </summary>
-public static class BooksFile
+public static partial class BooksFile
 {
     private const int TitleRowsMax = StatementLimits.BooksTitleRowsMax;
     private const int RowsMax = StatementLimits.BooksRowsMax;
@@ -119,7 +120,9 @@ public static class BooksFile
         while (rows.Read())
         {
             string id = Field(places.Id) ?? "";
-            bool isTotal = id.Length == 0 || s_sums.Any(each => id.StartsWith(each, Ignored));
+            bool isTotal = id.Length == 0
+                ? IsTotal(rows, places)
+                : s_sums.Any(each => id.StartsWith(each, Ignored));
 
             // Of a debit and a credit column, the unused one is empty, a dash or zero.
             IEnumerable<AmountColumn> used =
@@ -128,9 +131,10 @@ public static class BooksFile
                 each => Field(each.Index)?.Length)!))
             {
                 string amount = Field(column.Index) ?? "";
-                if (!isTotal)
+                if (!isTotal && id.Length + amount.Length > 0)
                 {
-                    found.Add(new BookedRow(rows.RawRow, id, amount, Field(places.Currency))
+                    string name = id.Length > 0 ? id : "(none)";
+                    found.Add(new BookedRow(rows.RawRow, name, amount, Field(places.Currency))
                     {
                         Mark = column.Mark ?? Field(places.Mark),
                         HeaderCurrency = column.Currency,
@@ -155,6 +159,27 @@ public static class BooksFile
 
         string? Field(int? at) => at is { } place && place < rows.Count ? rows[place].Trim() : null;
     }
+
+    /// <summary>A row without an ID is a total if it is called one, or has only amounts.</summary>
+    private static bool IsTotal(CsvParser row, ColumnPlaces places)
+    {
+        string[] texts =
+        [
+            .. from at in Enumerable.Range(0, row.Count)
+               where at != places.Currency && at != places.Mark
+               where places.Amounts.All(each => each.Index != at) && row[at].Trim().Length > 0
+               select row[at],
+        ];
+        return texts.Any(TotalWord().IsMatch) || !texts.Any(DateOrWord().IsMatch);
+    }
+
+    [GeneratedRegex(
+        @"\b((sub)?tota(l|ls|is)|soma|sum|summe|gesamt\w*|saldo|balance)\b",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex TotalWord();
+
+    [GeneratedRegex(@"\p{L}|[0-9]+([-/.])[0-9]{1,2}\1[0-9]")]
+    private static partial Regex DateOrWord();
 
     /// <summary>UTF-8 or UTF-16, else what Windows saves in Western Europe and Brazil.</summary>
     private static string TextOf(byte[] saved)

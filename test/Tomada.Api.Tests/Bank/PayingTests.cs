@@ -130,6 +130,42 @@ public sealed class PayingTests : IDisposable
         Assert.Equal([new Money(10_000, Currency.Eur)], _bank.Pay().File!.Totals);
     }
 
+    [Theory]
+    [InlineData("AC04", 10_000)]
+    [InlineData("MD06", 8_500)]
+    public void A_banks_return_undoes_the_whole_transfer_even_after_a_fee(string reason, int due)
+    {
+        string detail = $"<RtrInf><Rsn><Cd>{reason}</Cd></Rsn></RtrInf>";
+        _bank.Import(s_debit, s_return with { Amount = 85, Detail = detail });
+        Assert.Equal(("RETURNED", 10_000 - due), (_bank[One].Result, _bank[One].Booked.Amount));
+
+        _bank.Import(s_debit with { Amount = -85, Id = "c", Day = 20 });
+        Assert.Equal(due == 8_500 ? "REPORT" : "NONE", _bank[One].Step);
+    }
+
+    [Fact]
+    public void An_ofx_fee_that_repeats_the_reference_pays_nothing()
+    {
+        _bank.Import(Booking.Ofx([new(-90, $"Pix {One}"), new(-10, $"Tarifa Pix {One}")]));
+        Assert.Equal(("UNDERPAID", 9_000), (_bank[One].Result, _bank[One].Booked.Amount));
+    }
+
+    [Fact]
+    public void The_file_for_a_remainder_is_current_until_the_bank_pays_it()
+    {
+        _bank.Import(s_debit with { Amount = -60 });
+        _bank.Decide("RELEASE", One);
+        PaymentFileAnswer file = _bank.Pay().File!;
+        Assert.False(file.IsOutdated);
+        Assert.Equal(("IN_FILE", file.Id, false),
+            (_bank[One].Hold, _bank[One].File, _bank[One].NeedsReview));
+        Assert.Null(_bank.Pay().File);
+
+        _bank.Import(s_debit with { Amount = -40, Id = "c", Day = 20 });
+        Assert.Equal(("PAID", "REPORT"), (_bank[One].Hold, _bank[One].Step));
+        Assert.True(PaymentFiles.List(_bank.Session)[0].IsOutdated);
+    }
+
     [Fact]
     public void After_a_partial_payment_a_released_file_has_the_remainder()
     {

@@ -53,6 +53,8 @@ public class BookkeepingTests
     [InlineData("id;valor|#a;70|#b;25 CHF|#c;10|#d;5", "DIFFERENT b 25.00 CHF 25.00 EUR")]
     [InlineData("id;valor|#a;70|#b;$25|#c;10|#d;5", "DIFFERENT b 25.00 USD 25.00 EUR")]
     [InlineData("id;valor (R$)|#a;€70|#b;25|#c;€10|#d;€5", "DIFFERENT b 25.00 BRL 25.00 EUR")]
+    [InlineData(
+        "id;valor;doc|#a;70|#b;25|#c;10|#d;5|;9;NF 3|;119;Total", "UNKNOWN ( 9.00 EUR ")]
     [InlineData("id;valor|#a;70|#b;£1|#b;25|#c;10|#d;5", "UNKNOWN b 1.00 GBP ")]
     public async Task One_wrong_row_is_one_difference(string books, string expected)
     {

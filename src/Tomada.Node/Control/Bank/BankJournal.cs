@@ -42,7 +42,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
             content BLOB NOT NULL) STRICT;
         CREATE TABLE orders (
             payment TEXT NOT NULL, file TEXT NOT NULL, group_id TEXT, amount INTEGER NOT NULL,
-            returns_before INTEGER NOT NULL) STRICT;
+            returns_before INTEGER NOT NULL, signs TEXT NOT NULL) STRICT;
         PRAGMA user_version = 1;
         """;
 
@@ -185,10 +185,10 @@ public sealed class BankJournal : IJournalReader, IDisposable
         payment.ToString()).SingleOrDefault();
 
     public IReadOnlyList<PaymentOrder> Orders() => _db.Select(
-        "SELECT payment, file, group_id, amount, returns_before FROM orders ORDER BY rowid",
+        "SELECT payment, file, group_id, amount, returns_before, signs FROM orders ORDER BY rowid",
         row => new PaymentOrder(
             PaymentId.Parse(row.GetString(0)), row.GetString(1), TextOrNull(row, 2),
-            row.GetInt64(3), row.GetInt32(4)));
+            row.GetInt64(3), row.GetInt32(4), row.GetString(5)));
 
     /// <summary>Stores a payment file, or a Pix code, which has no execution day.</summary>
     public void AddFile(
@@ -201,8 +201,9 @@ public sealed class BankJournal : IJournalReader, IDisposable
         foreach (PaymentOrder each in orders)
         {
             _db.Execute(
-                "INSERT INTO orders VALUES (?1, ?2, ?3, ?4, ?5)",
-                each.Payment.ToString(), id, OrNull(each.Group), each.Amount, each.ReturnsBefore);
+                "INSERT INTO orders VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+                each.Payment.ToString(), id, OrNull(each.Group), each.Amount, each.ReturnsBefore,
+                each.Signs);
         }
     }
 

@@ -134,7 +134,7 @@ internal static class PaymentFiles
         new(match.Own.Reference, match.Own.Payment with { Amount = match.Remainder });
 
     private static PaymentOrder OrderOf(PaymentMatch match, string file, string? group) =>
-        new(match.Own.Id, file, group, match.Remainder.Amount, match.Returns);
+        new(match.Own.Id, file, group, match.Remainder.Amount, match.Returns, match.Signs);
 
     private static PaymentAccounts AccountsOf(BankSession session, PaymentFileRequest request)
     {

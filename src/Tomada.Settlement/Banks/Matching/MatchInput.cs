@@ -36,8 +36,9 @@ public sealed record OwnPayment(
 /// <param name="Group">The PmtInfId; null for a Pix code.</param>
 /// <param name="Amount">The ordered amount in minor units.</param>
 /// <param name="ReturnsBefore">The returns that the journal had for the payment then.</param>
+/// <param name="Signs">The payment's <see cref="PaymentMatch.Signs"/> then.</param>
 public sealed record PaymentOrder(
-    PaymentId Payment, string File, string? Group, long Amount, int ReturnsBefore);
+    PaymentId Payment, string File, string? Group, long Amount, int ReturnsBefore, string Signs);
 
 /// <summary>What the journal remembers about a payment.</summary>
 /// <param name="Reported">The outgoing transfers that a report on the ledger has covered.</param>

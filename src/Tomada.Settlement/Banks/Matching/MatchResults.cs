@@ -182,9 +182,11 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
     public string Evidence => FormattableString.Invariant(
         $"{Result} {Booked} {Transfers} {Returns} {Shares.Count(x => x.Problem is not null)}");
 
-    /// <summary>Summarizes all signs of a transfer. A release lasts until this changes.</summary>
-    public string Situation => FormattableString.Invariant(
-        $"{Evidence} {HasPending} {IsSuggested} {Own.IsReported} {Orders.Length} ")
+    /// <summary>Summarizes all signs of a transfer. An order waits until this changes.</summary>
+    public string Signs => $"{Evidence} {HasPending} {IsSuggested} {Own.IsReported}";
+
+    /// <summary>Adds the orders and restores. A release lasts until this changes.</summary>
+    public string Situation => FormattableString.Invariant($"{Signs} {Orders.Length} ")
         + Own.RestoredAtMs?.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns the transaction of <see cref="Step"/>, if it has one.</summary>

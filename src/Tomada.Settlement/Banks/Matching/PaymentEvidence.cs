@@ -24,7 +24,8 @@ internal static class PaymentEvidence
 
         // A file can state more than any company has paid.
         long net = (long)Math.Clamp(
-            forward.Counted.Concat(back.Counted).Sum(each => (decimal)each.Amount),
+            forward.Counted.Sum(each => (decimal)each.Amount)
+                - back.Counted.Sum(each => (decimal)Undone(own, each, forward.Counted)),
             -Money.AmountMax,
             Money.AmountMax);
         IEnumerable<EntryShare> listed =
@@ -95,6 +96,22 @@ internal static class PaymentEvidence
         }
 
         return net <= 0 ? MatchResult.Returned : MatchResult.Underpaid;
+    }
+
+    /// <summary>
+    /// A bank returns a whole transfer, and may keep a fee that it does not state. A refund by the
+    /// payee, which has no reason or the reason MD06, can be a part.
+    /// </summary>
+    private static long Undone(OwnPayment own, EntryShare back, IEnumerable<EntryShare> transfers)
+    {
+        long stated = -back.Amount;
+        bool isByBank = back.Entry is { Assigned: null, Bank.ReturnReason: { } reason }
+            && !reason.StartsWith("MD06", StringComparison.Ordinal);
+        IEnumerable<long> candidates =
+            from each in transfers
+            where each.Amount >= stated && !(each.Entry.Bank.Day > back.Entry.Bank.Day)
+            select each.Amount;
+        return isByBank && !own.IsIncoming ? candidates.DefaultIfEmpty(stated).Min() : stated;
     }
 
     private static bool MayReduce(EntryShare share, bool isCountUncertain) =>

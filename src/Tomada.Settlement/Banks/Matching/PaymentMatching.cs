@@ -86,6 +86,13 @@ public static class PaymentMatching
         }
 
         bool isReleased = notes.Released == match.Situation;
+        if (!isReleased && match is { IsOwed: true, Orders: [.., var last] }
+            && last.Signs == match.Signs)
+        {
+            // Nothing has happened since the last order, which took these entries into account.
+            return match with { Hold = HoldOf(last) };
+        }
+
         return match with
         {
             Step = isReleased ? MatchStep.None : StepOf(match, input),
@@ -131,6 +138,9 @@ public static class PaymentMatching
     private static bool LacksEarlierTransfer(PaymentMatch match) =>
         match.Shares.LastOrDefault(each => !each.Entry.Bank.IsPending)?.Amount > 0;
 
+    private static PaymentHold HoldOf(PaymentOrder order) =>
+        order.Group is null ? PaymentHold.InPixCode : PaymentHold.InFile;
+
     private static PaymentHold? HoldOf(PaymentMatch match, bool replacesSent)
     {
         if (match.Own.IsReported)
@@ -154,7 +164,7 @@ public static class PaymentMatching
         if (match.Orders is [.., var last]
             && (match.Returns < match.Orders.Length || match.Returns <= last.ReturnsBefore))
         {
-            return last.Group is null ? PaymentHold.InPixCode : PaymentHold.InFile;
+            return HoldOf(last);
         }
 
         // One return can count twice, or hide a later transfer, if the entries do not pair up.

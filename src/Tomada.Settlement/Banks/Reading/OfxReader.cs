@@ -136,7 +136,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             CounterpartyName = Field("EXTDNAME") ?? Field("NAME"),
             CounterpartyAccount = BankValues.Account(Field("ACCTID")),
             IsReversal = texts.Any(Reversal().IsMatch),
-            IsFee = amount.Amount < 0 && type is "FEE" or "SRVCHG",
+            IsFee = amount.Amount < 0 && (type is "FEE" or "SRVCHG" || texts.Any(Fee().IsMatch)),
             IsPending = _isPending || type == "HOLD",
             Statement = _statements - 1,
             CoversFrom = BankValues.Day(_statement.GetValueOrDefault("DTSTART"), DayFormat),
@@ -190,4 +190,8 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
         @"\b(ESTORN|DEVOLU[CÇ]|DEVOLVID|DEV\.? (PIX|TED|DOC)\b|REVERSAL|RETURNED)",
         RegexOptions.IgnoreCase)]
     private static partial Regex Reversal();
+
+    // Many banks give a fee the type DEBIT, and repeat the transfer's text after this word.
+    [GeneratedRegex(@"^(TARIFA|TAR|(BANK |TRANSFER |WIRE )?FEE)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Fee();
 }
