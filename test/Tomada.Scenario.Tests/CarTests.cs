@@ -28,6 +28,7 @@ public sealed class CarTests : IAsyncLifetime
     [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task A_script_plans_reserves_drives_charges_and_proves_its_trip()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(_network, A, "scripted", stop);
@@ -80,6 +81,7 @@ public sealed class CarTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_driver_whose_stop_was_taken_reserves_what_is_planned_instead_in_one_word()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(_network, A, "second-best", stop);

@@ -40,6 +40,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_network_outlives_a_failing_rule_and_a_failing_deadline()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
 

@@ -34,6 +34,7 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_copy_cannot_take_the_company_unnoticed_and_a_vote_gives_it_back()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         Submitter trips = new(_network, A, charger: 1);

@@ -68,6 +68,7 @@ public sealed class MembershipTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Who_was_away_while_all_others_changed_their_keys_finds_them_again()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await KeyDelay.ShortenAsync([A, B], stop);

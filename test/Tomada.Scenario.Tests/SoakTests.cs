@@ -14,13 +14,12 @@ public sealed partial class SoakTests
     private const int Cars = 200;
     private const int Kills = 2;
     private const int SoakMs = 45 * 60_000;
-
-    private static readonly int s_charges =
-        Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 600 : 12_000;
+    private const int Charges = 12_000;
 
     [Fact(Timeout = SoakMs)]
     public async Task What_stations_signed_is_on_the_ledger_once_whatever_dies_and_whenever()
     {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new() { IsSimulated = true };
         string folder = options.NewFolder();
@@ -31,14 +30,14 @@ public sealed partial class SoakTests
         string results = Path.Combine(folder, "fleet.json");
         await using OutsideProcess fleet = OutsideProcess.Tomada(
             "fleet", "--data", company.Data, "--stations", $"{Stations}", "--cars", $"{Cars}",
-            "--charges", $"{s_charges}", "--clock-factor", "240", "--seed", "20",
+            "--charges", $"{Charges}", "--clock-factor", "240", "--seed", "20",
             "--folder", Path.Combine(folder, "devices"), "--json", results,
             "--trouble", "power-cut=20:2", "--trouble", "reboot=20:1", "--trouble", "offline=30:5",
             "--trouble", "fault=10:5", "--trouble", "suspend=10:5");
         for (int kill = 1; kill <= Kills; kill++)
         {
             // Early, for a line that says so comes late, and many more have ended by then.
-            int ended = 1 + (s_charges * (kill - 1) / Kills);
+            int ended = 1 + (Charges * (kill - 1) / Kills);
             await Waiting.UntilAsync(
                 $"{ended} sessions to end",
                 () => fleet.HasExited || SessionsEnded(fleet.Output) >= ended,
@@ -63,7 +62,7 @@ public sealed partial class SoakTests
         Assert.Equal(0, Value(all, "session-steps-altered"));
         Assert.Equal(0, Value(all, "reservations-open"));
         Assert.Equal(0, Value(all, "cars-without-an-answer"));
-        Assert.True(Value(all, "cars-charged") >= s_charges, end.Output);
+        Assert.True(Value(all, "cars-charged") >= Charges, end.Output);
         Assert.True(Value(all, "troubles") > 0, end.Output);
         Assert.True(Value(all, "connections") >= (Kills + 2) * Stations / 2, end.Output);
     }
