@@ -248,7 +248,7 @@ newNetwork('Aratu')('staff import a feed after a preview', async ({
     .toContainText(/Recent backup\s*None yet\s*Continuous backup\s*Not set up/);
   const wide = page.viewportSize()!;
   await page.setViewportSize({ width: 360, height: 740 });
-  await expect(page.getByRole('link', { name: 'Settings', exact: true })).toBeInViewport();
+  await expect(page.getByRole('link', { name: /^Settings/ })).toBeInViewport();
   await page.setViewportSize(wide);
 
   await open(page, '#/chargers/br-aaa%2Fa-1');
