@@ -11,7 +11,7 @@ public static class SessionHistoryLimits
 
     /// <summary>
     /// Log entries that are searched for the meter readings of one session. Past it, the oldest
-    /// readings are left out, and the page says so.
+    /// readings are left out, and the page shows a note.
     /// </summary>
     public const int ReadingsSearchedMax = 1_000;
 }
