@@ -97,6 +97,11 @@ public static class LedgerLimits
     public const long NoShowMs = 15L * 60 * 1_000;
 
     /// <summary>
+    /// How often a CPO can move one reservation to another EVSE. A further move is rejected.
+    /// </summary>
+    public const int LegMovesMax = 5;
+
+    /// <summary>
     /// Failed attempts that leave a reservation for another session. The next session uses it up.
     /// </summary>
     public const int FailedAttemptsMax = 3;

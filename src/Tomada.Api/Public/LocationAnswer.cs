@@ -61,7 +61,8 @@ public sealed record CoordinatesAnswer(string Latitude, string Longitude);
 /// <param name="StatusSource">The source of the status, or the reason why it is UNKNOWN.</param>
 /// <param name="StatusValidUntil">The ledger time at which the status expires. Display UNKNOWN
 /// after it. Absent if only a new log entry can change the status.</param>
-/// <param name="StationKey">The public key with which the charging station signs sessions.</param>
+/// <param name="StationKey">The public key with which the charging station signs sessions.
+/// Absent if the CPO's backend operates the EVSE.</param>
 /// <param name="Connectors">The connectors.</param>
 /// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
 /// <param name="MeterKey">The SHA-256 hash of the meter's public key.</param>
@@ -70,7 +71,7 @@ public sealed record EvseAnswer(
     string Status,
     EvseStatusSource StatusSource,
     Timestamp? StatusValidUntil,
-    PublicKey StationKey,
+    PublicKey? StationKey,
     IEnumerable<ConnectorAnswer> Connectors,
     string? Label = null,
     Digest? MeterKey = null);

@@ -40,6 +40,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         SnoozeTrip each => new(
             "snoozed", "snooze", $"{TripOf(each.Trip)} until {Time(each.Until)}"),
         ExtendLeg each => new("extended", "extend", $"{LegOf(each.Leg)} until {Time(each.Until)}"),
+        MoveLeg each => new("moved", "move", $"{LegOf(each.Leg)} to {each.Evse}"),
         BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
             "freed", "free",
             $"{each.Evse} because the driver did not show up for {LegOf(each.Leg)}"),
@@ -120,6 +121,11 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             "reported", "report",
             $"the ad hoc session {each.Session} at {each.Evse}, with a voucher of "
                 + $"{each.Voucher.Voucher.Home} for up to {each.Voucher.Voucher.Cap}"),
+        UseLeg each => new(
+            "reported", "report", $"that charging for {LegOf(each.Leg)} began at {Time(each.At)}"),
+        ReportLeg each => new(
+            "reported", "report",
+            $"the session of {LegOf(each.Session.Leg)}, which ended at {Time(each.End)}"),
         RevokeCharge each => new("revoked", "revoke", $"the CDR for {SubjectOf(each.Session)}"),
         AcknowledgeCdr each => new(
             "acknowledged", "acknowledge", $"the CDR for {SubjectOf(each.Session)}"),
@@ -190,6 +196,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         LegPassedOver each => $"leg {each.Leg.Number} no longer needed a response",
         LegGivenUp each =>
             $"leg {each.Leg.Number} is canceled late, and its CPO may free the EVSE",
+        LegMoved each => $"leg {each.Leg.Number} is no longer at {each.From}",
         LegExtended each => $"leg {each.Leg.Number} now ends at {Time(each.Window.Until)}",
         LegBroken { Broken: { Penalty.Amount: 0 } each } =>
             $"{each.Owner} owes nothing for leg {each.Leg.Number}",

@@ -44,6 +44,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "adiou", "adiar", $"{TripOf(each.Trip)} até {Time(each.Until)}"),
         ExtendLeg each => new(
             "estendeu", "estender", $"o trecho {IdOf(each.Leg)} até {Time(each.Until)}"),
+        MoveLeg each => new(
+            "transferiu", "transferir", $"o trecho {IdOf(each.Leg)} para {each.Evse}"),
         BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
             "liberou", "liberar",
             $"{each.Evse}, porque o motorista não compareceu ao trecho {IdOf(each.Leg)}"),
@@ -122,6 +124,12 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "informou", "informar",
             $"a sessão avulsa {each.Session} em {each.Evse}, com um voucher de "
                 + $"{each.Voucher.Voucher.Home} de até {each.Voucher.Voucher.Cap}"),
+        UseLeg each => new(
+            "informou", "informar",
+            $"que a recarga do trecho {IdOf(each.Leg)} começou em {Time(each.At)}"),
+        ReportLeg each => new(
+            "informou", "informar",
+            $"a sessão do trecho {IdOf(each.Session.Leg)}, encerrada em {Time(each.End)}"),
         RevokeCharge each => new("revogou", "revogar", $"o CDR {SubjectOf(each.Session)}"),
         AcknowledgeCdr each => new(
             "acusou", "acusar", $"o recebimento do CDR {SubjectOf(each.Session)}"),
@@ -200,6 +208,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         LegPassedOver each => $"o trecho {each.Leg.Number} não precisava mais de resposta",
         LegGivenUp each =>
             $"o trecho {each.Leg.Number} foi cancelado fora do prazo, e a operadora pode liberá-lo",
+        LegMoved each => $"o trecho {each.Leg.Number} não fica mais em {each.From}",
         LegExtended each => $"o trecho {each.Leg.Number} agora vai até {Time(each.Window.Until)}",
         LegBroken { Broken: { Penalty.Amount: 0 } each } =>
             $"{each.Owner} não deve nada pelo trecho {each.Leg.Number}",

@@ -39,7 +39,8 @@ internal sealed class BrokenInvariant(
         SessionStarted or AttemptFailed => "I6",
         CdrIssued or CdrPriced => "I7",
         TripWaits or TripServed or TripHeld or TripConfirmed or TripRefused or LegEnded
-            or LegExtended or LegGivenUp or LegPassedOver or LegBroken or TripEnded => "I10",
+            or LegExtended or LegMoved or LegGivenUp or LegPassedOver or LegBroken
+            or TripEnded => "I10",
         MemberProposed or MemberApproved or MembersChanged or MemberChangeWaits
             or MemberProposalEnded or RulesChanged => "I12",
         EquivocationProven => "I14",

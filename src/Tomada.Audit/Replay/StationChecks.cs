@@ -39,8 +39,8 @@ internal sealed class StationChecks(Digest network, VerifySignature checkAhead, 
     {
         switch (body)
         {
-            case PutEvse put:
-                _keys[put.Evse] = put.StationKey;
+            case PutEvse { StationKey: { } key } put:
+                _keys[put.Evse] = key;
                 break;
             case StartSession start:
                 if (_sessions.Count < AuditLimits.SessionsAheadMax)

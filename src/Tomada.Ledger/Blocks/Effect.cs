@@ -34,6 +34,7 @@ public abstract record Effect
         .Case(50, LegGivenUp.Codec)
         .Case(51, LegPassedOver.Codec)
         .Case(52, AttemptFailed.Codec)
+        .Case(53, LegMoved.Codec)
         .Case(60, SessionStarted.Codec)
         .Case(61, CdrIssued.Codec)
         .Case(62, CdrPriced.Codec)

@@ -39,7 +39,8 @@ public static class CdrCheck
         return state.OcpiTariffs.TryGetValue(request.Tariff, out OcpiTariff? tariff)
             ? CdrRules.Compute(
                 session, request, tariff,
-                state.Of(Tables.Readings)[session.Id].With(session.LastAt, session.LastMeterWh),
+                state.Of(Tables.Readings).GetValueOrDefault(session.Id)
+                    ?.With(session.LastAt, session.LastMeterWh),
                 state.Time, idlePermille)
             : (CdrRules.Compute(
                 session, request, state.Tariffs[request.Tariff], state.Time, idlePermille), null);
@@ -91,8 +92,9 @@ public static class CdrCheck
                 CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille), null);
         }
 
+        SessionReadings? readings = rows.Readings.GetValueOrDefault(cdr.Session);
         return rows.OcpiTariffs.TryGetValue(request.Tariff, out OcpiTariff? tariff)
-            && rows.Readings.TryGetValue(cdr.Session, out SessionReadings? readings)
+            && (readings is not null || session.Backend is not null)
             ? CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille)
             : null;
     }

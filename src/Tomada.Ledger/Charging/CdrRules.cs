@@ -38,28 +38,30 @@ internal static class CdrRules
     /// <param name="session">Completed, and longer than an instant.</param>
     /// <param name="request">Its leg: window and cap.</param>
     /// <param name="tariff">The content that the leg pinned.</param>
-    /// <param name="readings">What its station signed.</param>
+    /// <param name="readings">What its station signed. Null for a session of a backend.</param>
     /// <param name="issuedAt">Block time.</param>
     /// <param name="idlePermille">As above.</param>
     public static (Cdr Cdr, CdrPrice Price) Compute(
         Session session,
         LegRequest request,
         OcpiTariff tariff,
-        SessionReadings readings,
+        SessionReadings? readings,
         Timestamp issuedAt,
         int? idlePermille)
     {
-        SessionPrice price = OcpiPricing.Price(tariff, readings.Priced(request.Window));
+        SessionPrice price = OcpiPricing.Price(tariff, EndingBy(session.LastAt));
         Money total = price.AfterTaxes;
         Money inWindow = idlePermille is null
             ? total
-            : OcpiPricing.Price(
-                tariff,
-                readings.EndingBy(request.Window.Until).Priced(request.Window)).AfterTaxes;
+            : OcpiPricing.Price(tariff, EndingBy(request.Window.Until)).AfterTaxes;
         Money owed = Bounded(request, inWindow, total, idlePermille);
         return (
             Make(session, request, [], owed, issuedAt, idlePermille),
             CdrPrice.Of(session.Id, price));
+
+        PricedSession EndingBy(Timestamp end) =>
+            session.Backend?.Priced(session, request.Window, end)
+            ?? readings!.EndingBy(end).Priced(request.Window);
     }
 
     /// <summary>The most that a session may cost whose car stayed, or not.</summary>
@@ -115,6 +117,13 @@ internal static class CdrRules
     public static void Issue(Working state, Session session)
     {
         Invariant.Require(!state.Cdrs.Contains(session.Id), $"I6 session {session.Id} has one CDR");
+        (Cdr cdr, CdrPrice? price) = Price(state, session);
+        Issue(state, cdr, price);
+    }
+
+    /// <summary>Returns the CDR that a completed session gets under the current rules.</summary>
+    public static (Cdr Cdr, CdrPrice? Price) Price(Working state, Session session)
+    {
         LegRequest request = TripRules.FindLeg(state, session.Id.Leg)!.Request;
         int? idlePermille =
             session.LastAt > request.Window.Until ? state.Rules.IdleCapPermille : null;
@@ -122,7 +131,7 @@ internal static class CdrRules
         CdrPrice? price = null;
         if (state.OcpiTariffs.TryGet(request.Tariff, out OcpiTariff? tariff))
         {
-            SessionReadings readings = state.Of(Tables.Readings).Get(session.Id);
+            state.Of(Tables.Readings).TryGet(session.Id, out SessionReadings? readings);
             (cdr, price) =
                 Compute(session, request, tariff, readings, state.Time, idlePermille);
         }
@@ -133,7 +142,7 @@ internal static class CdrRules
         }
 
         bool isReversed = ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner);
-        Issue(state, ReverseCharging.Apply(cdr, price, isReversed), price);
+        return (ReverseCharging.Apply(cdr, price, isReversed), price);
     }
 
     /// <summary>Stores a new CDR, starts its acceptance time and posts its amount.</summary>

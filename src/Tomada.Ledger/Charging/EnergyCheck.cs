@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using Tomada.Primitives;
 
@@ -107,12 +108,15 @@ public static class EnergyCheck
     private static (Cdr, CdrPrice?) PriceReport(LedgerState state, Cdr cdr, long energyWh)
     {
         ReportCharge report = state.Of(Tables.Reports)[cdr.Session].Report;
-        report = report with { Periods = [.. report.Periods.Select(Scale)] };
+        report = report with { Periods = Scaled(report.Periods, cdr, energyWh) };
         return ReportPricing.Compute(report, TariffContent.Find(state, cdr.Tariff)!, cdr.IssuedAt);
-
-        ReportedPeriod Scale(ReportedPeriod period) =>
-            period with { EnergyWh = period.EnergyWh * energyWh / cdr.EnergyWh };
     }
+
+    private static ImmutableArray<ReportedPeriod> Scaled(
+        ImmutableArray<ReportedPeriod> periods, Cdr cdr, long energyWh) =>
+    [
+        .. periods.Select(each => each with { EnergyWh = each.EnergyWh * energyWh / cdr.EnergyWh }),
+    ];
 
     /// <summary>Prices the session again with all its readings scaled down.</summary>
     private static (Cdr, CdrPrice?) PriceSession(LedgerState state, Cdr cdr, long energyWh)
@@ -127,6 +131,18 @@ public static class EnergyCheck
             Tariff simple = state.Tariffs[cdr.Tariff];
             return (
                 CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille), null);
+        }
+
+        if (session.Backend is { } backend)
+        {
+            backend = backend with { Periods = Scaled(backend.Periods, cdr, energyWh) };
+            session = session with
+            {
+                Backend = backend,
+                LastMeterWh = backend.Periods.Sum(each => each.EnergyWh),
+            };
+            return CdrRules.Compute(
+                session, request, tariff, readings: null, cdr.IssuedAt, cdr.IdlePermille);
         }
 
         SessionReadings readings = state.Of(Tables.Readings)[cdr.Session];

@@ -21,6 +21,8 @@ public enum SessionState
 /// <param name="LastMeterWh">The latest meter reading, in Wh.</param>
 /// <param name="State">The state of the session.</param>
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
+/// <param name="Backend">Present if the session began with UseLeg. No station signed it, and its
+/// meter counts from 0.</param>
 public sealed record Session(
     SessionId Id,
     CompanyId Home,
@@ -30,7 +32,8 @@ public sealed record Session(
     Timestamp LastAt,
     long LastMeterWh,
     SessionState State,
-    Digest? SignedData = null)
+    Digest? SignedData = null,
+    BackendSession? Backend = null)
 {
     public static Codec<Session> Codec { get; } = RecordCodec<Session>.Versioned(1)
         .Field(1, "id", x => x.Id, SessionId.Codec)
@@ -41,7 +44,8 @@ public sealed record Session(
         .Field(6, "lastAt", x => x.LastAt, Timestamp.Codec)
         .Field(7, "lastMeterWh", x => x.LastMeterWh, Codecs.Long(0, LedgerLimits.MeterWhMax))
         .Field(8, "state", x => x.State, Codecs.Enum<SessionState>())
-        .OptionalValue(9, "signedData", x => x.SignedData, Digest.Codec);
+        .OptionalValue(9, "signedData", x => x.SignedData, Digest.Codec)
+        .Optional(10, "backend", x => x.Backend, BackendSession.Codec);
 
     public long EnergyWh => LastMeterWh - Start.MeterWh;
 }

@@ -145,7 +145,7 @@ internal static class SessionRules
         }
     }
 
-    private static void Complete(Working state, Session session)
+    public static void Complete(Working state, Session session)
     {
         Session completed = session with { State = SessionState.Completed };
         state.Sessions.Put(session.Id, completed);
@@ -160,7 +160,7 @@ internal static class SessionRules
         TripRules.EndLeg(state, session.Id.Leg, LegState.Fulfilled);
     }
 
-    private static void CountPricing(Working state, Session session)
+    public static void CountPricing(Working state, Session session)
     {
         LegRequest request = TripRules.FindLeg(state, session.Id.Leg)!.Request;
         if (!state.OcpiTariffs.TryGet(request.Tariff, out OcpiTariff? tariff))
@@ -168,11 +168,16 @@ internal static class SessionRules
             return;
         }
 
-        int readings = state.Of(Tables.Readings).Get(session.Id).Readings.Length;
-        Count(request.Window with { Until = session.LastAt });
+        int readings = session.Backend?.Periods.Length
+            ?? state.Of(Tables.Readings).Get(session.Id).Readings.Length;
+
+        // A backend's session can start, and even end, in the lead time.
+        Timestamp from =
+            session.Start.At < request.Window.From ? session.Start.At : request.Window.From;
+        Count(new TimeWindow(from, session.LastAt));
         if (session.LastAt > request.Window.Until)
         {
-            Count(request.Window);
+            Count(request.Window with { From = from });
         }
 
         // The invariants price it a second time.
@@ -234,6 +239,11 @@ internal static class SessionRules
             return Outcome.Refused(ReasonCode.SessionOfOther, session.Evse.Company);
         }
 
+        if (session.Backend is not null)
+        {
+            return Outcome.Refused(ReasonCode.NotByStation, session.Evse);
+        }
+
         if (session.State != SessionState.Active || HasLapsed(state, session.Id))
         {
             return Outcome.Refused(ReasonCode.SessionEnded);
@@ -265,9 +275,10 @@ internal static class SessionRules
             : null;
     }
 
-    private static Outcome? RefuseSignature(
+    public static Outcome? RefuseSignature(
         Working state, TransactionContext context, EvseId evse, byte[] message, byte[] signature) =>
-        context.Verify(state.Evses.Get(evse).Published.StationKey, message, signature)
+        state.Evses.Get(evse).Published.StationKey is { } key
+        && context.Verify(key, message, signature)
             ? null
             : Outcome.Refused(ReasonCode.NotByStation, evse);
 
@@ -285,7 +296,7 @@ internal static class SessionRules
     /// Returns the deadline for the end of a session that starts now. It keeps the extra time that
     /// a recovery gave the leg, or the session would lapse before its end is reported.
     /// </summary>
-    private static Timestamp GraceEnd(Working state, LegId id, Leg leg)
+    public static Timestamp GraceEnd(Working state, LegId id, Leg leg)
     {
         Timestamp end = new(leg.Request.Window.Until.UnixMs + state.Rules.SessionGraceMs);
         return Deadlines.Find(state, DeadlineKind.LegUnused, id.ToString()) is { } lapse

@@ -151,7 +151,8 @@ internal static class ClearingInvariants
         Invariant.Require(
             session.Evse == leg.Request.Evse
                 && session.Home == rows.Trips[id.Leg.Trip].Home
-                && leg.Attempt == id.Attempt
+                && (leg.Attempt == id.Attempt || session.Backend?.RevokedAt is not null)
+                && (leg.ReportBy is null) == (session.Backend is null)
                 && leg.State == (session.State == SessionState.Active
                     ? LegState.Charging
                     : LegState.Fulfilled),
@@ -168,11 +169,33 @@ internal static class ClearingInvariants
         Invariant.Require(
             rows.Deadlines.ContainsKey(silence) == (session.State == SessionState.Active),
             $"session {id} ends by silence only while it is active");
+        if (session.Backend is { } backend)
+        {
+            CheckBackendSession(rows, session, backend);
+            return;
+        }
+
         Invariant.Require(
             session.State == SessionState.Completed
                 || (rows.NewestSessions.TryGetValue(session.Evse, out SessionId newest)
                     && newest == id),
             $"I6 only the newest session of {session.Evse} is active");
+    }
+
+    private static void CheckBackendSession(
+        ClearingRows rows, Session session, BackendSession backend)
+    {
+        SessionId id = session.Id;
+        Invariant.Require(
+            backend.IsReported == rows.Cdrs.ContainsKey(id)
+                && backend.Periods.Sum(each => each.EnergyWh) == session.EnergyWh,
+            $"I6 session {id} has its CDR and its energy from its report");
+        Invariant.Require(
+            id.Attempt == 1
+                || !rows.Sessions.TryGetValue(id with { Attempt = id.Attempt - 1 }, out var earlier)
+                || earlier.Backend?.RevokedAt is not null,
+            $"I6 session {id} is reported again only after a revocation");
+        CheckRevocation(rows, id, backend.RevokedAt);
     }
 
     private static void CheckReport(ClearingRows rows, ReportedSession reported)
@@ -184,13 +207,16 @@ internal static class ClearingInvariants
                 || (rows.Reports.TryGetValue(id with { Attempt = id.Attempt - 1 }, out var earlier)
                     && earlier.RevokedAt is not null),
             $"I6 session {id} is reported again only after a revocation");
+        CheckRevocation(rows, id, reported.RevokedAt);
+    }
+
+    private static void CheckRevocation(ClearingRows rows, SessionId id, Timestamp? revokedAt) =>
         Invariant.Require(
-            reported.RevokedAt is null
+            revokedAt is null
                 || !Books.Moves(rows.Cdrs[id])
                 || (rows.Disputes.TryGetValue(id, out Dispute? credit)
                     && credit is { State: DisputeState.Credited, Admitted.Amount: 0 }),
             $"I8 revoked session {id} is credited in full");
-    }
 
     /// <summary>Returns the most that the eMSP agreed to pay for a CDR.</summary>
     private static Money CapOf(ClearingRows rows, Cdr cdr)
@@ -257,7 +283,8 @@ internal static class ClearingInvariants
 
     private static void CheckNoOverlap(ClearingRows rows)
     {
-        foreach (IGrouping<EvseId, Session> evse in rows.Sessions.Values.GroupBy(x => x.Evse))
+        foreach (IGrouping<EvseId, Session> evse in rows.Sessions.Values
+            .Where(x => x.Backend is null).GroupBy(x => x.Evse))
         {
             Session[] sessions = [.. evse.OrderBy(x => x.Start.At).ThenBy(x => x.LastAt)];
             for (int i = 1; i < sessions.Length; i++)

@@ -175,6 +175,12 @@ public readonly record struct Edition(int Number)
     /// </summary>
     public bool DescribesEvsesFully => Number >= 3;
 
+    /// <summary>
+    /// Whether an EVSE can have no station key and state how firmly it holds a reservation, and
+    /// whether its CPO can report reserved sessions and move legs.
+    /// </summary>
+    public bool HasBackendEvses => Number >= 3;
+
     /// <summary>Whether an EVSE can stay in service without taking new reservations.</summary>
     public bool PausesReservations => Number >= 3;
 
@@ -206,6 +212,8 @@ public readonly record struct Edition(int Number)
         EndSession { FailedAttempt: not null } when !RetriesFailedAttempts => false,
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
+        UseLeg or ReportLeg or MoveLeg => HasBackendEvses,
+        PutEvse { IsAtBackend: true } or PutEvse { Keeps: not null } => HasBackendEvses,
         PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,
         SetEvseAvailability { Reservable: not null } => PausesReservations,
         ProposeMember { Change: MemberChange.ReplaceKeys } => ProtectsKeys,

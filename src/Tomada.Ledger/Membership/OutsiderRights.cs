@@ -58,6 +58,6 @@ internal sealed class OutsiderRights(
     private static bool EndsSomething(Body body) => body
         is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession
         or AcknowledgeCdr or AcceptCdr or ReportPayment or ConfirmPayment or DenyPayment
-        or WithdrawPaymentReport
+        or WithdrawPaymentReport or UseLeg or ReportLeg
         or DisputeCdr or WithdrawDispute or CreditCdr or UpholdCdr or ReportCharge or RevokeCharge;
 }

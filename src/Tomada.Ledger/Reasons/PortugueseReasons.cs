@@ -242,6 +242,7 @@ internal static class PortugueseReasons
         new[] { s_membership, s_evidence, s_stations, s_proposals, s_legs, s_charging, s_clearing }
             .Append(s_safeguards)
             .Append(VoucherReasons.Portuguese)
+            .Append(BackendReasons.Portuguese)
             .SelectMany(group => group)
             .ToFrozenDictionary(each => each.Item1, each => each.Item2);
 }

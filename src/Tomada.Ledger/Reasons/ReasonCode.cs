@@ -353,4 +353,26 @@ public enum ReasonCode
     PeriodEndsWithMonth = 232,
     /// <summary>Periods have a fixed length or follow calendar months, not both.</summary>
     TwoPeriodRules = 233,
+
+    // Reservations at backends.
+    /// <summary>The EVSE keeps no reservations.</summary>
+    EvseTakesNoReservations = 240,
+    /// <summary>Only an EVSE without a station key takes UseLeg and ReportLeg.</summary>
+    SessionOfStation = 241,
+    /// <summary>The leg ended as a no-show before its session was reported.</summary>
+    UsedTooLate = 242,
+    /// <summary>ReportLeg follows UseLeg.</summary>
+    LegNotUsed = 243,
+    /// <summary>A leg has one CDR that is not revoked.</summary>
+    LegReportedBefore = 244,
+    /// <summary>The time to report a leg's session is over.</summary>
+    LegReportTooLate = 245,
+    /// <summary>Only a confirmed leg can be moved.</summary>
+    LegNotMovable = 246,
+    /// <summary>A leg cannot be moved after its window.</summary>
+    MovedTooLate = 247,
+    /// <summary>A leg can be moved only a few times.</summary>
+    MovedTooOften = 248,
+    /// <summary>A move must not give the driver less than was reserved.</summary>
+    EvseNotEquivalent = 249,
 }

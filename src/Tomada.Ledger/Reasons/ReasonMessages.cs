@@ -12,7 +12,7 @@ public static partial class ReasonMessages
 {
     private static readonly FrozenDictionary<ReasonCode, string> s_templates =
         CompanyMessages.All.Concat(TripMessages.All).Concat(VoucherReasons.Messages)
-            .Concat(KeyReasons.Messages)
+            .Concat(KeyReasons.Messages).Concat(BackendReasons.Messages)
             .ToFrozenDictionary(each => each.Code, each => each.Text);
 
     /// <summary>Returns the message with a {name} in the place of each value.</summary>

@@ -75,6 +75,7 @@ public static class ReasonSentences
         ?? SafeguardReasons.Forms.GetValueOrDefault(code)
         ?? KeyReasons.Forms.GetValueOrDefault(code)
         ?? VoucherReasons.Forms.GetValueOrDefault(code)
+        ?? BackendReasons.Forms.GetValueOrDefault(code)
         ?? ClearingReasons.Forms.GetValueOrDefault(code)
         ?? FirstEdition.Forms[code];
 }

@@ -63,8 +63,8 @@ internal static class VoucherReasons
         new(ReasonCode.NoReport, OutcomeCode.NotFound,
             "session: no voucher was reported for it",
             "session: nenhum voucher foi informado para ela",
-            "The ledger's current state has no ad hoc session with this ID, and only those "
-            + "can be revoked. Check with 'tomada company cdrs'."),
+            "The ledger's current state has no session with this ID that its CPO reported, and "
+            + "only those can be revoked. Check with 'tomada company cdrs'."),
         new(ReasonCode.RevokedBefore, OutcomeCode.WrongState,
             "session: it was revoked at {at}",
             "session: foi revogada em {at}",

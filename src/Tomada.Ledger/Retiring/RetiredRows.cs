@@ -22,14 +22,15 @@ public sealed record RetiredTrip(
     ImmutableArray<BrokenLeg> Broken,
     ImmutableArray<Dispute>? Disputes = null)
 {
+    private const int SessionsMax = LegId.NumberMax * SessionId.AttemptMax;
+
     public static Codec<RetiredTrip> Codec { get; } = RecordCodec<RetiredTrip>.Versioned(1)
         .Field(1, "trip", x => x.Trip, Trip.Codec)
-        .Field(2, "sessions", x => x.Sessions, Codecs.List(Session.Codec, 0, LegId.NumberMax))
-        .Field(3, "cdrs", x => x.Cdrs, Codecs.List(Cdr.Codec, 0, LegId.NumberMax))
-        .Field(4, "prices", x => x.Prices, Codecs.List(CdrPrice.Codec, 0, LegId.NumberMax))
+        .Field(2, "sessions", x => x.Sessions, Codecs.List(Session.Codec, 0, SessionsMax))
+        .Field(3, "cdrs", x => x.Cdrs, Codecs.List(Cdr.Codec, 0, SessionsMax))
+        .Field(4, "prices", x => x.Prices, Codecs.List(CdrPrice.Codec, 0, SessionsMax))
         .Field(5, "broken", x => x.Broken, Codecs.List(BrokenLeg.Codec, 0, LegId.NumberMax))
-        .OptionalValue(
-            6, "disputes", x => x.Disputes, Codecs.List(Dispute.Codec, 1, LegId.NumberMax));
+        .OptionalValue(6, "disputes", x => x.Disputes, Codecs.List(Dispute.Codec, 1, SessionsMax));
 }
 
 /// <summary>An ad hoc session with its CDR, as it left the state.</summary>

@@ -23,7 +23,7 @@ internal static class RetiringIndex
             periods.Add(number);
         }
 
-        KeepDisputed(state);
+        KeepReopened(state);
         UpdateTrips(state);
         RetiringReports.UpdateQueues(state);
         UpdatePeriods(state, periods);
@@ -40,13 +40,15 @@ internal static class RetiringIndex
     public static bool HasContent(Working state, Digest hash) =>
         state.Tariffs.Contains(hash) || state.OcpiTariffs.Contains(hash);
 
-    /// <summary>A trip that was about to leave stays while a charge of it is disputed.</summary>
-    private static void KeepDisputed(Working state)
+    /// <summary>A trip that was about to leave stays for a dispute or a late CDR.</summary>
+    private static void KeepReopened(Working state)
     {
         RetiringRows before = RetiringRows.Of(state.Parent.Rows);
-        foreach (ChargeId id in state.Of(Tables.Disputes).Changes.Select(row => row.Key))
+        IEnumerable<LegId> legs = state.Of(Tables.Disputes).Changes.Select(row => row.Key.Leg)
+            .Concat(state.Cdrs.Changes.Where(row => !row.Was).Select(row => row.Key.Leg));
+        foreach (LegId id in legs)
         {
-            if (state.Parent.Trips.TryGetValue(id.Leg.Trip, out Trip? trip)
+            if (state.Parent.Trips.TryGetValue(id.Trip, out Trip? trip)
                 && RetiringRules.TripLeaves(trip, before) is var (period, leaves))
             {
                 RetiringQueues.Remove(state, period, leaves);

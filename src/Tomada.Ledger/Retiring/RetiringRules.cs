@@ -111,7 +111,9 @@ internal static class RetiringRules
             }
         }
 
-        Timestamp at = new(last.UnixMs + LedgerLimits.EndedStaysMs);
+        // A backend's session can be reported or revoked until its leg's deadline.
+        long reportByMs = trip.Legs.Max(leg => leg.ReportBy?.UnixMs ?? 0);
+        Timestamp at = new(Math.Max(reportByMs + 1, last.UnixMs + LedgerLimits.EndedStaysMs));
         return (last.Period, new Retirement(at, 0, trip.Id));
     }
 
@@ -172,7 +174,7 @@ internal static class RetiringRules
             for (int attempt = 1; attempt <= leg.Attempt; attempt++)
             {
                 SessionId session = new(id, attempt);
-                if (state.Sessions.TryGet(session, out Session? ended))
+                if (state.Sessions.TryGet(session, out Session? ended) && ended.Backend is null)
                 {
                     PlugRules.Note(state, ended);
                 }

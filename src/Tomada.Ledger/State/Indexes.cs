@@ -60,7 +60,8 @@ internal static class Indexes
         SortedDictionary<EvseId, Session> newest = [];
         foreach (Session session in rows.Of(Tables.Sessions).Values)
         {
-            if (PlugRules.IsCovered(rows.Of(Tables.ChargedUntil), session))
+            if (session.Backend is not null
+                || PlugRules.IsCovered(rows.Of(Tables.ChargedUntil), session))
             {
                 continue;
             }

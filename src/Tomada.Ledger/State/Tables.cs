@@ -127,8 +127,8 @@ public static class Tables
     // Charging.
 
     /// <summary>Of <see cref="Trips"/>.</summary>
-    public static Table<SessionId, Session> Sessions { get; } =
-        Proven("session", SessionId.Codec, Session.Codec);
+    public static Table<SessionId, Session> Sessions { get; } = Proven(
+        "session", SessionId.Codec, Session.Codec, row => (row.Backend?.Periods.Length ?? 0) / 4);
 
     /// <summary>Of <see cref="Trips"/> and <see cref="Reports"/>.</summary>
     public static Table<SessionId, Cdr> Cdrs { get; } = Proven("cdr", SessionId.Codec, Cdr.Codec);
@@ -264,7 +264,7 @@ public static class Tables
     public static Table<LocationId, int> Booked { get; } =
         Index("booked", LocationId.Codec, Codecs.Int(1, int.MaxValue), Indexes.Booked);
 
-    /// <summary>The session of each EVSE that started last.</summary>
+    /// <summary>The station-signed session of each EVSE that started last.</summary>
     public static Table<EvseId, SessionId> NewestSessions { get; } =
         Index("newest-session", EvseId.Codec, SessionId.Codec, Indexes.NewestSessions);
 

@@ -26,7 +26,8 @@ public sealed record Evse(
     public bool IsWithdrawn => Withdrawn == true;
 
     /// <summary>Whether a hold may be made on it at this block time.</summary>
-    public bool IsOffered(Timestamp now) => IsInService(now) && Reservable != false;
+    public bool IsOffered(Timestamp now) =>
+        IsInService(now) && Reservable != false && Published.Keeps != ReservationGuarantee.None;
 
     /// <summary>Whether the CPO publishes it as working, with or without reservations.</summary>
     public bool IsInService(Timestamp now) =>

@@ -14,6 +14,22 @@ public enum Availability
     OutOfOrder = 3,
 }
 
+/// <summary>How firmly an EVSE holds a reservation. The firmest comes first.</summary>
+public enum ReservationGuarantee
+{
+    /// <summary>The charging station rejects every other driver during the reservation.</summary>
+    Locked = 1,
+
+    /// <summary>
+    /// The network rejects its other drivers, but the CPO's own customers can take the EVSE. The
+    /// CPO then moves the reservation or owes the penalty.
+    /// </summary>
+    Promised = 2,
+
+    /// <summary>The EVSE takes no reservations. Drivers charge with a card or an app.</summary>
+    None = 3,
+}
+
 /// <summary>An OCPI Connector: one socket or cable of an EVSE.</summary>
 /// <param name="Number">The connector's number within its EVSE.</param>
 /// <param name="Standard">The connector type.</param>
@@ -69,25 +85,27 @@ public sealed record PutLocation(
 /// <param name="Evse">The EVSE id. Its company must be the sender.</param>
 /// <param name="Location">An existing location of the same company.</param>
 /// <param name="StationKey">The Ed25519 key that signs the sessions and meter readings of this
-/// EVSE.</param>
+/// EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions.</param>
 /// <param name="Connectors">The connectors, in ascending order of their numbers.</param>
 /// <param name="Tariff">An existing tariff of the same company.</param>
 /// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
 /// <param name="MeterKey">The SHA-256 hash of the meter's public key, in DER encoding
 /// (SubjectPublicKeyInfo). Signed meter values count only if this key signed them.</param>
+/// <param name="Keeps">How firmly the EVSE holds a reservation. Absent means LOCKED.</param>
 public sealed record PutEvse(
     EvseId Evse,
     LocationId Location,
-    PublicKey StationKey,
+    PublicKey? StationKey,
     ImmutableArray<Connector> Connectors,
     TariffId Tariff,
     string? Label = null,
-    Digest? MeterKey = null) : Body
+    Digest? MeterKey = null,
+    ReservationGuarantee? Keeps = null) : Body
 {
     public static new Codec<PutEvse> Codec { get; } = RecordCodec<PutEvse>.Versioned(1)
         .Field(1, "evse", x => x.Evse, EvseId.Codec)
         .Field(2, "location", x => x.Location, LocationId.Codec)
-        .Field(3, "stationKey", x => x.StationKey, PublicKey.Codec)
+        .OptionalValue(3, "stationKey", x => x.StationKey, PublicKey.Codec)
         .Field(
             4,
             "connectors",
@@ -95,7 +113,14 @@ public sealed record PutEvse(
             Codecs.List(Connector.Codec, 1, LedgerLimits.ConnectorsMax))
         .Field(5, "tariff", x => x.Tariff, TariffId.Codec)
         .Optional(6, "label", x => x.Label, Codecs.Text(1, LedgerLimits.LabelMax))
-        .OptionalValue(7, "meterKey", x => x.MeterKey, Digest.Codec);
+        .OptionalValue(7, "meterKey", x => x.MeterKey, Digest.Codec)
+        .OptionalValue(8, "keeps", x => x.Keeps, Codecs.Enum<ReservationGuarantee>());
+
+    /// <summary>How firmly the EVSE holds a reservation, with the default applied.</summary>
+    public ReservationGuarantee Guarantee => Keeps ?? ReservationGuarantee.Locked;
+
+    /// <summary>Whether the CPO reports the sessions, because no station key signs them.</summary>
+    public bool IsAtBackend => StationKey is null;
 
     /// <summary>Whether it needs <see cref="Edition.DescribesEvsesFully"/>.</summary>
     internal bool IsFullyDescribed => Label is not null || MeterKey is not null

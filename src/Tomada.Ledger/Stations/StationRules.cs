@@ -127,6 +127,10 @@ internal static class StationRules
         {
             state.Evses.Put(body.Evse, known with { Published = body, Withdrawn = null });
             TariffNames.Change(state, known.Published, body);
+            if (known.Published.Keeps == ReservationGuarantee.None)
+            {
+                WaitingList.OfferAll(state, body.Evse);
+            }
         }
 
         return Outcome.Applied;
@@ -255,7 +259,7 @@ internal static class StationRules
     private static bool IsSame(PutEvse one, PutEvse other) =>
         one.Location == other.Location && one.StationKey == other.StationKey
         && one.Tariff == other.Tariff && one.Connectors.SequenceEqual(other.Connectors)
-        && one.Label == other.Label && one.MeterKey == other.MeterKey;
+        && one.Label == other.Label && one.MeterKey == other.MeterKey && one.Keeps == other.Keeps;
 
     internal static Outcome NotOwn<TId>(string field, TId id)
         where TId : notnull =>

@@ -124,6 +124,14 @@ internal static class BreakRules
     /// </summary>
     private static bool IsBlockedByEmsp(Working state, Trip trip, Leg leg)
     {
+        // A backend's sessions have no order, but a running one still has its booking.
+        if (CalendarRules.BookingBefore(state, leg.Request) is { } before
+            && TripRules.FindLeg(state, before) is { State: LegState.Charging, ReportBy: not null })
+        {
+            return state.Trips.Get(before.Trip).Home == trip.Home
+                && state.Time > leg.Request.Window.From;
+        }
+
         if (!state.Edition.ChecksPriceCaps
             || !state.Of(Tables.NewestSessions).TryGet(leg.Request.Evse, out SessionId newest))
         {
@@ -167,11 +175,7 @@ internal static class BreakRules
             return Outcome.Refused(ReasonCode.SignedUnreachable);
         }
 
-        return context.Verify(
-            state.Evses.Get(said.Evse).Published.StationKey,
-            said.SignedMessage(state.Network),
-            signature)
-            ? null
-            : Outcome.Refused(ReasonCode.NotByStation, said.Evse);
+        return SessionRules.RefuseSignature(
+            state, context, said.Evse, said.SignedMessage(state.Network), signature);
     }
 }

@@ -89,6 +89,14 @@ internal static class CalendarRules
         return at < row.Length && row[at].Window.Overlaps(window);
     }
 
+    /// <summary>Returns the leg whose booking precedes a leg's window, or null.</summary>
+    public static LegId? BookingBefore(Working state, LegRequest leg)
+    {
+        ImmutableArray<Booking> row = RowOf(state, leg.Evse);
+        int at = FirstEndingAfter(row, leg.Window.From);
+        return at == 0 ? null : row[at - 1].Leg;
+    }
+
     /// <summary>Whether some of that time is nobody's.</summary>
     public static bool HasGap(Working state, EvseId evse, TimeWindow window)
     {

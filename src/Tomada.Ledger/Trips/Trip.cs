@@ -78,8 +78,14 @@ public enum LegState
 /// </param>
 /// <param name="Price">What the rules computed that the leg can cost as its CPO accepted it; the
 /// CPO's penalty is a share of it. Absent before edition 3 and at the eMSP's own EVSEs.</param>
-/// <param name="Faulted">True if a fault of the station ended an attempt, or if the window began
-/// during an outage that a recovery ended. The leg then has no no-show fee.</param>
+/// <param name="Faulted">True if a fault of the station ended an attempt, if the window began
+/// during an outage that a recovery ended, or if the CPO moved the leg during its window. The leg
+/// then has no no-show fee.</param>
+/// <param name="MovedFrom">The EVSE that was reserved first. Present if the CPO moved the leg.
+/// </param>
+/// <param name="Moves">How often the CPO moved the leg. Absent if it never did.</param>
+/// <param name="ReportBy">The last block time at which the CPO can report or revoke the session.
+/// Present after UseLeg.</param>
 public sealed record Leg(
     int Number,
     LegRequest Request,
@@ -88,7 +94,10 @@ public sealed record Leg(
     Timestamp? GivenUpAt = null,
     TripId? ReplacedBy = null,
     Money? Price = null,
-    bool? Faulted = null)
+    bool? Faulted = null,
+    EvseId? MovedFrom = null,
+    int? Moves = null,
+    Timestamp? ReportBy = null)
 {
     public static Codec<Leg> Codec { get; } = RecordCodec<Leg>.Part()
         .Field(1, "number", x => x.Number, Codecs.Int(1, LegId.NumberMax))
@@ -98,7 +107,10 @@ public sealed record Leg(
         .OptionalValue(5, "givenUpAt", x => x.GivenUpAt, Timestamp.Codec)
         .OptionalValue(6, "replacedBy", x => x.ReplacedBy, TripId.Codec)
         .OptionalValue(7, "price", x => x.Price, Money.Codec)
-        .OptionalValue(8, "faulted", x => x.Faulted, Codecs.Bool);
+        .OptionalValue(8, "faulted", x => x.Faulted, Codecs.Bool)
+        .OptionalValue(9, "movedFrom", x => x.MovedFrom, EvseId.Codec)
+        .OptionalValue(10, "moves", x => x.Moves, Codecs.Int(1, LedgerLimits.LegMovesMax))
+        .OptionalValue(11, "reportBy", x => x.ReportBy, Timestamp.Codec);
 
     /// <summary>The company whose EVSE it is.</summary>
     public CompanyId Owner => Request.Evse.Company;

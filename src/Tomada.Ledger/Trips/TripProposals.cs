@@ -178,16 +178,17 @@ internal static class TripProposals
             return Outcome.Refused(ReasonCode.OwnerLeft, number, leg.Evse.Company);
         }
 
-        if (!evse.IsOffered(state.Time))
-        {
-            return Outcome.Refused(
-                ReasonCode.EvseNotOffered, number, leg.Evse, evse.AvailableUntil);
-        }
-
-        return RefuseLength(state, leg.Window, number)
+        return RefuseNotOffered(state, evse, number)
+            ?? RefuseLength(state, leg.Window, number)
             ?? RefuseHours(state, state.Locations.Get(evse.Published.Location), leg.Window, number)
             ?? RefusePrice(state, evse, leg, number);
     }
+
+    internal static Outcome? RefuseNotOffered(Working state, Evse evse, int number) =>
+        evse.IsOffered(state.Time)
+            ? null
+            : RefuseNoGuarantee(evse, number) ?? Outcome.Refused(
+                ReasonCode.EvseNotOffered, number, evse.Published.Evse, evse.AvailableUntil);
 
     /// <summary>Checks a leg without regard to whether its EVSE is available at that time.
     /// </summary>
@@ -207,9 +208,15 @@ internal static class TripProposals
         }
 
         return RefuseWork(state)
+            ?? RefuseNoGuarantee(evse, number)
             ?? RefuseLength(state, leg.Window, number)
             ?? RefusePrice(state, evse, leg, number);
     }
+
+    private static Outcome? RefuseNoGuarantee(Evse evse, int number) =>
+        evse.Published.Keeps == ReservationGuarantee.None
+            ? Outcome.Refused(ReasonCode.EvseTakesNoReservations, number, evse.Published.Evse)
+            : null;
 
     private static Outcome? RefuseLength(Working state, TimeWindow window, int number) =>
         state.Edition.FreesBlockedEvses

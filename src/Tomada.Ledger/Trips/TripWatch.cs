@@ -59,6 +59,8 @@ public sealed class TripWatch(TripId trip)
                 return "reservation";
             case ExtendLeg body when body.Leg.Trip == trip:
                 return "reservation";
+            case MoveLeg body when body.Leg.Trip == trip:
+                return "reservation";
             case BreakLeg body when body.Break.Leg.Trip == trip:
                 return "break";
             case StartSession body when body.Start.Session.Leg.Trip == trip:
@@ -66,6 +68,10 @@ public sealed class TripWatch(TripId trip)
             case ReportMeter body when body.Reading.Session.Leg.Trip == trip:
                 return "session";
             case EndSession body when body.End.Session.Leg.Trip == trip:
+                return "cdr";
+            case UseLeg body when body.Leg.Trip == trip:
+                return "session";
+            case ReportLeg body when body.Session.Leg.Trip == trip:
                 return "cdr";
             case ReportCharge body when body.Session.Leg.Trip == trip:
                 _companies.UnionWith([body.Voucher.Voucher.Home, body.Evse.Company]);

@@ -10,6 +10,14 @@ internal static class Corrections
     /// <summary>Payments that are searched in one step of work.</summary>
     private const int PaymentsPerStep = 16;
 
+    /// <summary>Records a revocation, and credits the whole CDR if it moves money.</summary>
+    public static Outcome Credit(Working state, SessionId id)
+    {
+        state.Emit(new ChargeRevoked(id));
+        Cdr cdr = CdrRules.Standing(state, state.Cdrs.Get(id));
+        return Books.Moves(cdr) ? DisputeRules.Revoke(state, cdr) : Outcome.Applied;
+    }
+
     /// <summary>
     /// Returns the dispute that a revocation leaves unanswered: the open one, or an earlier one if
     /// this CDR was never disputed.
@@ -90,7 +98,17 @@ internal static class Corrections
             each.From == company && (each.IsOpen || each.State == PaymentState.WrittenOff));
     }
 
-    private static DisputeCdr? DisputeBefore(Working state, SessionId id) => id.Attempt == 1
-        ? null
-        : state.Of(Tables.Reports).Get(id with { Attempt = id.Attempt - 1 }).Dispute;
+    private static DisputeCdr? DisputeBefore(Working state, SessionId id)
+    {
+        if (id.Attempt == 1)
+        {
+            return null;
+        }
+
+        // A leg's earlier attempt has no session if it failed at a charging station.
+        SessionId earlier = id with { Attempt = id.Attempt - 1 };
+        state.Of(Tables.Reports).TryGet(earlier, out ReportedSession? reported);
+        state.Sessions.TryGet(earlier, out Session? session);
+        return reported?.Dispute ?? session?.Backend?.Dispute;
+    }
 }

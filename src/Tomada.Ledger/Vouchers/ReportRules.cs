@@ -40,7 +40,7 @@ internal static class ReportRules
     {
         if (!state.Of(Tables.Reports).TryGet(body.Session, out ReportedSession? reported))
         {
-            return Outcome.Refused(ReasonCode.NoReport);
+            return BackendSessionRules.Revoke(state, context, body.Session);
         }
 
         Voucher voucher = reported.Report.Voucher.Voucher;
@@ -64,9 +64,7 @@ internal static class ReportRules
             RevokedAt = state.Time,
             Dispute = Corrections.UnansweredDispute(state, body.Session),
         });
-        state.Emit(new ChargeRevoked(body.Session));
-        Cdr cdr = CdrRules.Standing(state, state.Cdrs.Get(body.Session));
-        return Books.Moves(cdr) ? DisputeRules.Revoke(state, cdr) : Outcome.Applied;
+        return Corrections.Credit(state, body.Session);
     }
 
     /// <summary>Returns why the report is rejected. Otherwise returns null and its tariff.
@@ -122,7 +120,7 @@ internal static class ReportRules
             : Outcome.Refused(ReasonCode.AttemptWrong, id.Attempt, last + 1);
     }
 
-    private static Outcome? RefusePeriods(ImmutableArray<ReportedPeriod> periods, Timestamp end)
+    public static Outcome? RefusePeriods(ImmutableArray<ReportedPeriod> periods, Timestamp end)
     {
         for (int i = 0; i < periods.Length; i++)
         {

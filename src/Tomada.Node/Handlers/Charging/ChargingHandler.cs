@@ -244,8 +244,8 @@ internal sealed class ChargingHandler(
         LedgerState state = ledger.State();
         return body.Evse.Company == ledger.Self
             && state.Evses.TryGetValue(body.Evse, out Evse? evse)
-            && Ed25519.Verify(
-                evse.Published.StationKey, MessageOf(BodyOf(body), state.Network), body.Signature);
+            && evse.Published.StationKey is { } key
+            && Ed25519.Verify(key, MessageOf(BodyOf(body), state.Network), body.Signature);
     }
 
     private static byte[] MessageOf(Body body, Digest network) => body switch

@@ -151,9 +151,8 @@ internal sealed class ConflictHandler(
     {
         LegBreak said = new(leg, evse, reason, shown.Since);
         if (shown.Signature is { } signature && shown.Reservation == leg
-            && Ed25519.Verify(
-                state.Evses[evse].Published.StationKey, said.SignedMessage(state.Network),
-                signature))
+            && state.Evses[evse].Published.StationKey is { } key
+            && Ed25519.Verify(key, said.SignedMessage(state.Network), signature))
         {
             return new BreakLeg(said, signature);
         }

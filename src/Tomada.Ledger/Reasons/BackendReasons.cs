@@ -1,0 +1,76 @@
+using System.Collections.Frozen;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// Rejections of UseLeg, ReportLeg and MoveLeg. Each has a sentence for exports, which never
+/// changes, its Portuguese translation, and a message for people.
+/// </summary>
+internal static class BackendReasons
+{
+    private static readonly Texts[] s_all =
+    [
+        new(ReasonCode.EvseTakesNoReservations, OutcomeCode.OutOfRules,
+            "leg {leg}: {evse} takes no reservations",
+            "etapa {leg}: {evse} não aceita reservas",
+            "Leg {leg}: the EVSE {evse} takes no reservations. Choose another EVSE, or charge "
+            + "there with a card or the app."),
+        new(ReasonCode.SessionOfStation, OutcomeCode.NotAllowed,
+            "session: the charging station of {evse} must sign it",
+            "session: a estação de recarga de {evse} precisa assiná-la",
+            "The charging station of {evse} signs this session. Submit the station's messages "
+            + "with StartSession and EndSession instead."),
+        new(ReasonCode.UsedTooLate, OutcomeCode.WrongState,
+            "leg {leg}: it has ended as unused",
+            "etapa {leg}: já terminou como não utilizada",
+            "Leg {leg} ended as unused before its session reached the ledger. Bill the "
+            + "session with a voucher, and credit the no-show fee if the eMSP disputes it."),
+        new(ReasonCode.LegNotUsed, OutcomeCode.NotFound,
+            "session: its leg has no session",
+            "session: a etapa dela não tem sessão",
+            "The ledger's current state has no session for this leg. Submit UseLeg first, and "
+            + "wait until it is decided."),
+        new(ReasonCode.LegReportedBefore, OutcomeCode.AlreadyExists,
+            "session: it was reported as attempt {attempt}",
+            "session: já foi informada como tentativa {attempt}",
+            "The session was already reported as attempt {attempt}. To correct the CDR, "
+            + "revoke it first. A leg has at most 9 attempts."),
+        new(ReasonCode.LegReportTooLate, OutcomeCode.WrongState,
+            "session: the time to report it ended at {deadline}",
+            "session: o prazo para informá-la terminou em {deadline}",
+            "The time to report or revoke this session ended at {deadline}. Settle it with "
+            + "the eMSP outside the ledger."),
+        new(ReasonCode.LegNotMovable, OutcomeCode.WrongState,
+            "leg {leg}: it is {state} and cannot be moved",
+            "etapa {leg}: está {state} e não pode ser transferida",
+            "Leg {leg} is {state}. Move only confirmed legs whose session has not started."),
+        new(ReasonCode.MovedTooLate, OutcomeCode.WrongState,
+            "leg {leg}: its window ended at {until}, so it cannot be moved",
+            "etapa {leg}: o horário terminou em {until}, e ela não pode ser transferida",
+            "Leg {leg} cannot be moved, because its window ended at {until}. Ask the driver "
+            + "to make a new reservation."),
+        new(ReasonCode.MovedTooOften, OutcomeCode.OutOfRules,
+            "leg {leg}: it was moved {most} times",
+            "etapa {leg}: já foi transferida {most} vezes",
+            "Leg {leg} was already moved {most} times, which is the limit. Honor it at its "
+            + "current EVSE, or break it."),
+        new(ReasonCode.EvseNotEquivalent, OutcomeCode.OutOfRules,
+            "leg {leg}: {evse} is not equivalent in {field}",
+            "etapa {leg}: {evse} não é equivalente em {field}",
+            "Leg {leg}: the EVSE {evse} is not equivalent in the field '{field}'. Choose an "
+            + "EVSE at the same location that has the same connector types, at least the same "
+            + "power, and holds reservations at least as firmly."),
+    ];
+
+    public static FrozenDictionary<ReasonCode, ReasonForm> Forms { get; } = s_all
+        .ToFrozenDictionary(each => each.Code, each => new ReasonForm(each.Outcome, each.English));
+
+    public static (ReasonCode, string)[] Portuguese =>
+        [.. s_all.Select(each => (each.Code, each.Portuguese))];
+
+    public static (ReasonCode Code, string Text)[] Messages =>
+        [.. s_all.Select(each => (each.Code, each.Message))];
+
+    private sealed record Texts(
+        ReasonCode Code, OutcomeCode Outcome, string English, string Portuguese, string Message);
+}
