@@ -5,6 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>An operator follows docs/how-to/back-up.md and restore.md.</summary>
+[Trait("lane", "2")]
 public sealed class BackupTests
 {
     private const string Card = "04C0FFEE000001";

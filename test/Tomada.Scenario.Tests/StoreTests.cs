@@ -4,6 +4,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>One company alone, whose disk is full, or whose caches are made again.</summary>
+[Trait("lane", "2")]
 public sealed class StoreTests
 {
     private const int KillsMax = 4;

@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// <summary>
 /// Disks that come back from a kill torn, changed or old. Set TOMADA_TORN_SEED for other places.
 /// </summary>
+[Trait("lane", "2")]
 public sealed class TornTests : IAsyncDisposable
 {
     /// <summary>Locations between two damages, by each company.</summary>

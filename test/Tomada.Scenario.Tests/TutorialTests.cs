@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// code 0 and print what the page shows. A block below <c>&lt;!-- repeat --&gt;</c> is repeated
 /// until it does.
 /// </summary>
+[Trait("lane", "2")]
 public sealed class TutorialTests(OutsideNetwork network)
 {
     private const int TutorialMs = 3 * Waiting.TestMs;
