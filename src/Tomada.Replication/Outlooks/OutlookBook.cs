@@ -24,68 +24,72 @@ public readonly record struct OutlookView(OutlookBook Book, long AtMs)
 }
 
 /// <summary>
-/// The newest word of every EVSE's owner. Immutable. It holds no more EVSEs than the ledger has.
+/// The newest forecast of every EVSE. Immutable. It holds no more EVSEs than the ledger has.
 /// </summary>
 public sealed class OutlookBook
 {
     private static readonly Believed s_silent = new(EvseCondition.Unknown, []);
     private readonly ImmutableSortedDictionary<EvseId, Kept> _kept;
 
-    // Those that every word here was held against.
-    private readonly ImmutableSortedDictionary<EvseId, Evse>? _evses;
+    // How many forecasts expire at each time, so that a message needs no pass over all EVSEs.
+    private readonly ImmutableSortedDictionary<long, int> _expiries;
 
     private OutlookBook(
-        ImmutableSortedDictionary<EvseId, Kept> kept, long epoch,
-        ImmutableSortedDictionary<EvseId, Evse>? evses = null)
+        ImmutableSortedDictionary<EvseId, Kept> kept, ImmutableSortedDictionary<long, int> expiries,
+        long epoch)
     {
-        (_kept, Epoch, _evses) = (kept, epoch, evses);
-        EndsMs = kept.Values.Select(each => each.UntilMs).DefaultIfEmpty(long.MaxValue).Min();
+        (_kept, _expiries, Epoch) = (kept, expiries, epoch);
+        EndsMs = expiries.Keys.FirstOrDefault(long.MaxValue);
     }
 
-    /// <summary>Grows with each change of what is believed, not with words that repeat it.
-    /// </summary>
+    /// <summary>Grows with each change of a forecast, but not when one is repeated.</summary>
     public long Epoch { get; }
 
-    /// <summary>When the first of the words is over, in monotonic milliseconds.</summary>
+    /// <summary>When the first forecast expires, in monotonic milliseconds.</summary>
     public long EndsMs { get; }
 
-    /// <summary>Nobody has said anything.</summary>
-    public static OutlookBook Empty { get; } =
-        new(ImmutableSortedDictionary<EvseId, Kept>.Empty, 0);
+    /// <summary>A book without forecasts.</summary>
+    public static OutlookBook Empty { get; } = new(
+        ImmutableSortedDictionary<EvseId, Kept>.Empty, ImmutableSortedDictionary<long, int>.Empty,
+        0);
 
-    /// <summary>The book with a word in it. An EVSE that the ledger has not is left out, and one
-    /// of which a newer word is held stays as it is.</summary>
-    /// <param name="content">An owner's own.</param>
-    /// <param name="evses">Those of the newest state.</param>
-    /// <param name="nowMs">Monotonic milliseconds of its arrival.</param>
+    /// <summary>Adds a message. It ignores EVSEs that are not on the ledger, or that have a newer
+    /// forecast.</summary>
+    /// <param name="content">A message whose signature was checked.</param>
+    /// <param name="evses">The EVSEs of the newest state.</param>
+    /// <param name="nowMs">The time of its arrival, in monotonic milliseconds.</param>
     public OutlookBook With(
         OutlookContent content, ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
     {
-        ImmutableSortedDictionary<EvseId, Kept>.Builder kept = _kept.ToBuilder();
-        if (nowMs >= EndsMs || !ReferenceEquals(evses, _evses))
-        {
-            kept.RemoveRange(_kept
-                .Where(each => nowMs >= each.Value.UntilMs || !evses.ContainsKey(each.Key))
-                .Select(each => each.Key));
-        }
-
-        bool isChanged = kept.Count < _kept.Count;
+        Draft draft = new(_kept.ToBuilder(), _expiries.ToBuilder());
+        bool isChanged = nowMs >= EndsMs && draft.Prune(evses, nowMs);
+        Kept? last = null;
         foreach (EvseOutlook each in content.Evses)
         {
-            // An owner whose clock jumped back is believed again when its old word is over.
-            Kept? held = kept.GetValueOrDefault(each.Evse);
-            if (evses.ContainsKey(each.Evse) && !(content.At < held?.At))
+            // After a CPO's clock jumps back, it is believed again once its old forecast expires.
+            Kept? held = draft.Forecasts.GetValueOrDefault(each.Evse);
+            if (!evses.TryGetKey(each.Evse, out EvseId id) || content.At < held?.At)
             {
-                Kept said = new(each, content.Slots, content.At, nowMs + content.ValidMs);
-                isChanged = isChanged || held is null || !said.SaysTheSame(held);
-                kept[each.Evse] = said;
+                continue;
             }
+
+            // Most EVSEs are free. Neighbors share one record, and all share the ledger's ids.
+            bool isAlike = last?.Outlook.Condition == each.Condition
+                && last.Outlook.Taken.AsSpan().SequenceEqual(each.Taken);
+            last = isAlike ? last! : new(each, content.Slots, content.At, nowMs + content.ValidMs);
+            isChanged = isChanged || held is null || !last.SaysTheSame(held);
+            draft.Count(held, -1);
+            draft.Count(last, 1);
+            draft.Forecasts[id] = last;
         }
 
-        return new OutlookBook(kept.ToImmutable(), isChanged ? Epoch + 1 : Epoch, evses);
+        isChanged |= draft.Forecasts.Count > evses.Count && draft.Prune(evses, nowMs);
+        return new OutlookBook(
+            draft.Forecasts.ToImmutable(), draft.Expiries.ToImmutable(),
+            isChanged ? Epoch + 1 : Epoch);
     }
 
-    /// <summary>What is believed of an EVSE.</summary>
+    /// <summary>Returns the forecast of an EVSE.</summary>
     /// <param name="evse">Any id.</param>
     /// <param name="nowMs">As in <see cref="With"/>.</param>
     public Believed Of(EvseId evse, long nowMs) =>
@@ -93,9 +97,50 @@ public sealed class OutlookBook
             ? new Believed(held.Outlook.Condition, held.Outlook.Windows(held.Slots))
             : s_silent;
 
+    private sealed record Draft(
+        ImmutableSortedDictionary<EvseId, Kept>.Builder Forecasts,
+        ImmutableSortedDictionary<long, int>.Builder Expiries)
+    {
+        /// <summary>Removes expired and withdrawn EVSEs, and returns whether there were any.
+        /// </summary>
+        public bool Prune(ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
+        {
+            KeyValuePair<EvseId, Kept>[] gone =
+            [
+                .. Forecasts.Where(
+                    each => nowMs >= each.Value.UntilMs || !evses.ContainsKey(each.Key)),
+            ];
+            foreach ((EvseId evse, Kept forecast) in gone)
+            {
+                Forecasts.Remove(evse);
+                Count(forecast, -1);
+            }
+
+            return gone.Length > 0;
+        }
+
+        public void Count(Kept? forecast, int change)
+        {
+            if (forecast is null)
+            {
+                return;
+            }
+
+            int count = Expiries.GetValueOrDefault(forecast.UntilMs) + change;
+            if (count == 0)
+            {
+                Expiries.Remove(forecast.UntilMs);
+            }
+            else
+            {
+                Expiries[forecast.UntilMs] = count;
+            }
+        }
+    }
+
     private sealed record Kept(EvseOutlook Outlook, SlotGrid Slots, Timestamp At, long UntilMs)
     {
-        /// <summary>Whether the same is said of the time that lies ahead.</summary>
+        /// <summary>Returns whether both agree about the time that lies ahead.</summary>
         public bool SaysTheSame(Kept earlier) =>
             Outlook.Condition == earlier.Outlook.Condition
             && Outlook.Windows(Slots).SequenceEqual(earlier.Outlook.Windows(earlier.Slots)

@@ -26,7 +26,7 @@ internal sealed partial class OutlookExchange
     /// <summary>How often this company's EVSEs are checked. Changes are sent immediately.</summary>
     public static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often the whole forecast is resent, even without changes.</summary>
+    /// <summary>The time in which every forecast is resent, even without changes.</summary>
     public static readonly TimeSpan TellPeriod = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a forecast is valid. Two rounds may be lost.</summary>
@@ -36,13 +36,14 @@ internal sealed partial class OutlookExchange
     public static readonly TimeSpan AnswerMax = TimeSpan.FromMilliseconds(300);
 
     /// <summary>The most queued peer messages. Further ones are dropped.</summary>
-    private const int InputsMax = 256;
+    private const int InputsMax = 1024;
 
     private readonly LedgerClient _desk;
     private readonly SignMessage _sign;
     private readonly IPeerChannel _peers;
     private readonly TimeProvider _wall;
     private readonly ILogger _logger;
+    private readonly OwnForecast _own;
     private readonly SortedDictionary<CompanyId, PeerSecond> _seconds = [];
     private readonly Channel<OutlookInput> _inputs = Channel.CreateBounded<OutlookInput>(
         new BoundedChannelOptions(InputsMax) { SingleReader = true });
@@ -53,14 +54,12 @@ internal sealed partial class OutlookExchange
 
     private long _words;
     private TaskCompletionSource _moved = NewSignal();
-    private ImmutableArray<EvseOutlook> _told = [];
-    private long _toldMs = long.MinValue / 2;
 
     public OutlookExchange(
         LedgerClient desk, SignMessage sign, IPeerChannel peers, TimeProvider wall, ILogger logger)
     {
         (_desk, _sign, _peers) = (desk, sign, peers);
-        (_wall, _logger) = (wall, logger);
+        (_wall, _logger, _own) = (wall, logger, new OwnForecast(desk.Self));
     }
 
     /// <summary>The current forecasts. Thread-safe.</summary>
@@ -73,13 +72,17 @@ internal sealed partial class OutlookExchange
     public Task Moved => Volatile.Read(ref _moved).Task;
 
     /// <summary>
-    /// Accepts a peer's request or forecast. Messages over the limits are dropped.
+    /// Accepts peers' requests and forecasts, on one thread. Messages over a peer's limit are
+    /// dropped here, so that they take no room from other peers.
     /// </summary>
     public void Hear(ImmutableArray<OutlookInput> inputs)
     {
         foreach (OutlookInput input in inputs)
         {
-            _inputs.Writer.TryWrite(input);
+            if (SecondOf(input.From).Allows(NowMs()))
+            {
+                _inputs.Writer.TryWrite(input);
+            }
         }
     }
 
@@ -148,26 +151,16 @@ internal sealed partial class OutlookExchange
     private bool IsHeard(CompanyId owner, long before) =>
         Volatile.Read(ref _newest).TryGetValue(owner, out long word) && word > before;
 
-    /// <summary>Checks this company's EVSEs, and sends the whole forecast when it is due.</summary>
+    /// <summary>Checks this company's EVSEs, and sends the forecasts that are due.</summary>
     private async Task LookAsync(ReadStations stations, CancellationToken stop)
     {
-        (ImmutableArray<EvseOutlook> own, SlotGrid slots) =
-            await MakeAsync(stations, asked: null, stop);
-        bool isDue = NowMs() - _toldMs >= TellPeriod.TotalMilliseconds;
-        SortedDictionary<EvseId, EvseOutlook> told = new(_told.ToDictionary(each => each.Evse));
-        ImmutableArray<EvseOutlook> news = isDue
-            ? own
-            : [.. own.Where(each => !IsSame(each, told.GetValueOrDefault(each.Evse)))];
-        if (news.IsEmpty)
+        IReadOnlyList<StationShown> shown = await stations(stop);
+        LedgerState state = _desk.State;
+        OutlookMaker maker = new(state.Calendar, _desk.Now(), state.Rules.GridMs);
+        foreach (EvseOutlook[] part in _own.TakeDue(state.Evses, shown, maker, NowMs())
+            .Chunk(OutlookLimits.EvsesPerWordMax))
         {
-            return;
-        }
-
-        _told = own;
-        _toldMs = isDue ? NowMs() : _toldMs;
-        foreach (EvseOutlook[] part in news.Chunk(OutlookLimits.EvsesPerWordMax))
-        {
-            OutlookContent content = Say(slots, part);
+            OutlookContent content = Say(maker.Slots, part);
             Keep(_desk.Self, content);
             Send(null, new PeerMessage.OutlookSaid(Sign(content)));
         }
@@ -175,24 +168,13 @@ internal sealed partial class OutlookExchange
 
     private async Task TakeAsync(OutlookInput input, ReadStations stations, CancellationToken stop)
     {
-        if (!SecondOf(input.From).Allows(NowMs()))
-        {
-            return;
-        }
-
         switch (input.Message)
         {
             case PeerMessage.OutlookSaid said:
                 Read(input.From, said.Word);
                 break;
             case PeerMessage.OutlookAsked asked:
-                (ImmutableArray<EvseOutlook> own, SlotGrid slots) =
-                    await MakeAsync(stations, asked.Evses, stop);
-                if (!own.IsEmpty)
-                {
-                    Send(input.From, new PeerMessage.OutlookSaid(Sign(Say(slots, [.. own]))));
-                }
-
+                Reply(input.From, [.. asked.Evses], await stations(stop));
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException(input.ToString());
@@ -226,14 +208,23 @@ internal sealed partial class OutlookExchange
         Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
     }
 
-    private async Task<(ImmutableArray<EvseOutlook> Own, SlotGrid Slots)> MakeAsync(
-        ReadStations stations, IEnumerable<EvseId>? asked, CancellationToken stop)
+    private void Reply(CompanyId to, HashSet<EvseId> asked, IReadOnlyList<StationShown> stations)
     {
-        IReadOnlyList<StationShown> shown = await stations(stop);
         LedgerState state = _desk.State;
-        Timestamp now = _desk.Now();
-        SlotGrid slots = SlotGrid.At(now, state.Rules.GridMs);
-        return (OutlookMaker.Make(_desk.Self, state, shown, now, slots, asked), slots);
+        OutlookMaker maker = new(state.Calendar, _desk.Now(), state.Rules.GridMs);
+        ILookup<EvseId, EvseShown> shown = stations.SelectMany(station => station.Evses)
+            .Where(each => asked.Contains(each.Evse))
+            .ToLookup(each => each.Evse, each => each.Shown);
+        EvseOutlook[] own =
+        [
+            .. from evse in asked.Order()
+               where evse.Company == _desk.Self && state.Evses.ContainsKey(evse)
+               select maker.Of(evse, shown[evse].LastOrDefault()),
+        ];
+        if (own.Length > 0)
+        {
+            Send(to, new PeerMessage.OutlookSaid(Sign(Say(maker.Slots, own))));
+        }
     }
 
     private OutlookContent Say(SlotGrid slots, EvseOutlook[] evses) => new(
@@ -251,11 +242,6 @@ internal sealed partial class OutlookExchange
 
         return second;
     }
-
-    private static bool IsSame(EvseOutlook one, EvseOutlook? other) =>
-        other is not null
-        && one.Condition == other.Condition
-        && one.Taken.AsSpan().SequenceEqual(other.Taken);
 
     private void Send(CompanyId? to, PeerMessage message) =>
         _peers.Send(to, PeerMessage.Codec.Encode(message));

@@ -7,51 +7,28 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Chain.Outlooks;
 
-/// <summary>What this company says of its own EVSEs: the calendar and what stations show.</summary>
-internal static class OutlookMaker
+/// <summary>Builds an EVSE's forecast from the calendar and its station's status.</summary>
+/// <param name="calendar">The ledger's reservations.</param>
+/// <param name="now">The ledger clock.</param>
+/// <param name="slotMs">The length of a time slot.</param>
+internal sealed class OutlookMaker(
+    IReadOnlyDictionary<EvseId, ImmutableArray<Booking>> calendar, Timestamp now, long slotMs)
 {
-    /// <summary>
-    /// The outlooks of own EVSEs on the ledger, ascending. One of which no station speaks is
-    /// UNKNOWN.
-    /// </summary>
-    /// <param name="self">The company.</param>
-    /// <param name="state">The newest state.</param>
-    /// <param name="stations">What they show now.</param>
-    /// <param name="now">The ledger clock.</param>
-    /// <param name="slots">When the slots are.</param>
-    /// <param name="asked">Of these alone; null: of all.</param>
-    public static ImmutableArray<EvseOutlook> Make(
-        CompanyId self,
-        LedgerState state,
-        IEnumerable<StationShown> stations,
-        Timestamp now,
-        SlotGrid slots,
-        IEnumerable<EvseId>? asked = null)
+    public SlotGrid Slots { get; } = SlotGrid.At(now, slotMs);
+
+    /// <summary>Builds the forecast of one of this company's EVSEs.</summary>
+    /// <param name="evse">The EVSE.</param>
+    /// <param name="shown">Its status. Without one, its condition is unknown.</param>
+    /// <param name="earlier">An earlier forecast, which is reused if the EVSE stayed free.</param>
+    public EvseOutlook Of(EvseId evse, EvseShown? shown, EvseOutlook? earlier = null)
     {
-        SortedDictionary<EvseId, EvseShown> shown = [];
-        foreach (StationEvseShown each in stations.SelectMany(station => station.Evses))
-        {
-            shown[each.Evse] = each.Shown;
-        }
-
-        return
-        [
-            .. (asked?.Distinct().Where(state.Evses.ContainsKey) ?? state.Evses.Keys)
-                .Where(evse => evse.Company == self).Order().Select(evse =>
-                Of(evse, shown.GetValueOrDefault(evse), Booked(state, evse), now, slots)),
-        ];
+        EvseCondition condition = ConditionOf(shown?.Status ?? EvseStatus.Unknown);
+        ImmutableArray<TimeWindow> taken = Booked(evse);
+        taken = IsWalkIn(shown) ? taken.Add(WalkIn(taken)) : taken;
+        return taken.IsEmpty && earlier is { Taken: [] } && earlier.Condition == condition
+            ? earlier
+            : EvseOutlook.Of(evse, condition, Slots, taken);
     }
-
-    private static EvseOutlook Of(
-        EvseId evse,
-        EvseShown? shown,
-        ImmutableArray<TimeWindow> booked,
-        Timestamp now,
-        SlotGrid slots) => EvseOutlook.Of(
-            evse,
-            ConditionOf(shown?.Status ?? EvseStatus.Unknown),
-            slots,
-            IsWalkIn(shown) ? booked.Add(WalkIn(booked, now)) : booked);
 
     private static EvseCondition ConditionOf(EvseStatus status) => status switch
     {
@@ -61,12 +38,12 @@ internal static class OutlookMaker
         _ => EvseCondition.Unknown,
     };
 
-    /// <summary>Somebody stands there whom the calendar does not know.</summary>
+    /// <summary>Returns whether a car without a reservation occupies the EVSE.</summary>
     private static bool IsWalkIn(EvseShown? shown) =>
         shown is { Status: EvseStatus.Charging or EvseStatus.Blocked, Reservation: null };
 
-    /// <summary>Until the next reservation, when he must leave, but not for ever.</summary>
-    private static TimeWindow WalkIn(ImmutableArray<TimeWindow> booked, Timestamp now)
+    /// <summary>Such a car is assumed to stay, at most until the next reservation.</summary>
+    private TimeWindow WalkIn(ImmutableArray<TimeWindow> booked)
     {
         Timestamp until = now.Plus(OutlookExchange.WalkInMax);
         foreach (TimeWindow window in booked)
@@ -77,8 +54,8 @@ internal static class OutlookMaker
         return new TimeWindow(now, until);
     }
 
-    private static ImmutableArray<TimeWindow> Booked(LedgerState state, EvseId evse) =>
-        state.Calendar.TryGetValue(evse, out ImmutableArray<Booking> booked)
+    private ImmutableArray<TimeWindow> Booked(EvseId evse) =>
+        calendar.TryGetValue(evse, out ImmutableArray<Booking> booked)
             ? [.. booked.Select(booking => booking.Window)]
             : [];
 }
