@@ -16,14 +16,14 @@ public partial class ModuleTests
     {
         ["Tomada.Cli"] =
         [
-            "Commands", "Doctor", "Sessions", "Staff", "Cards", "Audit", "Ocpp", "Clearing",
+            "Commands", "Doctor", "Sessions", "Staff", "Cards", "Audit", "Ocpi", "Ocpp", "Clearing",
             "Publish", "Import", "Backup", "Help", Root,
         ],
         ["Tomada.Node"] =
         [
             "Hosting", "Telemetry",
-            "Handlers", "PublicApi", "Control", "DriverApp", "Backup", "Roaming", "Chain", "Peers",
-            "Devices", "Storage", "Keys", "Configuration", "Common",
+            "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming", "Chain",
+            "Peers", "Devices", "Storage", "Keys", "Configuration", "Common",
         ],
     };
 

@@ -71,6 +71,7 @@ public static class BackupClasses
         ("bank.db", BackupClass.Essential),
         ("cards.db", BackupClass.Essential),
         ("drivers.db", BackupClass.Essential),
+        ("ocpi.db", BackupClass.Essential),
         ("staff.db", BackupClass.Essential),
         ("ocpp/*", BackupClass.Essential),
         ("broker/*", BackupClass.Essential),

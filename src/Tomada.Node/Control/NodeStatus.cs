@@ -84,6 +84,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The sessions at this company's EVSEs; null until devices are served.</summary>
     public Roaming.Cpo.CpoService? Cpo { get; set; }
 
+    /// <summary>The OCPI connections; null until the network exists.</summary>
+    public Ocpi.OcpiService? Ocpi { get; set; }
+
     /// <summary>The uptime of all EVSEs; null until devices are served.</summary>
     public Storage.Outages.UptimeReport? Uptime { get; set; }
 

@@ -109,6 +109,7 @@ public static class NodeHost
         .AddFeature<DisputeFeature>()
         .AddFeature<EmspFeature>()
         .AddFeature<DeviceFeature>()
+        .AddFeature<OcpiFeature>()
         .AddFeature<DriverAppFeature>()
         .AddFeature<EvseMonitorFeature>()
         .AddFeature<ShippingFeature>()

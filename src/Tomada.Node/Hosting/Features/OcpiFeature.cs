@@ -1,0 +1,39 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Control;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Connects the company's own backends by OCPI.</summary>
+internal sealed class OcpiFeature(
+    NodeSettings settings,
+    NodeStore store,
+    NodeStatus status,
+    PeerFeature peers,
+    LedgerFeature ledger,
+    SignedValueFeature signed,
+    EmspFeature emsp,
+    DeviceFeature devices,
+    TimeProvider clock,
+    ILogger<OcpiService> logger) : NodeFeature
+{
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        status.Ocpi = new OcpiService(CreateParts());
+        return Task.CompletedTask;
+    }
+
+    private OcpiParts CreateParts() => new(settings.DataDirectory, clock, logger)
+    {
+        Ledger = HandlerLedger.Of(ledger.Client),
+        Calls = peers.Network.Calls,
+        Store = store,
+        History = status.History!,
+        Stations = devices.Handlers.StationsAsync,
+        Cards = status.Cards!,
+        Cpo = devices.Handlers.Cpo!,
+        Emsp = emsp.Service,
+        SignedValues = signed.Service,
+    };
+}

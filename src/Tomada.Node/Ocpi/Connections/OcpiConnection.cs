@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Connections;
+
+/// <summary>The stage of a connection.</summary>
+internal enum ConnectionState
+{
+    /// <summary>The handshake has not succeeded yet, or the backend has unregistered.</summary>
+    Waiting,
+    Registered,
+
+    /// <summary>The modules are removing the connection's data.</summary>
+    Removing,
+}
+
+/// <summary>One role of one of a backend's parties.</summary>
+internal sealed record BackendRole(OcpiParty Party, OcpiRole Role);
+
+/// <summary>One interface that a backend offers.</summary>
+internal sealed record BackendEndpoint(string Module, OcpiSide Side, string Url);
+
+/// <summary>What the operator and the handshake have established about one backend.</summary>
+/// <param name="Name">The operator's name for it. It is the key in every table.</param>
+/// <param name="Party">The party of the network, or of the hub.</param>
+/// <param name="AllowedParties">The parties that the backend may act for.</param>
+internal sealed record OcpiConnection(
+    string Name, OcpiParty Party, ImmutableArray<OcpiParty> AllowedParties)
+{
+    public ConnectionState State { get; init; }
+
+    /// <summary>Whether each member appears as its own party.</summary>
+    public bool IsHub { get; init; }
+
+    /// <summary>The only role that the backend may take; null allows both.</summary>
+    public OcpiRole? OnlyRole { get; init; }
+
+    /// <summary>The only version that the node offers; null offers all.</summary>
+    public OcpiVersion? OnlyVersion { get; init; }
+
+    /// <summary>Origins that the node may call besides those of the handshake.</summary>
+    public ImmutableArray<string> Origins { get; init; } = [];
+
+    public ImmutableSortedDictionary<string, string> Settings { get; init; } =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+
+    public OcpiVersion Version { get; init; } = OcpiVersion.V221;
+
+    /// <summary>The backend's versions URL; null until it is known.</summary>
+    public string? VersionsUrl { get; init; }
+
+    /// <summary>The name in the backend's business details.</summary>
+    public string? BusinessName { get; init; }
+
+    /// <summary>The allowed roles that the backend registered.</summary>
+    public ImmutableArray<BackendRole> Roles { get; init; } = [];
+
+    public ImmutableArray<BackendEndpoint> Endpoints { get; init; } = [];
+
+    public ConnectionTokens Tokens { get; init; } = new();
+
+    public bool HasCreditCdrs => Version >= OcpiVersion.V221;
+
+    public bool HasCancelReservation => Version >= OcpiVersion.V221;
+
+    /// <summary>Returns the party under which a member's objects are sent.</summary>
+    public OcpiParty PartyOf(CompanyId company) => IsHub ? OcpiParty.Of(company) : Party;
+
+    /// <summary>Returns the member that a party names; null if it is the whole network.</summary>
+    public CompanyId? MemberOf(OcpiParty? party) =>
+        IsHub && party != Party ? party?.Company : null;
+
+    public IEnumerable<OcpiParty> PartiesAs(OcpiRole? role) =>
+        Roles.Where(each => role is null || each.Role == role).Select(x => x.Party).Distinct();
+
+    public string Get(OcpiSetting setting) =>
+        Settings.TryGetValue(setting.Name, out string? value) ? value : setting.Default;
+
+    public bool IsOn(OcpiSetting flag) => Get(flag) == "true";
+
+    /// <summary>Returns whether the backend must not get a member's objects.</summary>
+    public bool LeavesOut(CompanyId member) =>
+        Get(OcpiSettings.LeaveOut).Contains(member.Value, StringComparison.Ordinal);
+
+    public string? UrlOf(string module, OcpiSide side) =>
+        Endpoints.FirstOrDefault(each => each.Module == module && each.Side == side)?.Url;
+}
+
+/// <summary>The credentials tokens of a connection.</summary>
+internal sealed record ConnectionTokens
+{
+    /// <summary>The token that the node sends.</summary>
+    public string? Outgoing { get; init; }
+
+    /// <summary>Whether the backend expects that token without Base64.</summary>
+    public bool IsPlain { get; init; }
+
+    /// <summary>The newest token that the node gave to the backend.</summary>
+    public string? Incoming { get; init; }
+
+    /// <summary>The token before it. It is valid until the newest one is used.</summary>
+    public string? Previous { get; init; }
+
+    /// <summary>Token A, which allows only the handshake.</summary>
+    public string? Registration { get; init; }
+
+    /// <summary>A token that the node sent in a handshake whose response has not arrived.</summary>
+    public string? Offered { get; init; }
+
+    public override string ToString() => nameof(ConnectionTokens);
+}

@@ -1,0 +1,22 @@
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Ocpi.Connections;
+
+/// <summary>The log messages of OCPI connections.</summary>
+internal static partial class OcpiLog
+{
+    /// <summary>Logs an exception without its message, which could contain a card ID.</summary>
+    public static void WorkFailed(this ILogger logger, string work, Exception failure) =>
+        Failed(
+            logger, work, failure.GetType().Name,
+            failure is StoreFailedException ? failure.Message : failure.StackTrace);
+
+    [LoggerMessage(LogLevel.Information, "OCPI connection {Name}: {Change}")]
+    public static partial void ConnectionChanged(this ILogger logger, string name, string change);
+
+    [LoggerMessage(LogLevel.Warning, "OCPI connection {Name}: {Why}")]
+    public static partial void ConnectionFailed(this ILogger logger, string name, string why);
+
+    [LoggerMessage(LogLevel.Error, "OCPI: {Work} failed with {Type}. {Details}")]
+    private static partial void Failed(ILogger logger, string work, string type, string? details);
+}

@@ -1,0 +1,222 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Protocol.Versions;
+
+namespace Tomada.Node.Ocpi.Connections;
+
+/// <summary>
+/// One backend: its connection, whether it responds, and requests to it. A failed request returns
+/// a response, and only cancellation throws. Thread-safe.
+/// </summary>
+internal sealed class OcpiPartner
+{
+    private readonly OcpiPartners _partners;
+    private readonly ConcurrentDictionary<string, long> _pushedAt = [];
+    private readonly Wakeup _ping;
+    private volatile OcpiConnection _connection;
+    private volatile bool _isResponding;
+    private volatile bool _isReachable;
+    private long _recoveries;
+    private long _respondedAt;
+
+    public OcpiPartner(OcpiPartners partners, OcpiConnection connection)
+    {
+        (_partners, _connection) = (partners, connection);
+        _ping = new Wakeup(partners.Clock);
+        Trace = new OcpiTrace(partners.Clock);
+        Client = new OcpiClient(partners, this);
+    }
+
+    /// <summary>Raised when <see cref="IsResponding"/> becomes true.</summary>
+    public event Action? Recovered;
+
+    public string Name => _connection.Name;
+
+    /// <summary>The newest stored state. Only <see cref="OcpiPartners"/> sets it.</summary>
+    public OcpiConnection Connection
+    {
+        get => _connection;
+        set => _connection = value;
+    }
+
+    public bool IsRegistered => _connection.State == ConnectionState.Registered;
+
+    public bool IsCpo => _connection.Roles.Any(each => each.Role == OcpiRole.Cpo);
+
+    public bool IsEmsp => _connection.Roles.Any(each => each.Role == OcpiRole.Emsp);
+
+    /// <summary>Whether it responded within <see cref="OcpiLimits.OfflineAfter"/>.</summary>
+    public bool IsReachable => _isReachable && IsRegistered;
+
+    /// <summary>Whether the last ping succeeded, and no request has failed since.</summary>
+    public bool IsResponding => _isResponding;
+
+    /// <summary>How often <see cref="Recovered"/> has been raised.</summary>
+    public long Recoveries => Interlocked.Read(ref _recoveries);
+
+    /// <summary>The wall time of the last successful ping since the node started.</summary>
+    public DateTimeOffset? LastSeen { get; private set; }
+
+    /// <summary>Why the last ping or handshake failed; null after a success.</summary>
+    public string? LastFailure { get; set; }
+
+    public OcpiTrace Trace { get; }
+
+    public OcpiClient Client { get; }
+
+    /// <summary>Returns whether the backend has an interface, and the role for it.</summary>
+    public bool Offers(string module, OcpiSide side) =>
+        _connection.UrlOf(module, side) is not null
+        && _connection.PartiesAs(ModuleIds.RoleOf(module, side)).Any();
+
+    /// <summary>Returns the URL of one of the node's routes, such as a response URL.</summary>
+    public string NodeUrl(string module, OcpiSide side, params string[] path) => string.Join(
+        '/',
+        [
+            _partners.PublicUrl, _connection.Version.Number(),
+            side == OcpiSide.Sender ? "sender" : "receiver", module,
+            .. path.Select(Uri.EscapeDataString),
+        ]);
+
+    /// <summary>Returns why the node may not call a URL, such as "must use HTTPS".</summary>
+    public string? WhyNotCallable(string url) => OcpiOrigins.WhyNotCallable(_connection, url);
+
+    /// <summary>Sends one request, without a retry.</summary>
+    public Task<OcpiResponse> SendAsync(OcpiCall call, CancellationToken ct)
+    {
+        OcpiConnection connection = _connection;
+        call = OcpiTranslator.For(connection.Version).WriteCall(connection, call);
+        return Offers(call.Module, call.Side)
+            ? SendAsync(connection.UrlOf(call.Module, call.Side)!, call, ct)
+            : Task.FromResult(OcpiResponse.NotSent(
+                $"The backend does not offer the {call.Side} interface of {call.Module}."));
+    }
+
+    /// <summary>Sends one request below a URL that the backend gave, if it is allowed.</summary>
+    public async Task<OcpiResponse> SendAsync(string url, OcpiCall call, CancellationToken ct)
+    {
+        if (!IsRegistered)
+        {
+            return OcpiResponse.NotSent("The backend is not registered.");
+        }
+
+        OcpiResponse response = await Client.SendAsync(_connection, url, call, ct);
+        // A caller's short timeout says little about the backend.
+        if (response.Outcome == OcpiOutcome.Unavailable
+            && call.Timeout >= OcpiLimits.RequestTimeout && _isResponding)
+        {
+            _isResponding = false;
+            _ping.Set();
+        }
+
+        return response;
+    }
+
+    /// <summary>Posts a command's result to its <c>response_url</c>.</summary>
+    public Task<OcpiResponse> PostResultAsync(
+        string responseUrl, JsonObject result, OcpiParty? from, OcpiParty? to,
+        CancellationToken ct) =>
+        SendAsync(
+            responseUrl,
+            new OcpiCall(HttpMethod.Post, ModuleIds.Commands, OcpiSide.Sender)
+            {
+                Body = result,
+                BodyKind = ObjectKind.CommandResult,
+                From = from,
+                To = to,
+            },
+            ct);
+
+    /// <summary>
+    /// Reads a list page by page, without the objects of parties that are not registered.
+    /// </summary>
+    /// <returns>Null if the list was read to its end; otherwise why not.</returns>
+    public Task<string?> CrawlAsync(
+        string module, ObjectKind kind, DateTimeOffset? from,
+        Func<IReadOnlyList<JsonObject>, Task> takePage, CancellationToken ct) =>
+        OcpiCrawler.CrawlAsync(this, module, kind, from, takePage, ct);
+
+    /// <summary>Notes an authenticated request. It shows that an outage may be over.</summary>
+    public void NoteRequest(string? pushedModule)
+    {
+        if (pushedModule is not null)
+        {
+            _pushedAt[pushedModule] = _partners.Clock.GetTimestamp();
+        }
+
+        if (!_isResponding)
+        {
+            _ping.Set();
+        }
+    }
+
+    public bool HasPushed(string module, TimeSpan within) =>
+        _pushedAt.TryGetValue(module, out long at) && _partners.Clock.GetElapsedTime(at) < within;
+
+    /// <summary>Checks that the backend responds, until it is canceled.</summary>
+    public async Task WatchAsync(CancellationToken ct)
+    {
+        TimeProvider clock = _partners.Clock;
+        using ITimer offline = clock.CreateTimer(
+            _ => NoteOffline(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        int failures = 0;
+        _isResponding = false;
+        while (true)
+        {
+            long started = clock.GetTimestamp();
+            OcpiResponse response = await Client.PingAsync(ct);
+            failures = response.IsSuccess ? 0 : failures + 1;
+            if (response.IsSuccess)
+            {
+                offline.Change(OcpiLimits.OfflineAfter, Timeout.InfiniteTimeSpan);
+                NoteOnline();
+            }
+            else
+            {
+                (_isResponding, LastFailure) = (false, response.Why);
+            }
+
+            await _ping.WaitAsync(
+                failures == 0 || OcpiLimits.RetryAfter(failures) > OcpiLimits.PingEvery
+                    ? OcpiLimits.PingEvery
+                    : OcpiLimits.RetryAfter(failures),
+                ct);
+            // Requests that fail while pings succeed must not cause a busy loop.
+            if (OcpiLimits.RetryMin - clock.GetElapsedTime(started) is { Ticks: > 0 } rest)
+            {
+                await Task.Delay(rest, clock, ct);
+            }
+        }
+    }
+
+    private void NoteOnline()
+    {
+        (LastSeen, LastFailure) = (_partners.Clock.GetUtcNow(), null);
+        Interlocked.Exchange(ref _respondedAt, _partners.Clock.GetTimestamp());
+        if (!_isReachable)
+        {
+            _partners.Logger.ConnectionChanged(Name, "The backend is online.");
+        }
+
+        if (!_isResponding || !_isReachable)
+        {
+            Interlocked.Increment(ref _recoveries);
+            (_isReachable, _isResponding) = (true, true);
+            Recovered?.Invoke();
+            _partners.Announce(this, PartnerChange.Online);
+        }
+    }
+
+    private void NoteOffline()
+    {
+        // The timer can fire while a successful ping is resetting it.
+        if (_partners.Clock.GetElapsedTime(Interlocked.Read(ref _respondedAt))
+            > OcpiLimits.PingEvery)
+        {
+            _isReachable = false;
+            _partners.Logger.ConnectionFailed(Name, $"The backend is offline. {LastFailure}");
+            _partners.Announce(this, PartnerChange.Offline);
+        }
+    }
+}

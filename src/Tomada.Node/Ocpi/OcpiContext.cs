@@ -1,0 +1,45 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Ocpi.Connections;
+
+namespace Tomada.Node.Ocpi;
+
+/// <summary>The services that all OCPI modules share.</summary>
+internal sealed class OcpiContext : IDisposable
+{
+    /// <summary>Takes ownership of the database.</summary>
+    public OcpiContext(OcpiParts parts, OcpiDatabase database)
+    {
+        (Parts, Database) = (parts, database);
+        Partners = new OcpiPartners(database, Clock, Logger, parts.Http);
+        Problems = new OcpiProblems(database, Clock);
+        Outbox = new OcpiOutbox(database, Problems, Clock, Logger);
+        Pulls = new OcpiPulls(database, Problems, Clock, Logger);
+    }
+
+    public OcpiParts Parts { get; }
+
+    public HandlerLedger Ledger => Parts.Ledger;
+
+    /// <summary>The wall clock. The ledger's clock can run faster.</summary>
+    public TimeProvider Clock => Parts.Clock;
+
+    public ILogger Logger => Parts.Logger;
+
+    public OcpiDatabase Database { get; }
+
+    public OcpiPartners Partners { get; }
+
+    public OcpiRoutes Routes { get; } = new();
+
+    public OcpiProblems Problems { get; }
+
+    public OcpiOutbox Outbox { get; }
+
+    public OcpiPulls Pulls { get; }
+
+    public void Dispose()
+    {
+        Partners.Dispose();
+        Database.Dispose();
+    }
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Ocpi;
+
+/// <summary>Lists the modules of the bridge.</summary>
+internal static class OcpiModules
+{
+    /// <summary>The modules' tables in <c>ocpi.db</c>.</summary>
+    public static ImmutableArray<StoreExtension> Tables =>
+    [
+        // Locations, tariffs and statuses of a CPO backend.
+
+        // Locations and tariffs for an eMSP backend.
+
+        // Charging at a CPO backend.
+
+        // Cards and commands of an eMSP backend.
+
+        // Bookings of an eMSP backend.
+    ];
+
+    /// <summary>Constructs the modules. A module may use those before it.</summary>
+    public static List<OcpiModule> Create(OcpiContext context)
+    {
+        List<OcpiModule> modules = [];
+
+        // Locations and tariffs for an eMSP backend.
+
+        // Locations, tariffs and statuses of a CPO backend.
+
+        // Charging at a CPO backend.
+
+        // Cards and commands of an eMSP backend.
+
+        // Bookings of an eMSP backend.
+
+        return modules;
+    }
+}
