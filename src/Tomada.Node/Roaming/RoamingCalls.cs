@@ -28,6 +28,11 @@ internal static class RoamingCalls
     public static PeerCall<StopCall, OrderResult> Stop { get; } =
         new(13, StopCall.Codec, OrderResult.Codec);
 
+    /// <summary>From the eMSP to the CPO. INVALID means that the EVSE has no such command.
+    /// </summary>
+    public static PeerCall<UnlockCall, OrderResult> Unlock { get; } =
+        new(50, UnlockCall.Codec, OrderResult.Codec);
+
     // Not stored: the codecs above use it while this class is still being initialized.
     internal static Codec<string> Text => Codecs.Text(1, DeviceLimits.TextMax);
 }
@@ -142,7 +147,15 @@ internal sealed record StopCall(Digest? Authorization, LegId? Leg, string Why)
         .Field(3, "why", x => x.Why, RoamingCalls.Text);
 }
 
-/// <summary>The result of a start or a stop.</summary>
+/// <summary>Asks a CPO to unlock a connector whose latest session is the caller's.</summary>
+internal sealed record UnlockCall(EvseId Evse, int? Connector)
+{
+    public static Codec<UnlockCall> Codec { get; } = RecordCodec<UnlockCall>.Versioned(1)
+        .Field(1, "evse", x => x.Evse, EvseId.Codec)
+        .OptionalValue(2, "connector", x => x.Connector, Codecs.Int(1, DeviceLimits.ConnectorMax));
+}
+
+/// <summary>The result of a start, a stop or an unlock.</summary>
 /// <param name="Code">OK if the station acknowledged the command.</param>
 /// <param name="Why">The reason for any other code, for the driver.</param>
 /// <param name="LeaveBy">For an ad hoc start: when the next reservation needs the EVSE.</param>
