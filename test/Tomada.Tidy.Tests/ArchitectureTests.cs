@@ -34,10 +34,11 @@ public partial class ArchitectureTests
             ["Devices"] =
                 ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Common"],
             ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
+            ["OcpiSimulator"] = ["Common"],
             ["Audit"] = [.. s_pure, "Common"],
             ["Node"] = [.. s_pure, "Common", "Api", "Settlement", "Ocpp", "Import"],
-            ["Demo"] = ["Audit", "Import", "Node"],
-            ["Cli"] = ["Audit", "Demo", "Devices", "Node", "Ocpp"],
+            ["Demo"] = ["Audit", "Import", "Node", "OcpiSimulator"],
+            ["Cli"] = ["Audit", "Demo", "Devices", "Node", "Ocpp", "OcpiSimulator"],
         };
 
     [Fact]
