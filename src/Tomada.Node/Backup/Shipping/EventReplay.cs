@@ -135,6 +135,11 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
             // Erased drivers are overwritten. Rows arrive in any order, so references wait.
             StoreSchema.Run(
                 database, "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; BEGIN IMMEDIATE");
+            if (name == CardDatabase.FileName)
+            {
+                // The events can be from a later version than the backup.
+                CardTables.Upgrade(database);
+            }
         }
 
         return database;

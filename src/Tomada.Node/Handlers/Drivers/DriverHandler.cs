@@ -74,11 +74,17 @@ internal sealed class DriverHandler
     {
         List<SessionId> changed = [];
         List<Cdr> issued = [];
+        List<LegId> legs = [];
         foreach (Effect effect in HandlerLedger.EffectsOf(block))
         {
             if (effect is SessionStarted started)
             {
                 _extender.Watch(block.After, started.Session.Leg);
+            }
+
+            if (_emsp.Backends.Ask is not null && LegOf(effect) is { } leg)
+            {
+                legs.Add(leg);
             }
 
             if (SessionOf(effect) is not { } id
@@ -103,6 +109,11 @@ internal sealed class DriverHandler
         {
             _parts.Loop.Spawn(() => NoteAsync(changed, issued), Stop);
         }
+
+        if (legs.Count > 0)
+        {
+            _parts.Loop.Spawn(() => _emsp.Backends.NoteAsync(legs, Stop), Stop);
+        }
     }
 
     /// <summary>Loads a state whose blocks were not seen, at startup and after a gap.</summary>
@@ -126,7 +137,16 @@ internal sealed class DriverHandler
                 select cdr.Session,
                 []),
             Stop);
+        _parts.Loop.Spawn(() => _emsp.Backends.NoteAllAsync(Stop), Stop);
     }
+
+    /// <summary>Returns the leg that ended, or whose no-show fee changed.</summary>
+    private static LegId? LegOf(Effect effect) => effect switch
+    {
+        LegEnded ended => ended.Leg,
+        DisputeEnded { Session.Session: null } dispute => dispute.Session.Leg,
+        _ => null,
+    };
 
     private static SessionId? SessionOf(Effect effect) => effect switch
     {
@@ -386,9 +406,10 @@ internal sealed class DriverHandler
     private void Send<T>(string? driver, DownTopic topic, T body)
         where T : class, IDeviceBody<T>
     {
-        if (driver is not null)
+        // A backend's customer has no device.
+        if (IdRules.IsName(driver))
         {
-            DeviceAddress car = new(Self, DeviceKind.Car, driver);
+            DeviceAddress car = new(Self, DeviceKind.Car, driver!);
             _parts.Broker.TrySend(car, topic, _parts.Broker.NewId(), body);
         }
     }

@@ -139,7 +139,7 @@ internal sealed class CardBatch : IDisposable
             """
             INSERT INTO cards
             SELECT NULL, id, type, label, driver, expires_at, whitelist, ?1,
-              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id), NULL
+              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id), NULL, NULL
             FROM staged s
             WHERE NOT EXISTS (SELECT 1 FROM cards c WHERE c.id = s.id AND c.is_removed = 0)
             """,

@@ -198,16 +198,16 @@ internal sealed class CardDatabase : IDisposable
     private long Migrate(SqliteConnection connection)
     {
         long version = connection.Number("PRAGMA user_version");
-        if (version > CardTables.Version)
+        if (version > CardTables.Steps.Count)
         {
             throw new DataDirectoryException(
                 $"{_path} was written by a newer version of Tomada. Start the node with that "
                 + "version.");
         }
 
+        CardTables.Upgrade(connection);
         if (version == 0)
         {
-            StoreSchema.Run(connection, CardTables.Schema);
             connection.Execute(
                 "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32));
         }

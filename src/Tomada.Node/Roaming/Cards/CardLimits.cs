@@ -5,6 +5,7 @@ public static class CardLimits
 {
     /// <summary>
     /// Cards of one company. Adding more is rejected, and so is a longer list from another member.
+    /// Its backends can store twice as many tokens, including those of apps.
     /// </summary>
     public const int CardsMax = 2_000_000;
 
@@ -40,6 +41,14 @@ public static class CardLimits
     /// Times in a burst that a member can send its list from the start. It regains one a minute.
     /// </summary>
     public const int RestartsMax = 10;
+
+    /// <summary>Complete pulls in a row without a backend's token after which its card is removed.
+    /// </summary>
+    public const int TokenMissesMax = 2;
+
+    /// <summary>Complete pulls in a row without a backend's token after which the token is erased.
+    /// Until then, sessions that are reported late still reach the backend.</summary>
+    public const int TokenMissesKept = 35;
 
     /// <summary>Interval at which an eMSP confirms that a CPO's copy of its list is current.
     /// </summary>

@@ -30,7 +30,7 @@ internal sealed class CardLookup(
         return database.Read(db => db.Select(
             """
             SELECT driver, whitelist, expires_at, blocked_at,
-              iif(b.card IS NULL, blocked_at, acknowledged_at), ended_at, erased_at
+              iif(b.card IS NULL, blocked_at, acknowledged_at), ended_at, erased_at, token
             FROM cards
             LEFT JOIN blocks b ON b.card = number AND b.cpo = ?3
             LEFT JOIN sent_lists s ON s.cpo = ?3
@@ -52,7 +52,8 @@ internal sealed class CardLookup(
             InvalidFrom: Earliest(expiresAt, blockedAt, endedAt),
             LiableUntil: Earliest(
                 expiresAt, row.TimeOrNull(4), blockedAt + CardLimits.FreshFor,
-                row.TimeOrNull(6), endedAt + CardLimits.FreshFor));
+                row.TimeOrNull(6), endedAt + CardLimits.FreshFor),
+            row.NumberOrNull(7));
     }
 
     private static DateTimeOffset? Earliest(params DateTimeOffset?[] times) => times.Min();

@@ -36,6 +36,7 @@ internal sealed partial class CardService : IAsyncDisposable
         _aliases = new CardAliases(_database.Read(
             db => db.Select("SELECT alias_key FROM settings", row => row.Blob(0))[0]));
         Own = new OwnCards(_database, wall);
+        Backend = new BackendCards(_database, Own, wall, cardsMax);
         Sent = new SentLists(_database, _aliases, wall);
         Received = new ReceivedLists(self, _database, cardsMax, wall, log);
         Cards = new CardLookup(
@@ -49,6 +50,8 @@ internal sealed partial class CardService : IAsyncDisposable
     public ICards Cards { get; }
 
     public OwnCards Own { get; }
+
+    public BackendCards Backend { get; }
 
     public SentLists Sent { get; }
 

@@ -6,12 +6,8 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>The tables of <see cref="CardDatabase"/>. Times are Unix milliseconds.</summary>
 internal static class CardTables
 {
-    public const int Version = 1;
-
-    public const string Schema =
+    private const string Cards =
         """
-        PRAGMA user_version = 1;
-
         -- One row. shared_with lists company IDs with spaces between them; NULL means all members.
         CREATE TABLE settings (
           alias_key BLOB NOT NULL, shared_with TEXT, last_change INTEGER NOT NULL,
@@ -95,6 +91,40 @@ internal static class CardTables
           UPDATE lists SET conflict_count = conflict_count - 1 WHERE emsp = old.emsp;
         END;
         """;
+
+    private const string Tokens =
+        """
+        -- The number of the backend's token that the card came from.
+        ALTER TABLE cards ADD COLUMN token INTEGER;
+
+        -- The OCPI parties of the company's backends. issuer is that of the first token.
+        CREATE TABLE token_sources (
+          number INTEGER PRIMARY KEY, connection TEXT NOT NULL, party TEXT NOT NULL,
+          issuer TEXT NOT NULL, token_count INTEGER NOT NULL, UNIQUE (connection, party)) STRICT;
+
+        -- issuer is NULL if it is the source's. misses counts the complete pulls in a row that did
+        -- not contain the token.
+        CREATE TABLE tokens (
+          number INTEGER PRIMARY KEY AUTOINCREMENT, source INTEGER NOT NULL, type INTEGER NOT NULL,
+          uid TEXT NOT NULL COLLATE NOCASE, contract TEXT NOT NULL, whitelist INTEGER NOT NULL,
+          is_valid INTEGER NOT NULL, updated_at INTEGER NOT NULL, issuer TEXT, rest TEXT,
+          card INTEGER, misses INTEGER NOT NULL) STRICT;
+        CREATE UNIQUE INDEX tokens_by_uid ON tokens (uid, type, source);
+        """;
+
+    /// <summary>The steps from an empty file to the current schema. Only append.</summary>
+    public static IReadOnlyList<string> Steps { get; } = [Cards, Tokens];
+
+    /// <summary>Applies the steps that a file lacks, within the caller's transaction.</summary>
+    public static void Upgrade(SqliteConnection connection)
+    {
+        for (int at = (int)connection.Number("PRAGMA user_version"); at < Steps.Count; at++)
+        {
+            StoreSchema.Run(
+                connection,
+                FormattableString.Invariant($"{Steps[at]} PRAGMA user_version = {at + 1};"));
+        }
+    }
 
     /// <summary>Runs a query that returns one integer.</summary>
     public static long Number(

@@ -30,9 +30,10 @@ internal sealed record ListedCard(
 /// <param name="LiableUntil">The wall time until which this company pays for sessions that the CPO
 /// started offline. It is null while the card has no end. For a blocked card, it is when the CPO
 /// acknowledged the block, and at most 24 hours after the block.</param>
+/// <param name="Token">The number of its token, if it came from an OCPI backend.</param>
 internal sealed record OwnCard(
     long Number, string? Driver, Whitelist Whitelist, DateTimeOffset? InvalidFrom,
-    DateTimeOffset? LiableUntil);
+    DateTimeOffset? LiableUntil, long? Token = null);
 
 /// <summary>The company's own cards and the lists of other eMSPs. Safe on any thread.</summary>
 internal interface ICards

@@ -41,27 +41,12 @@ internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
     /// <summary>Unblocks the matching cards, and returns their numbers.</summary>
     public List<long> Unblock(CardFilter filter) => Change(filter, (db, number) =>
     {
-        if (db.Execute(
-            "UPDATE cards SET blocked_at = NULL WHERE number = ?1 AND blocked_at IS NOT NULL",
-            number) > 0)
-        {
-            db.Execute("DELETE FROM blocks WHERE card = ?1", number);
-            NumberChange(db, number);
-        }
-
+        Unblock(db, number);
         return false;
     });
 
     /// <summary>Blocks and removes the matching cards, and returns their numbers.</summary>
-    public List<long> Remove(CardFilter filter) => Change(filter, (db, number) =>
-    {
-        bool isNewBlock = Block(db, number);
-        db.Execute(
-            "UPDATE cards SET is_removed = 1, removed_at = ?2, label = NULL WHERE number = ?1",
-            number, wall.NowMs());
-        NumberChange(db, number);
-        return isNewBlock;
-    });
+    public List<long> Remove(CardFilter filter) => Change(filter, Remove);
 
     /// <summary>Removes a driver's cards and their link to the driver. False if there is none.
     /// </summary>
@@ -89,6 +74,29 @@ internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
             number);
         NumberChange(db, number);
         return true;
+    }
+
+    /// <summary>Unblocks a card within a write.</summary>
+    public static void Unblock(SqliteConnection db, long number)
+    {
+        if (db.Execute(
+            "UPDATE cards SET blocked_at = NULL WHERE number = ?1 AND blocked_at IS NOT NULL",
+            number) > 0)
+        {
+            db.Execute("DELETE FROM blocks WHERE card = ?1", number);
+            NumberChange(db, number);
+        }
+    }
+
+    /// <summary>Removes a card within a write. Returns false if it was blocked already.</summary>
+    public bool Remove(SqliteConnection db, long number)
+    {
+        bool isNewBlock = Block(db, number);
+        db.Execute(
+            "UPDATE cards SET is_removed = 1, removed_at = ?2, label = NULL WHERE number = ?1",
+            number, wall.NowMs());
+        NumberChange(db, number);
+        return isNewBlock;
     }
 
     /// <summary>Announces a write that is on disk, and the cards that it blocked.</summary>

@@ -21,6 +21,7 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Cdr">The session's CDR on the ledger.</param>
 /// <param name="IsUntilFull">True if a remote start allowed a reserved session more energy.</param>
 /// <param name="Quote">The terms that the driver accepted with an ad hoc remote start.</param>
+/// <param name="Backend">Present if the driver is a customer of an OCPI backend.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -33,7 +34,8 @@ internal sealed record DriverSession(
     Timestamp? EnergyPaidUntil = null,
     BilledSession? Cdr = null,
     bool IsUntilFull = false,
-    Quote? Quote = null)
+    Quote? Quote = null,
+    BackendUse? Backend = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
 
@@ -54,10 +56,11 @@ internal sealed record DriverSession(
         .OptionalValue(9, "energyPaidUntil", x => x.EnergyPaidUntil, Timestamp.Codec)
         .Optional(10, "cdr", x => x.Cdr, BilledSession.Codec)
         .Field(11, "isUntilFull", x => x.IsUntilFull, Codecs.Bool)
-        .Optional(12, "quote", x => x.Quote, s_quote);
+        .Optional(12, "quote", x => x.Quote, s_quote)
+        .Optional(13, "backend", x => x.Backend, BackendUse.Codec);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
-    /// </summary>
+    /// For a backend's customer, it is <see cref="BackendUse.Label"/>.</summary>
     public string? Driver { get; init; }
 
     /// <summary>The driver's request that started it remotely. It is erased with the driver.

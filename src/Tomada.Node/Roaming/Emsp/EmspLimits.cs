@@ -60,6 +60,10 @@ internal static class EmspLimits
     /// expired.</summary>
     public static TimeSpan UnbilledKept { get; } = TimeSpan.FromDays(60);
 
+    /// <summary>For this long in wall time, a backend's repeated start command is a duplicate even
+    /// if its session has ended. Later, it starts a new session.</summary>
+    public static TimeSpan DuplicateWithin { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>How long the node waits for a CPO's reply to a start or a stop.</summary>
     public static TimeSpan OrderTimeout { get; } = TimeSpan.FromSeconds(6);
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Tomada.Common;
@@ -17,9 +18,10 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Leg">The driver's reservation. Without one, the session is ad hoc.</param>
 /// <param name="IsUntilFull">Whether a reserved session may pass its planned energy.</param>
 /// <param name="Quote">The terms of an ad hoc session that the driver accepted.</param>
+/// <param name="Backend">The token, if an OCPI backend sent the request.</param>
 internal sealed record RemoteStart(
     string Driver, string Request, EvseId Evse, int? Connector, LegSecret? Leg, bool IsUntilFull,
-    Quote? Quote = null);
+    Quote? Quote = null, BackendUse? Backend = null);
 
 /// <summary>
 /// The company's side of its drivers' sessions at every CPO, itself included: authorizations,
@@ -35,15 +37,18 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     // A block that does not fit is not lost: the session's next progress finds the card blocked.
     private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
+    private ImmutableArray<Func<LegId, DriverLeg?>> _legSources;
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
     public EmspService(EmspParts parts, string dataDirectory)
     {
-        _parts = parts;
+        _legSources = [parts.FindLeg];
+        _parts = parts with { FindLeg = FindLeg };
         _store = new EmspStore(dataDirectory);
-        _issuer = new VoucherIssuer(parts);
-        _tracker = new ProgressTracker(parts);
+        _issuer = new VoucherIssuer(_parts);
+        _tracker = new ProgressTracker(_parts);
+        Backends = new BackendSessions(_parts, _store, _issuer);
         _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, parts.Wall);
         parts.Calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
         parts.Calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
@@ -52,6 +57,8 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Raised when a session's new progress is on disk.</summary>
     public event Action<DriverSession>? Progressed;
+
+    public BackendSessions Backends { get; }
 
     public SessionsConfig Config => _parts.Config;
 
@@ -73,6 +80,13 @@ internal sealed partial class EmspService : IAsyncDisposable
             await blocks.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
+
+    /// <summary>Adds another maker of reservations. Any thread may call the source.</summary>
+    public void AddLegSource(Func<LegId, DriverLeg?> source) =>
+        ImmutableInterlocked.Update(ref _legSources, sources => sources.Add(source));
+
+    public void RemoveLegSource(Func<LegId, DriverLeg?> source) =>
+        ImmutableInterlocked.Update(ref _legSources, sources => sources.Remove(source));
 
     /// <summary>Finds a session by its leg or by its voucher's leg.</summary>
     public DriverSession? Find(LegId leg) => _store.Read(rows => rows.Find(leg));
@@ -193,11 +207,15 @@ internal sealed partial class EmspService : IAsyncDisposable
         ReplyCode.Unavailable,
         $"{owner} did not reply to the request to {action}; check the station, then try again");
 
+    private DriverLeg? FindLeg(LegId leg) =>
+        _legSources.Select(source => source(leg)).FirstOrDefault(found => found is not null);
+
     private async Task<AuthorizeResult> AuthorizeAsync(
         CompanyId owner, AuthorizeCall call, CancellationToken ct)
     {
+        BackendVerdict? backend = await Backends.DecideAsync(owner, call, ct).ConfigureAwait(false);
         AuthorizeResult result = await _store.WriteAsync(
-            rows => _issuer.Authorize(rows, owner, call), ct).ConfigureAwait(false);
+            rows => _issuer.Authorize(rows, owner, call, backend), ct).ConfigureAwait(false);
         if (result.Why is { } why && _logs.TryTake(owner))
         {
             LogRejected(_parts.Logger, call.Evses[0], why);
@@ -223,7 +241,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// </summary>
     private (DriverSession? Session, OrderResult? Done) Prepare(SessionRows rows, RemoteStart start)
     {
-        if (rows.FindRequest(start.Driver, start.Request) is { } known)
+        if (rows.FindRequest(start.Backend?.Label ?? start.Driver, start.Request) is { } known
+            && (start.Backend is null || IsDuplicate(known)))
         {
             if (known.HasStarted)
             {
@@ -242,10 +261,26 @@ internal sealed partial class EmspService : IAsyncDisposable
         AuthorizeResult issued = _issuer.Issue(
             rows,
             new VoucherRequest(
-                id, [start.Evse], start.Driver, Request: start.Request, Quote: start.Quote));
+                id, [start.Evse], start.Driver, Request: start.Request, Quote: start.Quote,
+                Backend: start.Backend));
         return issued.Voucher is { } signed
             ? (rows.Find(signed.Voucher.Leg), null)
             : (null, Failed(ReplyCode.Unavailable, issued.Why!));
+    }
+
+    /// <summary>OCPI commands have no ID, so a backend may send the same one for a new session.
+    /// </summary>
+    private bool IsDuplicate(DriverSession known)
+    {
+        Timestamp now = _parts.Ledger.Now();
+        if (known.HasEnded)
+        {
+            return now.Since(known.CreatedAt)
+                < EmspLimits.DuplicateWithin * _parts.Ledger.State().Clock.Factor;
+        }
+
+        return known.HasStarted
+            || (known.Stop is null && known.Voucher!.Voucher.Start.Contains(now));
     }
 
     /// <summary>Notes that the driver, and not a card, starts a reserved session.</summary>
@@ -260,6 +295,7 @@ internal sealed partial class EmspService : IAsyncDisposable
                 Card = null,
                 Stop = null,
                 IsUntilFull = session.IsUntilFull || start.IsUntilFull,
+                Backend = start.Backend?.Opening(FindLeg(session.Leg)?.Backend),
             },
             now);
         return true;
@@ -282,11 +318,13 @@ internal sealed partial class EmspService : IAsyncDisposable
         }
 
         // A voucher that is missing here, as after a restore, is still listed for staff.
+        DriverLeg? reserved = session is null ? FindLeg(id.Leg) : null;
         session ??= new DriverSession(
             id.Leg, [cdr.Evse], 0, now,
-            state.Of(Tables.Reports).GetValueOrDefault(id)?.Report.Voucher)
+            state.Of(Tables.Reports).GetValueOrDefault(id)?.Report.Voucher,
+            Backend: reserved?.Backend)
         {
-            Driver = _parts.FindLeg(id.Leg)?.Driver,
+            Driver = reserved?.Driver,
         };
         rows.Put(session with { Cdr = billed }, now);
         return true;

@@ -15,13 +15,14 @@ internal sealed class EmspStore : IDisposable
     /// <summary>The file's name in the data directory.</summary>
     public const string FileName = "drivers.db";
 
-    private const int Version = 1;
+    private static readonly string[] s_steps = [SessionRows.Schema, SessionRows.BackendChanges];
 
     private readonly Channel<IWrite> _writes = Channel.CreateBounded<IWrite>(EmspLimits.QueueMax);
     private readonly Lock _reading = new();
     private readonly string _path;
     private readonly SqliteConnection _writer;
     private readonly SqliteConnection _reader;
+    private TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <exception cref="DataDirectoryException">The file is damaged or too new.</exception>
     public EmspStore(string dataDirectory)
@@ -50,6 +51,9 @@ internal sealed class EmspStore : IDisposable
 
         void Complete();
     }
+
+    /// <summary>Completes when the next batch of writes is on disk.</summary>
+    public Task Written => Volatile.Read(ref _written).Task;
 
     /// <summary>Runs a function alone, and returns its result once its writes are on disk.
     /// </summary>
@@ -92,6 +96,9 @@ internal sealed class EmspStore : IDisposable
                 _writer.Execute("COMMIT");
                 batch.ForEach(each => each.Complete());
                 batch.Clear();
+                Interlocked.Exchange(
+                    ref _written, new(TaskCreationOptions.RunContinuationsAsynchronously))
+                    .SetResult();
             }
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
@@ -123,15 +130,17 @@ internal sealed class EmspStore : IDisposable
             _writer,
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;");
         int found = _writer.Select("PRAGMA user_version", row => row.GetInt32(0))[0];
-        if (found > Version)
+        if (found > s_steps.Length)
         {
             throw new InvalidDataException($"A newer version of Tomada wrote it (schema {found}).");
         }
 
-        if (found == 0)
+        if (found < s_steps.Length)
         {
             StoreSchema.Run(
-                _writer, $"BEGIN; {SessionRows.Schema} PRAGMA user_version = {Version}; COMMIT;");
+                _writer,
+                $"BEGIN; {string.Concat(s_steps[found..])} "
+                    + $"PRAGMA user_version = {s_steps.Length}; COMMIT;");
         }
     }
 

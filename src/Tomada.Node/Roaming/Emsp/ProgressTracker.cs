@@ -77,7 +77,10 @@ internal sealed class ProgressTracker(EmspParts parts)
         }
 
         DriverSession session = rows.Find(leg)
-            ?? new DriverSession(leg, [call.Evse], 0, now) { Driver = own.Driver };
+            ?? new DriverSession(leg, [call.Evse], 0, now, Backend: own.Backend)
+            {
+                Driver = own.Driver,
+            };
 
         // After a failed attempt, the reservation has another session.
         return call.StartedAt > session.Progress?.StartedAt

@@ -37,6 +37,12 @@ internal sealed class SessionRows(SqliteConnection connection)
             hash TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
         """;
 
+    /// <summary>Numbers the changes of backends' sessions, so that OCPI misses none.</summary>
+    public const string BackendChanges = """
+        ALTER TABLE sessions ADD COLUMN change INTEGER;
+        CREATE INDEX sessions_change ON sessions (change) WHERE change IS NOT NULL;
+        """;
+
     private const string Select =
         "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
 
@@ -44,8 +50,14 @@ internal sealed class SessionRows(SqliteConnection connection)
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
 
     public DriverSession? FindRequest(string driver, string request) => connection.Select(
-        Select + " INDEXED BY sessions_request WHERE request = ?1 AND driver = ?2",
+        Select + " INDEXED BY sessions_request WHERE request = ?1 AND driver = ?2 "
+            + "ORDER BY number DESC LIMIT 1",
         Read, request, driver).FirstOrDefault();
+
+    /// <summary>Returns the backends' sessions whose latest change has a higher number.</summary>
+    public List<(long Change, LegId Leg)> ChangedAfter(long change, int limit) => connection.Select(
+        "SELECT change, leg FROM sessions WHERE change > ?1 ORDER BY change LIMIT ?2",
+        row => (row.GetInt64(0), LegId.Parse(row.GetString(1))), change, limit);
 
     /// <summary>Returns a driver's newest sessions, optionally with unused authorizations.
     /// </summary>
@@ -97,15 +109,18 @@ internal sealed class SessionRows(SqliteConnection connection)
         byte[] bytes = DriverSession.Codec.Encode(session);
         connection.Execute(
             """
-            INSERT INTO sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)
+            INSERT INTO sessions
+            VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
             ON CONFLICT (leg) DO UPDATE SET driver = ?4, request = ?5, card = ?6, started_ms = ?7,
-                open_until_ms = ?8, keep_until_ms = ?9, bytes = ?10, sha256 = ?11, is_unbilled = ?12
+                open_until_ms = ?8, keep_until_ms = ?9, bytes = ?10, sha256 = ?11,
+                is_unbilled = ?12, change = ?13
             """,
-            leg, session.Owner.ToString(), session.Voucher is not null, OrNull(session.Driver),
+            leg, session.Owner.ToString(), session.Voucher is not null,
+            OrNull(session.Backend?.Label ?? session.Driver),
             OrNull(session.Request), OrNull(session.Card?.Number),
             OrNull(session.Describe()?.StartedAt.UnixMs), OrNull(OpenUntil(session, now)?.UnixMs),
             KeepUntil(session, now).UnixMs, bytes, RowHash.Of("sessions", leg, bytes),
-            IsUnbilled(session));
+            IsUnbilled(session), OrNull(IsFollowed(session) ? NextChange(now) : null));
     }
 
     /// <summary>Removes the driver from all sessions, and returns their number.</summary>
@@ -135,6 +150,10 @@ internal sealed class SessionRows(SqliteConnection connection)
             RowHash.Check("tariffs", hash.ToString(), row.Blob(0), row.Blob(1))),
         hash.ToString()).Single();
 
+    /// <summary>A CDR whose voucher this node has lost may be a backend's too.</summary>
+    private static bool IsFollowed(DriverSession session) =>
+        session is { Backend: not null } or { Voucher: not null, PowerW: 0 };
+
     private static bool IsUnbilled(DriverSession session) =>
         session is { Cdr: null, Voucher.Voucher: var voucher } && voucher.Home != voucher.Owner;
 
@@ -159,6 +178,11 @@ internal sealed class SessionRows(SqliteConnection connection)
     };
 
     private static object OrNull(object? value) => value ?? DBNull.Value;
+
+    // The time keeps the numbers rising after this file alone was restored from a backup.
+    private long NextChange(Timestamp now) => connection.Select(
+        "SELECT max(?1, ifnull(max(change), 0) + 1) FROM sessions WHERE change IS NOT NULL",
+        row => row.GetInt64(0), now.UnixMs * 1_000)[0];
 
     private static DriverSession Read(SqliteDataReader row) => DriverSession.Codec.Decode(
         RowHash.Check("sessions", row.GetString(1), row.Blob(4), row.Blob(5))) with

@@ -14,9 +14,12 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="StartedAt">Present if the session has already started.</param>
 /// <param name="Request">The driver's request, for a remote start.</param>
 /// <param name="Quote">The terms that the driver accepted, if any.</param>
+/// <param name="Backend">The token, if the driver is a backend's customer.</param>
+/// <param name="Stop">Present if the session is paid for, but must stop now.</param>
 internal sealed record VoucherRequest(
     Digest Id, ImmutableArray<EvseId> Evses, string? Driver, CardUse? Card = null,
-    Timestamp? StartedAt = null, string? Request = null, Quote? Quote = null);
+    Timestamp? StartedAt = null, string? Request = null, Quote? Quote = null,
+    BackendUse? Backend = null, string? Stop = null);
 
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
@@ -32,7 +35,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
     private CompanyId Self => parts.Ledger.Self;
 
     /// <summary>Handles a CPO's request to pay for a card.</summary>
-    public AuthorizeResult Authorize(SessionRows rows, CompanyId owner, AuthorizeCall call)
+    public AuthorizeResult Authorize(
+        SessionRows rows, CompanyId owner, AuthorizeCall call, BackendVerdict? backend)
     {
         LedgerState state = parts.Ledger.State();
         Timestamp now = parts.Ledger.Now();
@@ -68,20 +72,19 @@ internal sealed class VoucherIssuer(EmspParts parts)
             return Rejected(why);
         }
 
-        CardUse use = new(card.Number, call.Alias);
-        if (known is null && call.IsAdHoc != true && card.Driver is { } holder
-            && FindDueLeg(state, holder, call.Evses, call.StartedAt) is { } due)
+        // The CPO may start a whitelisted card by itself, so the energy until the stop is owed.
+        bool isOwed = call.StartedAt is not null && card.Whitelist != Whitelist.Never;
+        if (backend is { Why: { } denied } && (backend.IsTemporary || !isOwed))
         {
-            DriverSession reserved = rows.Find(due.Leg)
-                ?? new DriverSession(due.Leg, [due.Evse], 0, now) { Driver = holder };
-            rows.Put(reserved with { Card = use, Stop = null }, now);
-            return new AuthorizeResult(null, due, null);
+            return Rejected(denied) with { IsTemporary = backend.IsTemporary ? true : null };
         }
 
-        return Issue(
-            rows,
-            new VoucherRequest(call.Authorization, call.Evses, card.Driver, use, call.StartedAt),
-            known);
+        VoucherRequest request = new(
+            call.Authorization, call.Evses, backend?.Use?.Driver ?? card.Driver,
+            new CardUse(card.Number, call.Alias), call.StartedAt, Backend: backend?.Use,
+            Stop: backend?.Why);
+        return (known is null && call.IsAdHoc != true ? OpenReservation(rows, request) : null)
+            ?? Issue(rows, request, known);
     }
 
     /// <summary>Signs and stores a voucher, unless too many are open.</summary>
@@ -138,6 +141,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
                 Driver = request.Driver,
                 Request = request.Request,
                 Quote = request.Quote,
+                Backend = request.Backend,
+                Stop = request.Stop,
             },
             now);
         return new AuthorizeResult(signed, null, null);
@@ -253,6 +258,23 @@ internal sealed class VoucherIssuer(EmspParts parts)
         ];
     }
 
+    /// <summary>Returns the secret of the card holder's reservation, if one is due.</summary>
+    private AuthorizeResult? OpenReservation(SessionRows rows, VoucherRequest request)
+    {
+        if (request is not { Driver: { } holder, Stop: null } || FindDueLeg(
+            parts.Ledger.State(), holder, request.Evses, request.StartedAt) is not { } due)
+        {
+            return null;
+        }
+
+        Timestamp now = parts.Ledger.Now();
+        DriverSession reserved = rows.Find(due.Leg)
+            ?? new DriverSession(due.Leg, [due.Evse], 0, now) { Driver = holder };
+        BackendUse? backend = request.Backend?.Opening(parts.FindLeg(due.Leg)?.Backend);
+        rows.Put(reserved with { Card = request.Card, Stop = null, Backend = backend }, now);
+        return new AuthorizeResult(null, due, null);
+    }
+
     /// <summary>Judges a card now, or for a session that its CPO has already started.</summary>
     private string? WhyNot(
         LedgerState state, CompanyId owner, OwnCard card, Timestamp? startedAt, Timestamp now)
@@ -290,7 +312,9 @@ internal sealed class VoucherIssuer(EmspParts parts)
             : EmspLimits.OpenLatePerCardMax;
 
         // Each CPO counts alone, so that one cannot lock the card out of the others.
-        if (rows.CountOpen(owner, request.Card?.Number, request.Driver, now) >= most)
+        // A backend limits the starts from its own app.
+        if (request is not { Backend: not null, Card: null }
+            && rows.CountOpen(owner, request.Card?.Number, request.Driver, now) >= most)
         {
             return $"{most} authorizations are already open at {owner}; try again in "
                 + $"{(int)EmspLimits.StartWithin.TotalMinutes} minutes";

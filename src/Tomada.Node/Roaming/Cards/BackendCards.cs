@@ -1,0 +1,140 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Roaming.Cards;
+
+/// <summary>OCPI's WhitelistType. The numbers are stored.</summary>
+internal enum TokenWhitelist
+{
+    Always = 1,
+    Allowed = 2,
+    AllowedOffline = 3,
+    Never = 4,
+}
+
+/// <summary>An OCPI token of one of the company's backends.</summary>
+/// <param name="Connection">The name of the backend's connection.</param>
+/// <param name="Party">The OCPI party that owns it.</param>
+/// <param name="Type">The kind of token.</param>
+/// <param name="Uid">Its ID, as the backend spells it.</param>
+/// <param name="ContractId">The driver's contract.</param>
+/// <param name="Whitelist">Whether the backend must be asked.</param>
+/// <param name="IsValid">False if the backend has blocked it.</param>
+/// <param name="UpdatedAt">The backend's last_updated, in Unix milliseconds.</param>
+/// <param name="Issuer">The company that is printed on it.</param>
+/// <param name="Rest">Its optional fields as a JSON object, if it has any.</param>
+internal sealed record BackendToken(
+    string Connection, string Party, CardType Type, string Uid, string ContractId,
+    TokenWhitelist Whitelist, bool IsValid, long UpdatedAt, string Issuer, string? Rest)
+{
+    public override string ToString() => $"a token of {Party}";
+}
+
+/// <summary>The result of storing one token.</summary>
+/// <param name="Number">The token's number, or null if the company has too many.</param>
+/// <param name="IsNew">Whether it was unknown.</param>
+/// <param name="TakenBy">The card that has this ID and belongs to another token or to a driver.
+/// </param>
+internal readonly record struct StoredToken(long? Number, bool IsNew, long? TakenBy = null);
+
+/// <summary>
+/// Stores the tokens of the company's backends. A token that a reader can report is also one of the
+/// company's cards, and both change in one write. Tokens of apps never reach other members.
+/// </summary>
+internal sealed class BackendCards(
+    CardDatabase database, OwnCards own, TimeProvider wall, int cardsMax)
+{
+    private const string Select =
+        """
+        SELECT connection, party, type, uid, contract, whitelist, is_valid AND misses < ?1,
+          updated_at, ifnull(t.issuer, s.issuer), rest
+        FROM tokens t CROSS JOIN token_sources s ON s.number = source
+        """;
+
+    private const string OfConnection =
+        "+source IN (SELECT number FROM token_sources WHERE connection = ?1)";
+
+    /// <summary>The connections that have stored a token.</summary>
+    public List<string> Connections => database.Read(
+        db => db.Select("SELECT DISTINCT connection FROM token_sources", row => row.GetString(0)));
+
+    public BackendToken? Find(long number) => database.Read(db =>
+        db.Select(Select + " WHERE t.number = ?2", Read, CardLimits.TokenMissesMax, number))
+        .SingleOrDefault();
+
+    public BackendToken? Find(string connection, string party, CardType type, string uid) =>
+        database.Read(db => db.Select(
+            Select + " WHERE uid = ?2 AND type = ?3 AND connection = ?4 AND party = ?5",
+            Read, CardLimits.TokenMissesMax, uid, (int)type, connection, party)).SingleOrDefault();
+
+    /// <summary>Stores tokens in one write. One that is older than the stored one is ignored.
+    /// </summary>
+    public StoredToken[] Put(IReadOnlyList<BackendToken> tokens)
+    {
+        List<long> blocked = [];
+        StoredToken[] results = database.Write(db =>
+        {
+            TokenWriter writer = new(db, own, wall.NowMs(), cardsMax, blocked);
+            return writer.Put(tokens);
+        });
+        own.Announce(blocked);
+        return results;
+    }
+
+    /// <summary>Returns the next tokens of a connection, each with the number of complete pulls in
+    /// a row that did not contain it.</summary>
+    public List<(long Number, int Misses)> List(string connection, long after) =>
+        database.Read(db => db.Select(
+            $"SELECT number, misses FROM tokens WHERE {OfConnection} AND number > ?2 "
+                + "ORDER BY number LIMIT ?3",
+            row => (row.GetInt64(0), row.GetInt32(1)), connection, after, CardLimits.PageCardsMax));
+
+    /// <summary>Counts a complete pull that did not contain these tokens. That first removes their
+    /// cards, and erases the tokens once no late session can need them.</summary>
+    public void Miss(IEnumerable<long> numbers) => Change(numbers, 1);
+
+    /// <summary>Removes all cards and tokens of a connection.</summary>
+    public void Erase(string connection)
+    {
+        long after = 0;
+        while (List(connection, after) is [.., var last] page)
+        {
+            Change(page.Select(each => each.Number), CardLimits.TokenMissesKept);
+            after = last.Number;
+        }
+
+        database.Write(
+            db => db.Execute("DELETE FROM token_sources WHERE connection = ?1", connection));
+        database.Checkpoint();
+    }
+
+    private static BackendToken Read(SqliteDataReader row) => new(
+        row.GetString(0), row.GetString(1), (CardType)row.GetInt32(2), row.GetString(3),
+        row.GetString(4), (TokenWhitelist)row.GetInt32(5), row.GetBoolean(6), row.GetInt64(7),
+        row.GetString(8), row.TextOrNull(9));
+
+    private void Change(IEnumerable<long> numbers, int misses)
+    {
+        foreach (long[] some in numbers.Chunk(CardLimits.PageCardsMax))
+        {
+            own.Announce(database.Write(
+                db => some.SelectMany(number => AddMisses(db, number, misses)).ToList()));
+        }
+    }
+
+    /// <summary>Returns the token's card if this blocks it.</summary>
+    private List<long> AddMisses(SqliteConnection db, long number, int misses)
+    {
+        const string Erasable = "FROM tokens WHERE number = ?1 AND misses >= ?2";
+        db.Execute("UPDATE tokens SET misses = misses + ?2 WHERE number = ?1", number, misses);
+        List<long> cards = db.Select(
+            $"SELECT number FROM cards WHERE number = (SELECT card {Erasable}) AND is_removed = 0",
+            row => row.GetInt64(0), number, CardLimits.TokenMissesMax);
+        db.Execute(
+            "UPDATE token_sources SET token_count = token_count - 1 "
+                + $"WHERE number = (SELECT source {Erasable})",
+            number, CardLimits.TokenMissesKept);
+        db.Execute($"DELETE {Erasable}", number, CardLimits.TokenMissesKept);
+        return cards.FindAll(card => own.Remove(db, card));
+    }
+}

@@ -1,0 +1,98 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>
+/// The part of <see cref="EmspService"/> that serves the company's OCPI backends. It is safe on any
+/// thread.
+/// </summary>
+internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherIssuer issuer)
+{
+    /// <summary>Null while no backend is connected.</summary>
+    public AskBackend? Ask { get; set; }
+
+    /// <summary>Completes when the next write of a session is on disk.</summary>
+    public Task Written => store.Written;
+
+    /// <inheritdoc cref="SessionRows.ChangedAfter"/>
+    public List<(long Change, LegId Leg)> ChangedAfter(long change, int limit) =>
+        store.Read(rows => rows.ChangedAfter(change, limit));
+
+    /// <summary>Reports the backends' reservations with a CDR or a no-show fee as changed. Call it
+    /// after blocks were skipped.</summary>
+    public Task NoteAllAsync(CancellationToken ct)
+    {
+        LedgerState state = parts.Ledger.State();
+        return NoteAsync(
+            state.Of(Tables.BrokenLegs).Keys.Concat(
+                from cdr in state.Cdrs.Values
+                where cdr.Voucher is null && cdr.Home == parts.Ledger.Self
+                select cdr.Session.Leg),
+            ct);
+    }
+
+    /// <summary>Reports those of the legs as changed that concern a backend.</summary>
+    public async Task NoteAsync(IEnumerable<LegId> legs, CancellationToken ct)
+    {
+        foreach (LegId[] some in Ask is null ? [] : legs.Where(IsOwn).Chunk(EmspLimits.BatchMax))
+        {
+            await store.WriteAsync(rows => some.Count(each => Note(rows, each)), ct)
+                .ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Gets the backend's decision if the card is a backend's. It runs before the store's
+    /// write, so that a slow backend delays no other card.</summary>
+    public async Task<BackendVerdict?> DecideAsync(
+        CompanyId owner, AuthorizeCall call, CancellationToken ct)
+    {
+        LedgerState state = parts.Ledger.State();
+        if (parts.Cards.Resolve(owner, call.Alias) is not { Token: { } token } card
+            || issuer.RejectPlace(state, owner, call.Evses) is not null)
+        {
+            return null;
+        }
+
+        LegId leg = Voucher.LegOf(parts.Ledger.Self, owner, call.Authorization);
+        if (store.Read(rows => rows.Find(leg)) is { Backend: { } known, Stop: null })
+        {
+            return new BackendVerdict(known);
+        }
+
+        if (Ask is not { } ask)
+        {
+            return new BackendVerdict(
+                null, "the card's provider is starting; try again", IsTemporary: true);
+        }
+
+        // The backend's present opinion does not apply to a session that began offline.
+        Timestamp now = parts.Ledger.Now();
+        bool isSettled = parts.AreCardsHeld() || parts.HasPassed(card.InvalidFrom, now)
+            || now.Since(call.StartedAt ?? now) > EmspLimits.ClockSlack * state.Clock.Factor;
+        return await ask(token, isSettled ? null : call.Evses, ct).ConfigureAwait(false);
+    }
+
+    private bool IsOwn(LegId leg) =>
+        parts.Ledger.State().Trips.GetValueOrDefault(leg.Trip)?.Home == parts.Ledger.Self;
+
+    private bool Note(SessionRows rows, LegId id)
+    {
+        LedgerState state = parts.Ledger.State();
+        Timestamp now = parts.Ledger.Now();
+        DriverSession? session = rows.Find(id);
+        if (session is null && state.Of(Tables.BrokenLegs).ContainsKey(id))
+        {
+            EvseId evse = state.Trips[id.Trip].Legs[id.Number - 1].Request.Evse;
+            session = new DriverSession(id, [evse], 0, now, Stop: "the reservation has ended");
+        }
+
+        if (session is null || (session.Backend ?? parts.FindLeg(id)?.Backend) is not { } use)
+        {
+            return false;
+        }
+
+        rows.Put(session with { Backend = use }, now);
+        return true;
+    }
+}
