@@ -54,10 +54,6 @@ internal sealed class BackendCards(
     private const string OfConnection =
         "+source IN (SELECT number FROM token_sources WHERE connection = ?1)";
 
-    /// <summary>The connections that have stored a token.</summary>
-    public List<string> Connections => database.Read(
-        db => db.Select("SELECT DISTINCT connection FROM token_sources", row => row.GetString(0)));
-
     public BackendToken? Find(long number) => database.Read(db =>
         db.Select(Select + " WHERE t.number = ?2", Read, CardLimits.TokenMissesMax, number))
         .SingleOrDefault();
@@ -89,9 +85,16 @@ internal sealed class BackendCards(
                 + "ORDER BY number LIMIT ?3",
             row => (row.GetInt64(0), row.GetInt32(1)), connection, after, CardLimits.PageCardsMax));
 
-    /// <summary>Counts a complete pull that did not contain these tokens. That first removes their
+    /// <summary>Counts complete pulls that did not contain these tokens. That first removes their
     /// cards, and erases the tokens once no late session can need them.</summary>
-    public void Miss(IEnumerable<long> numbers) => Change(numbers, 1);
+    public void Miss(IEnumerable<long> numbers, int pulls)
+    {
+        foreach (long[] some in numbers.Chunk(CardLimits.PageCardsMax))
+        {
+            own.Announce(database.Write(
+                db => some.SelectMany(number => AddMisses(db, number, pulls)).ToList()));
+        }
+    }
 
     /// <summary>Removes all cards and tokens of a connection.</summary>
     public void Erase(string connection)
@@ -99,7 +102,7 @@ internal sealed class BackendCards(
         long after = 0;
         while (List(connection, after) is [.., var last] page)
         {
-            Change(page.Select(each => each.Number), CardLimits.TokenMissesKept);
+            Miss(page.Select(each => each.Number), CardLimits.TokenMissesKept);
             after = last.Number;
         }
 
@@ -112,15 +115,6 @@ internal sealed class BackendCards(
         row.GetString(0), row.GetString(1), (CardType)row.GetInt32(2), row.GetString(3),
         row.GetString(4), (TokenWhitelist)row.GetInt32(5), row.GetBoolean(6), row.GetInt64(7),
         row.GetString(8), row.TextOrNull(9));
-
-    private void Change(IEnumerable<long> numbers, int misses)
-    {
-        foreach (long[] some in numbers.Chunk(CardLimits.PageCardsMax))
-        {
-            own.Announce(database.Write(
-                db => some.SelectMany(number => AddMisses(db, number, misses)).ToList()));
-        }
-    }
 
     /// <summary>Returns the token's card if this blocks it.</summary>
     private List<long> AddMisses(SqliteConnection db, long number, int misses)
