@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
@@ -32,6 +33,8 @@ internal static class OcpiModules
         // Charging at a CPO backend.
 
         // Cards and commands of an eMSP backend.
+        EmspModule emsp = new(context);
+        modules.Add(emsp);
 
         // Bookings of an eMSP backend.
 
