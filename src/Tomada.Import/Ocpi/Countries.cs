@@ -1,7 +1,7 @@
 namespace Tomada.Import.Ocpi;
 
 /// <summary>Codes of ISO 3166-1, two letters and three, and the ones that Kosovo uses.</summary>
-internal static class Countries
+public static class Countries
 {
     private const string Codes =
         "AD AND|AE ARE|AF AFG|AG ATG|AI AIA|AL ALB|AM ARM|AO AGO|AQ ATA|AR ARG|AS ASM|"

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
@@ -13,6 +14,7 @@ internal static class OcpiModules
         // Locations, tariffs and statuses of a CPO backend.
 
         // Locations and tariffs for an eMSP backend.
+        FeedModule.Tables,
 
         // Charging at a CPO backend.
 
@@ -27,6 +29,8 @@ internal static class OcpiModules
         List<OcpiModule> modules = [];
 
         // Locations and tariffs for an eMSP backend.
+        FeedModule feed = new(context);
+        modules.Add(feed);
 
         // Locations, tariffs and statuses of a CPO backend.
 

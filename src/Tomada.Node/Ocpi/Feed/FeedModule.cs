@@ -1,0 +1,124 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Feed;
+
+/// <summary>
+/// Gives eMSP backends the network's locations, statuses and tariffs, by push and by pull. It does
+/// no work unless the node has such a backend or a public feed.
+/// </summary>
+internal sealed class FeedModule : OcpiModule, IDisposable
+{
+    private readonly OcpiContext _context;
+    private readonly FeedPusher _pusher;
+    private readonly Wakeup _partnersChanged;
+    private readonly TaskCompletionSource _networkFilled =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public FeedModule(OcpiContext context)
+    {
+        _context = context;
+        _pusher = new FeedPusher(context);
+        _partnersChanged = new Wakeup(context.Clock);
+        Directory = new FeedDirectory(context);
+        context.Partners.Changed += (_, _) => _partnersChanged.Set();
+        FeedSource.Serve(context.Parts, context.Database);
+        MapList(ModuleIds.Locations, ObjectKind.Location, view => view.ListLocations);
+        MapList(ModuleIds.Tariffs, ObjectKind.Tariff, view => view.ListTariffs);
+        MapObject("{location_id}", ObjectKind.Location);
+        MapObject("{location_id}/{evse_uid}", ObjectKind.Evse);
+        MapObject("{location_id}/{evse_uid}/{connector_id}", ObjectKind.Connector);
+    }
+
+    /// <summary>The companies whose objects are needed.</summary>
+    private enum Scope
+    {
+        None,
+        Own,
+        Network,
+    }
+
+    public static StoreExtension Tables { get; } =
+        new("feed", [SiteDetails.Schema + FeedRows.Schema + FeedPusher.Schema]);
+
+    public FeedDirectory Directory { get; }
+
+    /// <summary>Returns whether one of the company's backends publishes a tariff.</summary>
+    public Func<TariffId, bool> IsBackendTariff { get; set; } = _ => false;
+
+    public bool HasPublicFeed { get; set; }
+
+    private Scope Needed => _context.Partners.All.Any(each => each.IsEmsp) ? Scope.Network
+        : HasPublicFeed ? Scope.Own
+        : Scope.None;
+
+    public override async Task RunAsync(CancellationToken ct)
+    {
+        while (true)
+        {
+            Scope scope = Needed;
+            using CancellationTokenSource running =
+                CancellationTokenSource.CreateLinkedTokenSource(ct);
+            Task[] tasks =
+                [UpdateAsync(scope, running.Token), WaitForChangeAsync(scope, running.Token)];
+            Task first = await Task.WhenAny(tasks);
+            await running.CancelAsync();
+            await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await first;
+            ct.ThrowIfCancellationRequested();
+        }
+    }
+
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
+        partner.IsEmsp ? _pusher.StartAsync(partner, ct) : Task.CompletedTask;
+
+    public override Task RemoveAsync(OcpiPartner partner, CancellationToken ct) =>
+        _context.Database.WriteAsync(db => FeedPusher.Forget(db, partner));
+
+    /// <summary>The node goes on serving its statuses without the database.</summary>
+    public void Dispose() => FeedSource.Serve(_context.Parts, null);
+
+    private Task UpdateAsync(Scope scope, CancellationToken ct) => scope switch
+    {
+        Scope.Network => new FeedUpdater(_context, _pusher, null, IsBackendTariff)
+            .RunAsync(() => _networkFilled.TrySetResult(), ct),
+        Scope.Own => new FeedUpdater(_context, _pusher, _context.Ledger.Self, IsBackendTariff)
+            .RunAsync(() => { }, ct),
+        _ => Task.Delay(Timeout.Infinite, ct),
+    };
+
+    private async Task WaitForChangeAsync(Scope scope, CancellationToken ct)
+    {
+        while (Needed == scope)
+        {
+            await _partnersChanged.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+        }
+    }
+
+    private void MapList(
+        string module, ObjectKind kind,
+        Func<FeedView, Func<SqliteConnection, PageQuery, long, OcpiReply>> list) =>
+        Map(module, "", kind, (request, view, db) =>
+            list(view)(db, request.ReadPage(), request.ReadCursorNumber()));
+
+    private void MapObject(string template, ObjectKind kind) =>
+        Map(ModuleIds.Locations, template, kind, (request, view, db) => view.Get(
+            db, request.Path["location_id"], request.Path.GetValueOrDefault("evse_uid"),
+            request.Path.GetValueOrDefault("connector_id")));
+
+    private void Map(
+        string module, string template, ObjectKind kind,
+        Func<OcpiRequest, FeedView, SqliteConnection, OcpiReply> read) => _context.Routes.Map(
+            new OcpiRoute(HttpMethod.Get, module, OcpiSide.Sender, template, DataKind: kind),
+            async (request, ct) =>
+            {
+                // Many backends pull right after the handshake, while the feed is being filled.
+                await _networkFilled.Task.WaitAsync(2 * FeedLimits.StartWaitMax, _context.Clock, ct)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return _context.Database.Read(
+                    db => read(request, new FeedView(request.Partner.Connection), db));
+            });
+}

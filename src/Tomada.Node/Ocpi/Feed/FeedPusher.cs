@@ -1,0 +1,244 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Feed;
+
+/// <summary>
+/// Sends changed locations and tariffs to eMSP backends through the outbox. A location and its
+/// statuses share one mark, so a PATCH never overtakes a PUT.
+/// </summary>
+internal sealed class FeedPusher
+{
+    // feed_sent has a row for each location that a backend may have, with the version that it has
+    // confirmed. Version 0 means that its copy is uncertain.
+    public const string Schema =
+        """
+        CREATE TABLE feed_sent (
+            location TEXT NOT NULL, connection TEXT NOT NULL, version INTEGER NOT NULL,
+            PRIMARY KEY (location, connection)) WITHOUT ROWID;
+        CREATE TABLE feed_backends (connection TEXT PRIMARY KEY, setup TEXT NOT NULL) WITHOUT ROWID;
+        """;
+
+    private const string LocationKind = "location";
+    private const string TariffKind = "tariff";
+
+    private readonly OcpiContext _context;
+
+    public FeedPusher(OcpiContext context)
+    {
+        _context = context;
+        context.Outbox.Register(LocationKind, SendLocationAsync);
+        context.Outbox.Register(TariffKind, SendTariffAsync);
+    }
+
+    /// <summary>Marks a changed location, unless it is private to the company's backends.</summary>
+    public void MarkLocation(SqliteConnection db, LocationId id, bool isPrivate, bool isStatus)
+    {
+        foreach (OcpiPartner partner in ReceiversOf(ModuleIds.Locations, id.Company, isPrivate))
+        {
+            // The first PUT of a location waits behind the tariffs, also if a status has changed.
+            bool isLive = isStatus && SentVersion(db, partner.Name, id) is not null;
+            _context.Outbox.Mark(
+                db, partner.Name, LocationKind, id.ToString(),
+                isLive ? OutboxPriority.Live : OutboxPriority.Bulk);
+        }
+    }
+
+    /// <summary>Marks a changed tariff, unless it is private to the company's backends.</summary>
+    public void MarkTariff(SqliteConnection db, TariffId id, bool isPrivate)
+    {
+        foreach (OcpiPartner partner in ReceiversOf(ModuleIds.Tariffs, id.Company, isPrivate))
+        {
+            _context.Outbox.Mark(db, partner.Name, TariffKind, id.ToString(), OutboxPriority.Live);
+        }
+    }
+
+    /// <summary>
+    /// Marks everything if the backend is new, has done a new handshake, or leaves out other
+    /// members than before.
+    /// </summary>
+    public async Task StartAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        OcpiConnection connection = partner.Connection;
+        string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
+            ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
+            connection.Get(OcpiSettings.LeaveOut)))).ToString();
+        string? before = _context.Database.Read(db => db.Select(
+            "SELECT setup FROM feed_backends WHERE connection = ?1", row => row.GetString(0),
+            partner.Name)).FirstOrDefault();
+        if (before == setup)
+        {
+            return;
+        }
+
+        // The read comes after a write, so that it includes every change that missed this backend.
+        await _context.Database.WriteAsync(db =>
+            db.Execute("UPDATE feed_sent SET version = 0 WHERE connection = ?1", partner.Name));
+        await MarkAllAsync(partner, ModuleIds.Tariffs, isNew: before is null, ct);
+        await MarkAllAsync(partner, ModuleIds.Locations, isNew: before is null, ct);
+        await _context.Database.WriteAsync(db => db.Execute(
+            "INSERT OR REPLACE INTO feed_backends VALUES (?1, ?2)", partner.Name, setup));
+    }
+
+    public static void Forget(SqliteConnection db, LocationId location) =>
+        db.Execute("DELETE FROM feed_sent WHERE location = ?1", location.ToString());
+
+    public static void Forget(SqliteConnection db, OcpiPartner partner)
+    {
+        db.Execute("DELETE FROM feed_sent WHERE connection = ?1", partner.Name);
+        db.Execute("DELETE FROM feed_backends WHERE connection = ?1", partner.Name);
+    }
+
+    private static bool Receives(OcpiPartner partner, string module) =>
+        partner.IsEmsp && partner.IsRegistered && partner.Offers(module, OcpiSide.Receiver);
+
+    private IEnumerable<OcpiPartner> ReceiversOf(string module, CompanyId cpo, bool isPrivate) =>
+        _context.Partners.All.Where(each =>
+            !isPrivate && Receives(each, module) && !each.Connection.LeavesOut(cpo));
+
+    /// <summary>A backend that is not new may have objects of a member that is now left out.
+    /// </summary>
+    private async Task MarkAllAsync(
+        OcpiPartner partner, string module, bool isNew, CancellationToken ct)
+    {
+        (string table, string kind, OutboxPriority priority) = module == ModuleIds.Tariffs
+            ? ("feed_tariffs", TariffKind, OutboxPriority.Live)
+            : ("feed_locations", LocationKind, OutboxPriority.Bulk);
+        if (!Receives(partner, module))
+        {
+            return;
+        }
+
+        List<string> keys = _context.Database.Read(db => db.Select(
+            $"SELECT ledger_id FROM {table} WHERE NOT from_backend AND instr(?1, company) = 0",
+            row => row.GetString(0), isNew ? partner.Connection.Get(OcpiSettings.LeaveOut) : ""));
+        foreach (string[] part in keys.Chunk(FeedLimits.RowsPerWriteMax))
+        {
+            ct.ThrowIfCancellationRequested();
+            await _context.Database.WriteAsync(db => Array.ForEach(
+                part, key => _context.Outbox.Mark(db, partner.Name, kind, key, priority)));
+        }
+    }
+
+    private async Task<OcpiResponse?> SendTariffAsync(OutboxItem item, CancellationToken ct)
+    {
+        if (!Receives(item.Partner, ModuleIds.Tariffs))
+        {
+            return null;
+        }
+
+        TariffId id = TariffId.Parse(item.Key);
+        FeedView view = new(item.Partner.Connection);
+        TariffRow? row = _context.Database.Read(db => FeedRows.FindTariff(db, id));
+        JsonObject? body =
+            row is not null && view.Shows(id.Company, row.IsFromBackend) ? view.Write(row) : null;
+        OcpiResponse response = await SendAsync(
+            item.Partner, body is null ? HttpMethod.Delete : HttpMethod.Put,
+            body is null ? ObjectKind.None : ObjectKind.Tariff, id.Company, [OutgoingIds.Of(id)],
+            body, ct);
+        return body is null && response.IsNotFound ? null : response;
+    }
+
+    private async Task<OcpiResponse?> SendLocationAsync(OutboxItem item, CancellationToken ct)
+    {
+        OcpiPartner partner = item.Partner;
+        LocationId id = LocationId.Parse(item.Key);
+        (LocationRow? row, List<EvseRow> evses, long? sent) = _context.Database.Read(db =>
+            FeedRows.FindLocation(db, OutgoingIds.Of(id)) is { } found
+                ? (found, FeedRows.EvsesAt(db, found.Number), SentVersion(db, partner.Name, id))
+                : default);
+        if (row is null || !Receives(partner, ModuleIds.Locations))
+        {
+            return null;
+        }
+
+        if (!new FeedView(partner.Connection).Shows(id.Company, row.IsFromBackend))
+        {
+            return sent is null ? null : await RetractAsync(partner, row, evses, ct);
+        }
+
+        List<EvseRow> changed = evses.FindAll(each => each.Version > sent);
+        OcpiResponse? response = null;
+        bool isPatched = item.Failures == 0 && sent >= row.ContentVersion
+            && changed.Count <= FeedLimits.PatchesMax;
+        foreach (EvseRow evse in changed.OrderBy(each => each.Version).TakeWhile(_ => isPatched))
+        {
+            response = await PatchAsync(partner, id, evse, ct);
+            isPatched = response.IsSuccess;
+        }
+
+        if (!isPatched && response?.Outcome != OcpiOutcome.Unavailable)
+        {
+            response = await PutAsync(partner, row, evses, ct);
+        }
+
+        await _context.Database.WriteAsync(db => db.Execute(
+            "INSERT OR REPLACE INTO feed_sent VALUES (?1, ?2, ?3)", item.Key, partner.Name,
+            response?.IsSuccess == false ? 0 : row.Version));
+        return response;
+    }
+
+    /// <summary>OCPI cannot delete a location, so all its EVSEs become REMOVED.</summary>
+    private async Task<OcpiResponse> RetractAsync(
+        OcpiPartner partner, LocationRow row, List<EvseRow> evses, CancellationToken ct)
+    {
+        long now = Math.Max(row.Updated, _context.Clock.GetUtcNow().ToUnixTimeSeconds());
+        OcpiResponse response = await PutAsync(
+            partner, row with { Updated = now },
+            evses.Select(each => each with { Status = EvseRow.Removed, Updated = now }), ct);
+        if (response.IsSuccess)
+        {
+            await _context.Database.WriteAsync(db => db.Execute(
+                "DELETE FROM feed_sent WHERE location = ?1 AND connection = ?2",
+                row.Id.ToString(), partner.Name));
+        }
+
+        return response;
+    }
+
+    private static Task<OcpiResponse> PutAsync(
+        OcpiPartner partner, LocationRow row, IEnumerable<EvseRow> evses, CancellationToken ct) =>
+        SendAsync(
+            partner, HttpMethod.Put, ObjectKind.Location, row.Id.Company, [OutgoingIds.Of(row.Id)],
+            new FeedView(partner.Connection).Write(row, evses), ct);
+
+    private static Task<OcpiResponse> PatchAsync(
+        OcpiPartner partner, LocationId location, EvseRow evse, CancellationToken ct) => SendAsync(
+            partner, HttpMethod.Patch, ObjectKind.Evse, location.Company,
+            [OutgoingIds.Of(location), OutgoingIds.Of(evse.Id)],
+            new JsonObject
+            {
+                ["status"] = evse.Status,
+                ["last_updated"] = FeedJson.Time(evse.Updated),
+            },
+            ct);
+
+    private static Task<OcpiResponse> SendAsync(
+        OcpiPartner partner, HttpMethod method, ObjectKind kind, CompanyId cpo, string[] ids,
+        JsonObject? body, CancellationToken ct)
+    {
+        OcpiParty party = partner.Connection.PartyOf(cpo);
+        string module = kind is ObjectKind.Location or ObjectKind.Evse
+            ? ModuleIds.Locations
+            : ModuleIds.Tariffs;
+        return partner.SendAsync(
+            new OcpiCall(
+                method, module, OcpiSide.Receiver, [party.CountryCode, party.PartyId, .. ids])
+            {
+                Body = body,
+                BodyKind = kind,
+                From = party,
+            },
+            ct);
+    }
+
+    private static long? SentVersion(SqliteConnection db, string connection, LocationId id) =>
+        db.Select(
+            "SELECT version FROM feed_sent WHERE location = ?1 AND connection = ?2",
+            row => (long?)row.GetInt64(0), id.ToString(), connection).FirstOrDefault();
+}

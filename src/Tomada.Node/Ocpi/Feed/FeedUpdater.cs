@@ -1,0 +1,225 @@
+using System.Collections.Concurrent;
+using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Feed;
+
+/// <summary>
+/// Keeps the feed's rows equal to the ledger, the details and the statuses. It compares everything
+/// once after a start, so a crash or skipped blocks lose nothing. Then it follows the changes.
+/// </summary>
+internal sealed class FeedUpdater
+{
+    private readonly OcpiContext _context;
+    private readonly FeedPusher _pusher;
+    private readonly Func<TariffId, bool> _isBackendTariff;
+    private readonly Wakeup _wakeup;
+    private readonly FeedQueue _queue;
+    private readonly ConcurrentDictionary<CompanyId, Member> _members = [];
+    private volatile LedgerState _state;
+    private int _mustCompareAll = 1;
+
+    /// <param name="context">The bridge.</param>
+    /// <param name="pusher">Marks changed objects.</param>
+    /// <param name="only">The only company whose objects are needed; null for all.</param>
+    /// <param name="isBackendTariff">Whether one of the company's backends publishes a tariff.
+    /// </param>
+    public FeedUpdater(
+        OcpiContext context, FeedPusher pusher, CompanyId? only,
+        Func<TariffId, bool> isBackendTariff)
+    {
+        (_context, _pusher, _isBackendTariff) = (context, pusher, isBackendTariff);
+        _wakeup = new Wakeup(context.Clock);
+        _queue = new FeedQueue(only, _wakeup);
+        _state = context.Ledger.State();
+    }
+
+    /// <summary>Runs until it is canceled.</summary>
+    /// <param name="filled">Called whenever no location or tariff is waiting.</param>
+    /// <param name="ct">Cancels it.</param>
+    public async Task RunAsync(Action filled, CancellationToken ct)
+    {
+        using CancellationTokenSource running = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task[] tasks = [FollowAsync(running.Token), WriteAsync(filled, running.Token)];
+        Task first = await Task.WhenAny(tasks);
+        await running.CancelAsync();
+        await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (CompanyId company in _members.Keys)
+        {
+            await StopReadingAsync(company);
+        }
+
+        await first;
+    }
+
+    private async Task FollowAsync(CancellationToken ct)
+    {
+        while (true)
+        {
+            try
+            {
+                await foreach (AppliedBlock block in _context.Ledger.Follow(_state.Height, ct))
+                {
+                    // The state comes first, so that no object is updated from an older one.
+                    LedgerState before = _state;
+                    _state = block.After;
+                    foreach (SignedTransaction each in
+                        block.Transactions.OfType<SignedTransaction>())
+                    {
+                        _queue.Add(each.Content.Body);
+                    }
+
+                    if (before.Members != block.After.Members || before.Clock != block.After.Clock)
+                    {
+                        CompareAllSoon();
+                    }
+                }
+
+                return;
+            }
+            catch (FollowerTooSlowException)
+            {
+                _state = _context.Ledger.State();
+                CompareAllSoon();
+            }
+        }
+    }
+
+    private void CompareAllSoon()
+    {
+        Volatile.Write(ref _mustCompareAll, 1);
+        _wakeup.Set();
+    }
+
+    private async Task WriteAsync(Action filled, CancellationToken ct)
+    {
+        long? purgedAt = null;
+        while (true)
+        {
+            ct.ThrowIfCancellationRequested();
+            if (Interlocked.Exchange(ref _mustCompareAll, 0) == 1)
+            {
+                await ReadMembersAsync(ct);
+                QueueAll();
+            }
+
+            if (purgedAt is not { } at
+                || _context.Clock.GetElapsedTime(at) >= FeedLimits.PurgeInterval)
+            {
+                await _context.Database.WriteAsync(Purge);
+                purgedAt = _context.Clock.GetTimestamp();
+            }
+
+            FeedBatch? batch = _queue.Take();
+            if (batch is not ({ Tariffs.Count: > 0 } or { Locations.Count: > 0 }))
+            {
+                filled();
+            }
+
+            await (batch is null
+                ? _wakeup.WaitAsync(FeedLimits.PurgeInterval, ct)
+                : _context.Database.WriteAsync(db => Write(db, batch)));
+        }
+    }
+
+    private void Write(SqliteConnection db, FeedBatch batch)
+    {
+        FeedWriter writer = new(
+            db, _context, _state, _pusher,
+            evse => _members.GetValueOrDefault(evse.Company)?.Reader.StatusOf(evse));
+        batch.Tariffs.ForEach(id => writer.UpdateTariff(id, _isBackendTariff(id)));
+        batch.Locations.ForEach(each => writer.UpdateLocation(each.Id, each.Evses));
+        batch.Statuses.ForEach(writer.UpdateStatus);
+    }
+
+    /// <summary>Starts and stops the readers, so that each member has one.</summary>
+    private async Task ReadMembersAsync(CancellationToken ct)
+    {
+        LedgerState state = _state;
+        foreach (CompanyId former in _members.Keys.Where(each => !state.Members.ContainsKey(each)))
+        {
+            await StopReadingAsync(former);
+        }
+
+        foreach (CompanyId former in state.Parties.Keys
+            .Where(each => each != _context.Ledger.Self && !state.Members.ContainsKey(each)))
+        {
+            await _context.Database.WriteAsync(db =>
+                db.Execute("DELETE FROM feed_details WHERE company = ?1", former.Value));
+        }
+
+        foreach (CompanyId company in
+            state.Members.Keys.Where(each => _queue.Covers(each) && !_members.ContainsKey(each)))
+        {
+            _members[company] = new Member(new MemberReader(company, _context, _queue));
+        }
+
+        // Otherwise each location would be sent twice: first with defaults, then with its details.
+        await Task.WhenAll(_members.Values.Select(each => each.Reader.Started))
+            .WaitAsync(FeedLimits.StartWaitMax, _context.Clock, ct)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task StopReadingAsync(CompanyId company)
+    {
+        if (_members.TryRemove(company, out Member? member))
+        {
+            await member.DisposeAsync();
+        }
+    }
+
+    private void QueueAll()
+    {
+        LedgerState state = _state;
+        (List<TariffId> tariffs, List<LocationId> locations) = _context.Database.Read(db => (
+            db.Select("SELECT ledger_id FROM feed_tariffs", x => TariffId.Parse(x.GetString(0))),
+            db.Select(
+                "SELECT ledger_id FROM feed_locations", x => LocationId.Parse(x.GetString(0)))));
+        tariffs.AddRange(state.TariffHashes.Keys);
+        tariffs.ForEach(_queue.Add);
+        locations.ForEach(_queue.Add);
+        foreach (Evse evse in state.Evses.Values)
+        {
+            _queue.Add(evse.Published);
+        }
+    }
+
+    /// <summary>Deletes EVSEs that were removed long ago, and locations without EVSEs.</summary>
+    private void Purge(SqliteConnection db)
+    {
+        foreach (long location in db.Select(
+            "DELETE FROM feed_evses WHERE status = 'REMOVED' AND updated < ?1 RETURNING location",
+            row => row.GetInt64(0),
+            (_context.Clock.GetUtcNow() - FeedLimits.RemovedRetention).ToUnixTimeSeconds())
+            .Distinct().Where(each => FeedRows.EvsesAt(db, each).Count == 0))
+        {
+            FeedPusher.Forget(db, FeedRows.FindLocation(db, location)!.Id);
+            db.Execute("DELETE FROM feed_locations WHERE number = ?1", location);
+        }
+    }
+
+    private sealed class Member : IAsyncDisposable
+    {
+        private readonly CancellationTokenSource _stop = new();
+        private readonly Task _reading;
+
+        public Member(MemberReader reader)
+        {
+            Reader = reader;
+            _reading = Task.Run(() => reader.RunAsync(_stop.Token));
+        }
+
+        public MemberReader Reader { get; }
+
+        public async ValueTask DisposeAsync()
+        {
+            await _stop.CancelAsync();
+            await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _stop.Dispose();
+        }
+    }
+}
