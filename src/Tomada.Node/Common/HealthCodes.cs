@@ -31,6 +31,7 @@ public static class HealthCodes
     public const string PeerMismatch = "peer-mismatch";
     public const string NoPeers = "no-peers";
     public const string CheckFailed = "check-failed";
+    public const string OcpiBackendOffline = "ocpi-backend-offline";
 
     /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
     public static ImmutableArray<HealthCheck> All { get; } =
@@ -61,6 +62,7 @@ public static class HealthCodes
         new(RestoreUnconfirmed, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),
         new(NoPeers, HealthSeverity.Warning),
+        new(OcpiBackendOffline, HealthSeverity.Warning),
     ];
 }
 

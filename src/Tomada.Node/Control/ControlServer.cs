@@ -87,6 +87,7 @@ internal static class ControlServer
         routes.MapRestore(status);
         routes.MapChargers(status, dataDirectory);
         routes.MapSetup(status, dataDirectory, config, app.Lifetime.ApplicationStopping);
+        new Ocpi.OcpiEndpoints(status).Map(routes);
         routes.MapRules(status);
         routes.MapSignedValues(status);
         routes.MapMembership(status);

@@ -85,7 +85,7 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     public Roaming.Cpo.CpoService? Cpo { get; set; }
 
     /// <summary>The OCPI connections; null until the network exists.</summary>
-    public Ocpi.OcpiService? Ocpi { get; set; }
+    public Node.Ocpi.OcpiService? Ocpi { get; set; }
 
     /// <summary>The uptime of all EVSEs; null until devices are served.</summary>
     public Storage.Outages.UptimeReport? Uptime { get; set; }

@@ -33,8 +33,14 @@ public static class NodeHost
     /// <param name="takesOver">Whether to replace any other copy of this node.</param>
     /// <exception cref="DataDirectoryException">The directory is invalid or in use.</exception>
     /// <exception cref="StoreFailedException">A write failed, so the node must stop.</exception>
-    public static async Task RunAsync(
-        string dataDirectory, CancellationToken stop, bool takesOver = false)
+    public static Task RunAsync(
+        string dataDirectory, CancellationToken stop, bool takesOver = false) =>
+        RunAsync(dataDirectory, takesOver, null, stop);
+
+    /// <summary>Runs a node, and passes its services to a test after each start.</summary>
+    internal static async Task RunAsync(
+        string dataDirectory, bool takesOver, Action<IServiceProvider>? started,
+        CancellationToken stop)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
@@ -57,7 +63,7 @@ public static class NodeHost
             // far behind. Startup loads a snapshot, so no feature has to handle skipped blocks.
             // They keep their ports, because devices know those addresses.
             NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default, takesOver);
-            while (await RunFeaturesAsync(settings, logs, stop) is { } bound)
+            while (await RunFeaturesAsync(settings, logs, started, stop) is { } bound)
             {
                 settings = new(
                     dataDirectory,
@@ -126,7 +132,8 @@ public static class NodeHost
 
     /// <returns>The bound addresses if the features must restart; otherwise null.</returns>
     private static async Task<NodeEndpoints?> RunFeaturesAsync(
-        NodeSettings settings, ILoggerFactory logs, CancellationToken stop)
+        NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started,
+        CancellationToken stop)
     {
         using NodeTasks tasks = new(stop);
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
@@ -141,6 +148,7 @@ public static class NodeHost
         {
             await host.StartAsync(stop);
             isStarted = true;
+            started?.Invoke(host.Services);
             return await tasks.RunAsync() ? directory.Endpoints : null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -38,6 +38,9 @@ internal sealed record OcpiParts(string DataDirectory, TimeProvider Clock, ILogg
 
     public SignedValueService SignedValues { get; init; } = null!;
 
+    /// <summary>Whether the modules run without a connection too.</summary>
+    public bool IsAlwaysOn { get; init; }
+
     /// <summary>Replaces the network in tests.</summary>
     public HttpMessageHandler? Http { get; init; }
 }

@@ -1,7 +1,98 @@
+using Tomada.Node.Common;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Storage;
+
 namespace Tomada.Node.Ocpi;
 
-/// <summary>Starts the OCPI bridge when the node has a connection.</summary>
-internal sealed class OcpiService(OcpiParts parts)
+/// <summary>
+/// Starts the OCPI bridge when the node has a connection. Until then it opens no file and no port,
+/// and runs no timer. Thread-safe.
+/// </summary>
+internal sealed class OcpiService : IAsyncDisposable
 {
-    public OcpiParts Parts => parts;
+    private readonly Lock _opening = new();
+    private readonly TaskCompletionSource<OcpiBridge> _opened =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <exception cref="DataDirectoryException">The database is damaged or too new.</exception>
+    public OcpiService(OcpiParts parts)
+    {
+        Parts = parts;
+        if (parts.IsAlwaysOn || HasConnections(parts))
+        {
+            Open();
+        }
+    }
+
+    public OcpiParts Parts { get; }
+
+    /// <summary>Null while OCPI is off.</summary>
+    public OcpiBridge? Bridge => _opened.Task.IsCompletedSuccessfully ? _opened.Task.Result : null;
+
+    /// <summary>Returns the bridge, and starts it if necessary.</summary>
+    public OcpiBridge Open()
+    {
+        lock (_opening)
+        {
+            if (Bridge is null)
+            {
+                ObjectDisposedException.ThrowIf(_opened.Task.IsCanceled, this);
+                OcpiContext context =
+                    new(Parts, new OcpiDatabase(Parts.DataDirectory, OcpiModules.Tables));
+                _opened.SetResult(new OcpiBridge(context, OcpiModules.Create(context)));
+            }
+
+            return Bridge!;
+        }
+    }
+
+    public async Task RunAsync(CancellationToken ct) =>
+        await (await _opened.Task.WaitAsync(ct)).RunAsync(ct);
+
+    public IEnumerable<HealthFinding> CheckHealth()
+    {
+        if (Bridge is not { } bridge)
+        {
+            yield break;
+        }
+
+        if (bridge.Listener.Failure is { } why)
+        {
+            yield return new(HealthCodes.OcpiBackendOffline, "", why);
+        }
+
+        foreach (OcpiPartner partner in bridge.Context.Partners.All)
+        {
+            // A connection that has never been registered is still being set up.
+            if (partner is { IsReachable: false, LastFailure: { } failure }
+                && !partner.Connection.Roles.IsEmpty
+                && partner.Connection.State != ConnectionState.Removing)
+            {
+                yield return new(
+                    HealthCodes.OcpiBackendOffline, partner.Name,
+                    $"The OCPI backend {partner.Name} is offline. {failure}");
+            }
+        }
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        lock (_opening)
+        {
+            _opened.TrySetCanceled();
+        }
+
+        return Bridge?.DisposeAsync() ?? ValueTask.CompletedTask;
+    }
+
+    private static bool HasConnections(OcpiParts parts)
+    {
+        if (!File.Exists(Path.Combine(parts.DataDirectory, OcpiDatabase.FileName)))
+        {
+            return false;
+        }
+
+        using OcpiDatabase database = new(parts.DataDirectory, OcpiModules.Tables);
+        return database.Read(db => db.Number("SELECT count(*) FROM connections")) > 0;
+    }
 }

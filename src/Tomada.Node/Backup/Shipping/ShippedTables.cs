@@ -28,10 +28,14 @@ internal static class ShippedTables
 {
     public const string StaffFile = "staff.db";
     public const string BankFile = "bank.db";
+    public const string OcpiFile = "ocpi.db";
 
-    /// <summary>A session in <c>drivers.db</c> refers to a card, so it is read first.</summary>
+    /// <summary>
+    /// A database is read before those that it refers to: <c>ocpi.db</c> refers to sessions, and a
+    /// session in <c>drivers.db</c> refers to a card.
+    /// </summary>
     public static ImmutableArray<string> Databases { get; } =
-        [StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile, BankFile];
+        [OcpiFile, StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile, BankFile];
 
     /// <summary>
     /// The tables that are not shipped, in the databases that have such tables. Every other table

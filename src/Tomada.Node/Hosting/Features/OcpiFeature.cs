@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Storage;
@@ -15,12 +16,17 @@ internal sealed class OcpiFeature(
     SignedValueFeature signed,
     EmspFeature emsp,
     DeviceFeature devices,
+    HealthSources health,
+    NodeTasks tasks,
     TimeProvider clock,
     ILogger<OcpiService> logger) : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        status.Ocpi = new OcpiService(CreateParts());
+        OcpiService service = Own(new OcpiService(CreateParts()));
+        status.Ocpi = service;
+        health.Add(service.CheckHealth);
+        tasks.Add(service.RunAsync);
         return Task.CompletedTask;
     }
 

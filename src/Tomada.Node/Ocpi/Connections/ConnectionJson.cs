@@ -21,8 +21,8 @@ internal static class ConnectionJson
         ["version"] = connection.Version.Number(),
         ["versionsUrl"] = connection.VersionsUrl,
         ["businessName"] = connection.BusinessName,
-        ["roles"] = List(
-            connection.Roles, each => new JsonArray(each.Party.ToString(), each.Role.ToString())),
+        ["roles"] = List(connection.Roles, WriteRole),
+        ["claimedRoles"] = List(connection.ClaimedRoles, WriteRole),
         ["endpoints"] = List(
             connection.Endpoints, x => new JsonArray(x.Module, x.Side.ToString(), x.Url)),
         ["outgoing"] = connection.Tokens.Outgoing,
@@ -47,8 +47,8 @@ internal static class ConnectionJson
         Version = OcpiVersions.Parse(Text(json["version"]))!.Value,
         VersionsUrl = (string?)json["versionsUrl"],
         BusinessName = (string?)json["businessName"],
-        Roles = Items(json["roles"], each => new BackendRole(
-            OcpiParty.Parse(Text(each[0])), Enum.Parse<OcpiRole>(Text(each[1])))),
+        Roles = Items(json["roles"], ReadRole),
+        ClaimedRoles = Items(json["claimedRoles"], ReadRole),
         Endpoints = Items(json["endpoints"], each => new BackendEndpoint(
             Text(each[0]), Enum.Parse<OcpiSide>(Text(each[1])), Text(each[2]))),
         Tokens = new ConnectionTokens
@@ -61,6 +61,12 @@ internal static class ConnectionJson
             Offered = (string?)json["offered"],
         },
     };
+
+    private static JsonNode WriteRole(BackendRole role) =>
+        new JsonArray(role.Party.ToString(), role.Role.ToString());
+
+    private static BackendRole ReadRole(JsonNode role) =>
+        new(OcpiParty.Parse(Text(role[0])), Enum.Parse<OcpiRole>(Text(role[1])));
 
     private static string Text(JsonNode? node) => (string)node!;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Connections;
@@ -16,7 +17,10 @@ internal enum ConnectionState
 }
 
 /// <summary>One role of one of a backend's parties.</summary>
-internal sealed record BackendRole(OcpiParty Party, OcpiRole Role);
+internal sealed record BackendRole(OcpiParty Party, OcpiRole Role)
+{
+    public override string ToString() => $"{Role.ToString().ToUpperInvariant()} {Party}";
+}
 
 /// <summary>One interface that a backend offers.</summary>
 internal sealed record BackendEndpoint(string Module, OcpiSide Side, string Url);
@@ -56,6 +60,9 @@ internal sealed record OcpiConnection(
     /// <summary>The allowed roles that the backend registered.</summary>
     public ImmutableArray<BackendRole> Roles { get; init; } = [];
 
+    /// <summary>All roles in the backend's credentials, allowed or not.</summary>
+    public ImmutableArray<BackendRole> ClaimedRoles { get; init; } = [];
+
     public ImmutableArray<BackendEndpoint> Endpoints { get; init; } = [];
 
     public ConnectionTokens Tokens { get; init; } = new();
@@ -63,6 +70,27 @@ internal sealed record OcpiConnection(
     public bool HasCreditCdrs => Version >= OcpiVersion.V221;
 
     public bool HasCancelReservation => Version >= OcpiVersion.V221;
+
+    public ImmutableArray<OcpiVersion> OfferedVersions =>
+        OnlyVersion is { } only ? [only] : OcpiTranslator.Offered;
+
+    /// <summary>Why none of the backend's roles is allowed; null if one is.</summary>
+    public string? WhyNoRole => !Roles.IsEmpty
+        ? null
+        : $"The backend's roles ({string.Join(", ", ClaimedRoles.Take(8))}) include no "
+            + $"{OnlyRole?.ToString().ToUpperInvariant() ?? "CPO or EMSP"} role of "
+            + $"{string.Join(", ", AllowedParties)}. Allow its party with 'tomada ocpi set {Name} "
+            + "--party'.";
+
+    /// <summary>Keeps the claimed roles that the operator allows.</summary>
+    public OcpiConnection WithAllowedRoles() => this with
+    {
+        Roles =
+        [
+            .. ClaimedRoles.Where(each =>
+                AllowedParties.Contains(each.Party) && (OnlyRole ?? each.Role) == each.Role),
+        ],
+    };
 
     /// <summary>Returns the party under which a member's objects are sent.</summary>
     public OcpiParty PartyOf(CompanyId company) => IsHub ? OcpiParty.Of(company) : Party;

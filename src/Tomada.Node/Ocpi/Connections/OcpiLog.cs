@@ -1,3 +1,4 @@
+using System.Net;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi.Connections;
@@ -16,6 +17,15 @@ internal static partial class OcpiLog
 
     [LoggerMessage(LogLevel.Warning, "OCPI connection {Name}: {Why}")]
     public static partial void ConnectionFailed(this ILogger logger, string name, string why);
+
+    [LoggerMessage(LogLevel.Error, "{Why}")]
+    public static partial void ListenFailed(this ILogger logger, string why);
+
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Rejected an OCPI request from {Address} with an unknown token. If it came from your "
+        + "backend, run 'tomada ocpi renew'.")]
+    public static partial void UnknownToken(this ILogger logger, IPAddress? address);
 
     [LoggerMessage(LogLevel.Error, "OCPI: {Work} failed with {Type}. {Details}")]
     private static partial void Failed(ILogger logger, string work, string type, string? details);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 
@@ -14,9 +15,12 @@ internal sealed class OcpiPartner
     private readonly OcpiPartners _partners;
     private readonly ConcurrentDictionary<string, long> _pushedAt = [];
     private readonly Wakeup _ping;
+    private readonly Wakeup _left;
+    private readonly TokenBucket _rate;
     private volatile OcpiConnection _connection;
     private volatile bool _isResponding;
     private volatile bool _isReachable;
+    private int _openRequests;
     private long _recoveries;
     private long _respondedAt;
 
@@ -24,6 +28,9 @@ internal sealed class OcpiPartner
     {
         (_partners, _connection) = (partners, connection);
         _ping = new Wakeup(partners.Clock);
+        _left = new Wakeup(partners.Clock);
+        _rate = new TokenBucket(
+            OcpiLimits.RequestsPerSecondMax, OcpiLimits.RequestsPerSecondMax, partners.Clock);
         Trace = new OcpiTrace(partners.Clock);
         Client = new OcpiClient(partners, this);
     }
@@ -64,6 +71,13 @@ internal sealed class OcpiPartner
     public OcpiTrace Trace { get; }
 
     public OcpiClient Client { get; }
+
+    /// <summary>Held during a handshake.</summary>
+    public SemaphoreSlim Handshake { get; } = new(1);
+
+    /// <summary>Completes when the connection has been deleted.</summary>
+    public TaskCompletionSource Removed { get; } =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Returns whether the backend has an interface, and the role for it.</summary>
     public bool Offers(string module, OcpiSide side) =>
@@ -136,6 +150,40 @@ internal sealed class OcpiPartner
         string module, ObjectKind kind, DateTimeOffset? from,
         Func<IReadOnlyList<JsonObject>, Task> takePage, CancellationToken ct) =>
         OcpiCrawler.CrawlAsync(this, module, kind, from, takePage, ct);
+
+    /// <summary>Admits a request within the limits. Call <see cref="Leave"/> after it.</summary>
+    public bool TryEnter()
+    {
+        if (Interlocked.Increment(ref _openRequests) <= OcpiLimits.OpenRequestsMax
+            && _rate.TryTake())
+        {
+            return true;
+        }
+
+        Leave();
+        return false;
+    }
+
+    public void Leave()
+    {
+        Interlocked.Decrement(ref _openRequests);
+        _left.Set();
+    }
+
+    /// <summary>Waits until no request of the backend is in progress.</summary>
+    public async Task WaitForRequestsAsync(CancellationToken ct)
+    {
+        while (Volatile.Read(ref _openRequests) > 0)
+        {
+            await _left.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+        }
+    }
+
+    public async Task WaitForHandshakeAsync(CancellationToken ct)
+    {
+        await Handshake.WaitAsync(ct);
+        Handshake.Release();
+    }
 
     /// <summary>Notes an authenticated request. It shows that an outage may be over.</summary>
     public void NoteRequest(string? pushedModule)

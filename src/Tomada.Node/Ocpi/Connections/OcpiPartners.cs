@@ -122,6 +122,7 @@ internal sealed class OcpiPartners : IDisposable
         _database.AfterCommit(() =>
         {
             ImmutableInterlocked.Update(ref _all, all => all.Remove(partner));
+            partner.Removed.TrySetResult();
             Announce(partner, PartnerChange.Removed);
         });
     });

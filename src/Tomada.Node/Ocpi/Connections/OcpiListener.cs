@@ -1,0 +1,167 @@
+using System.Net;
+using System.Net.Sockets;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Ocpi.Connections;
+
+/// <summary>
+/// The port on which backends reach the node. Its address is in <c>ocpi.db</c>, so that it can
+/// change while the node runs. A port that is in use does not stop the node. Thread-safe.
+/// </summary>
+internal sealed class OcpiListener : IAsyncDisposable
+{
+    /// <summary>Without a choice, the node takes the first free loopback port from here.</summary>
+    public const int FirstPort = 8480;
+
+    private const int PortsTried = 20;
+
+    private readonly SemaphoreSlim _changing = new(1);
+    private readonly OcpiDatabase _database;
+    private readonly OcpiPartners _partners;
+    private readonly RequestDelegate _handle;
+    private WebApplication? _server;
+
+    public OcpiListener(OcpiDatabase database, OcpiPartners partners, RequestDelegate handle)
+    {
+        (_database, _partners, _handle) = (database, partners, handle);
+        foreach ((string listen, string? url) in database.Read(db => db.Select(
+            "SELECT listen, url FROM listener",
+            row => (row.GetString(0), row.IsDBNull(1) ? null : row.GetString(1)))))
+        {
+            Use(IPEndPoint.Parse(listen), url);
+        }
+    }
+
+    /// <summary>The stored address; null before the first start.</summary>
+    public IPEndPoint? Listen { get; private set; }
+
+    /// <summary>The URL that the operator set; null if it follows from the address.</summary>
+    public string? ChosenUrl { get; private set; }
+
+    /// <summary>Why the stored address cannot be used; null if it can.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Listens, and stores the address. After a failure nothing has changed.</summary>
+    /// <param name="listen">Null keeps the address. Port 0 takes a free port and keeps it.</param>
+    /// <param name="url">Null keeps the public URL, and "" removes it.</param>
+    /// <param name="ct">Cancels the start.</param>
+    /// <returns>Why it failed, or null.</returns>
+    public async Task<string?> StartAsync(IPEndPoint? listen, string? url, CancellationToken ct)
+    {
+        await _changing.WaitAsync(ct);
+        try
+        {
+            IPEndPoint? wanted = listen ?? Listen;
+            if (_server is null || !wanted!.Equals(Listen))
+            {
+                (IPEndPoint? bound, string? why) = await MoveAsync(wanted, ct);
+                Failure = bound is null && listen is not null ? Failure : why;
+                if (bound is null)
+                {
+                    return why;
+                }
+
+                wanted = bound;
+            }
+
+            url = url is null ? ChosenUrl : url.Length == 0 ? null : url.TrimEnd('/');
+            await _database.WriteAsync(db => db.Execute(
+                "INSERT OR REPLACE INTO listener VALUES (1, ?1, ?2)",
+                wanted.ToString(), (object?)url ?? DBNull.Value));
+            Use(wanted, url);
+            return null;
+        }
+        finally
+        {
+            _changing.Release();
+        }
+    }
+
+    /// <summary>Keeps trying to listen on the stored address until that succeeds.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        for (int failures = 1; Listen is not null && await StartAsync(null, null, ct) is { } why;
+            failures++)
+        {
+            if (failures == 1)
+            {
+                _partners.Logger.ListenFailed(why);
+            }
+
+            await Task.Delay(OcpiLimits.RetryAfter(Math.Min(failures, 5)), _partners.Clock, ct);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _changing.WaitAsync();
+        await StopAsync(_server);
+        _server = null;
+        _changing.Dispose();
+    }
+
+    private static async Task StopAsync(WebApplication? server)
+    {
+        if (server is not null)
+        {
+            await server.StopAsync(CancellationToken.None);
+            await server.DisposeAsync();
+        }
+    }
+
+    private void Use(IPEndPoint listen, string? url)
+    {
+        (Listen, ChosenUrl) = (listen, url);
+        _partners.PublicUrl = url ?? $"{PageAddress.Of(listen)}ocpi";
+    }
+
+    private async Task<(IPEndPoint?, string?)> MoveAsync(IPEndPoint? wanted, CancellationToken ct)
+    {
+        // Two addresses with one port can overlap, so the old one must close first.
+        bool closesFirst = _server is not null && wanted?.Port == Listen?.Port;
+        await StopAsync(closesFirst ? Interlocked.Exchange(ref _server, null) : null);
+        string? why = null;
+        foreach (IPEndPoint each in wanted is not null
+            ? [wanted]
+            : Enumerable.Range(FirstPort, PortsTried).Select(x => new IPEndPoint(IPAddress.Loopback, x)))
+        {
+            why = await BindAsync(each, ct);
+            if (why is null)
+            {
+                return (HttpServer.EndPointOf(_server!, each), null);
+            }
+        }
+
+        Failure = closesFirst ? await BindAsync(Listen!, ct) : Failure;
+        return (null, why);
+    }
+
+    private async Task<string?> BindAsync(IPEndPoint listen, CancellationToken ct)
+    {
+        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.Limits.MaxRequestBodySize = OcpiLimits.BodyBytesMax;
+            kestrel.Limits.MaxConcurrentConnections = OcpiLimits.SocketsMax;
+        });
+        WebApplication server = builder.Build();
+        server.Run(_handle);
+        try
+        {
+            await server.StartAsync(ct);
+        }
+        catch (Exception failure) when (failure is IOException or SocketException)
+        {
+            await server.DisposeAsync();
+            return $"The node cannot listen for OCPI on {listen}: "
+                + $"{failure.GetBaseException().Message.TrimEnd('.')}. Free the port, or choose "
+                + "another with 'tomada ocpi listen'.";
+        }
+
+        await StopAsync(Interlocked.Exchange(ref _server, server));
+        return null;
+    }
+}

@@ -1,0 +1,44 @@
+using System.Text.Json.Nodes;
+using Tomada.Node.Ocpi.Protocol;
+
+namespace Tomada.Node.Ocpi.Connections;
+
+/// <summary>Checks that a request acts only for a party that its backend registered.</summary>
+internal static class RequestParties
+{
+    public static OcpiParty? FromHeaders(IHeaderDictionary headers, string direction) =>
+        OcpiParty.From(
+            headers[$"OCPI-{direction}-country-code"], headers[$"OCPI-{direction}-party-id"]);
+
+    /// <summary>
+    /// Returns the party that a request acts for. The path and the body decide, because many
+    /// backends omit or swap the routing headers.
+    /// </summary>
+    /// <exception cref="OcpiFieldException">Its parties are invalid, or disagree.</exception>
+    public static OcpiParty Find(
+        OcpiConnection connection, OcpiRoute route, Dictionary<string, string> path,
+        JsonObject? body, OcpiParty? header)
+    {
+        OcpiParty? inPath = path.TryGetValue("party_id", out string? partyId)
+            ? new OcpiFields(new JsonObject
+            {
+                ["country_code"] = path.GetValueOrDefault("country_code"),
+                ["party_id"] = partyId,
+            }).Party()
+            : null;
+        OcpiFields? fields = body is null ? null : new OcpiFields(body);
+        OcpiParty? inBody = fields?.OptionalParty() ?? (route.Module == ModuleIds.Commands
+            ? fields?.OptionalObject("token")?.OptionalParty()
+            : null);
+        if (inPath is not null && inBody is not null && inPath != inBody)
+        {
+            throw new OcpiFieldException("party_id", $"is {inBody}, but the URL has {inPath}");
+        }
+
+        List<OcpiParty> own = [.. connection.PartiesAs(route.CallerRole)];
+        bool isOwn = header is { } sender && own.Contains(sender);
+        bool isSwapped = header is null || header == connection.Party
+            || connection.AllowedParties.Contains(header.Value);
+        return inPath ?? inBody ?? (isOwn || !isSwapped ? header!.Value : own[0]);
+    }
+}

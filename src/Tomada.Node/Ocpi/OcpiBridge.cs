@@ -1,0 +1,236 @@
+using System.Collections.Concurrent;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+
+namespace Tomada.Node.Ocpi;
+
+/// <summary>The running bridge: its modules, its listener and the work for each backend.</summary>
+internal sealed class OcpiBridge : IAsyncDisposable
+{
+    private static readonly TimeSpan s_trimEvery = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_unregisterTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly ConcurrentDictionary<OcpiPartner, Wakeup> _restarts = [];
+    private readonly List<OcpiModule> _modules;
+    private readonly OcpiServer _server;
+    private readonly Wakeup _added;
+
+    /// <summary>Takes ownership of the context and the modules.</summary>
+    public OcpiBridge(OcpiContext context, List<OcpiModule> modules)
+    {
+        (Context, _modules, _added) = (context, modules, new Wakeup(context.Clock));
+        Handshake = new OcpiHandshake(context.Partners, context.Routes);
+        _server = new OcpiServer(
+            context.Partners, new OcpiDispatcher(Handshake, context.Routes, context.Logger),
+            _stopping.Token);
+        Listener = new OcpiListener(context.Database, context.Partners, _server.HandleAsync);
+        context.Partners.Changed += OnChanged;
+    }
+
+    public OcpiContext Context { get; }
+
+    public OcpiHandshake Handshake { get; }
+
+    public OcpiListener Listener { get; }
+
+    public T Module<T>()
+        where T : OcpiModule => _modules.OfType<T>().Single();
+
+    /// <summary>Registers at a backend, or renews the tokens; returns why that failed.</summary>
+    public async Task<string?> BeginHandshakeAsync(
+        OcpiPartner partner, (string Url, string Token)? start)
+    {
+        string? why = await Handshake.BeginAsync(partner, start, _stopping.Token);
+        if (partner.Connection.Tokens.Offered is not null)
+        {
+            Restart(partner);
+        }
+
+        return why;
+    }
+
+    /// <summary>Returns what the removal of a connection would lose; empty if nothing.</summary>
+    public List<string> WhyNotRemove(OcpiPartner partner)
+    {
+        List<string> reasons = [.. _modules.Select(x => x.WhyNotRemove(partner)).OfType<string>()];
+        if (Context.Outbox.CountMoney(partner.Name) is > 0 and var cdrs)
+        {
+            reasons.Add($"The backend has not confirmed {cdrs} CDR(s).");
+        }
+
+        if (Context.Problems.Count(partner.Name, onlyMoney: true) is > 0 and var problems)
+        {
+            reasons.Add($"'tomada ocpi problems' lists {problems} problem(s) about money.");
+        }
+
+        return reasons;
+    }
+
+    /// <summary>Starts the removal. It continues in the background, also after a restart.</summary>
+    public async Task BeginRemovalAsync(OcpiPartner partner)
+    {
+        await Context.Partners.UpdateAsync(
+            partner, each => each with { State = ConnectionState.Removing });
+        Restart(partner);
+    }
+
+    public async Task RunAsync(CancellationToken ct)
+    {
+        await using CancellationTokenRegistration stop = ct.Register(_stopping.Cancel);
+        List<Task> work =
+        [
+            KeepAsync("The listener", Listener.RunAsync, ct), KeepAsync("Trimming", TrimAsync, ct),
+            .. _modules.Select(each => KeepAsync(each.GetType().Name, each.RunAsync, ct)),
+        ];
+        Dictionary<OcpiPartner, Task> served = [];
+        try
+        {
+            while (true)
+            {
+                foreach (OcpiPartner partner in Context.Partners.All.Except(served.Keys).ToList())
+                {
+                    served[partner] = ServeAsync(partner, ct);
+                }
+
+                await _added.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+                served = served.Where(each => !each.Value.IsCompleted).ToDictionary();
+            }
+        }
+        finally
+        {
+            await Task.WhenAll([.. work, .. served.Values])
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await Listener.DisposeAsync();
+        await _server.DrainAsync();
+        foreach (OcpiModule module in Enumerable.Reverse(_modules))
+        {
+            await ((module as IAsyncDisposable)?.DisposeAsync() ?? ValueTask.CompletedTask);
+            (module as IDisposable)?.Dispose();
+        }
+
+        Context.Dispose();
+        _stopping.Dispose();
+    }
+
+    private void OnChanged(OcpiPartner partner, PartnerChange change)
+    {
+        if (change == PartnerChange.Added)
+        {
+            _added.Set();
+        }
+        else if (change is PartnerChange.Registered or PartnerChange.Unregistered
+            or PartnerChange.Configured)
+        {
+            Restart(partner);
+        }
+    }
+
+    private void Restart(OcpiPartner partner) => _restarts.GetValueOrDefault(partner)?.Set();
+
+    /// <summary>Runs the work for a backend's state, and again whenever that changes.</summary>
+    private async Task ServeAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        Wakeup restart = _restarts[partner] = new Wakeup(Context.Clock);
+        while (partner.Connection.State != ConnectionState.Removing)
+        {
+            using CancellationTokenSource run = CancellationTokenSource.CreateLinkedTokenSource(ct);
+            Task[] work = [.. WorkFor(partner).Select(x => KeepAsync(x.Name, x.Run, run.Token))];
+            try
+            {
+                await restart.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+            }
+            finally
+            {
+                await run.CancelAsync();
+                await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+
+        await KeepAsync("A removal", stop => RemoveAsync(partner, stop), ct);
+    }
+
+    private IEnumerable<(string Name, Func<CancellationToken, Task> Run)> WorkFor(
+        OcpiPartner partner)
+    {
+        if (partner.Connection.Tokens.Offered is not null)
+        {
+            yield return ("A handshake", ct => Handshake.ResumeAsync(partner, ct));
+        }
+
+        if (!partner.IsRegistered)
+        {
+            yield break;
+        }
+
+        yield return ("The ping", partner.WatchAsync);
+        yield return ("The outbox", ct => Context.Outbox.RunAsync(partner, ct));
+        yield return ("A pull", ct => Context.Pulls.RunAsync(partner, OcpiRole.Cpo, ct));
+        yield return ("A pull", ct => Context.Pulls.RunAsync(partner, OcpiRole.Emsp, ct));
+        foreach (OcpiModule module in _modules)
+        {
+            yield return (module.GetType().Name, ct => module.RunAsync(partner, ct));
+        }
+    }
+
+    private async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        await partner.WaitForRequestsAsync(ct);
+        OcpiConnection connection = partner.Connection;
+        if (connection.Tokens.Incoming is not null
+            && connection.UrlOf(ModuleIds.Credentials, OcpiSide.Sender) is { } url)
+        {
+            // A backend that misses this gets HTTP 401 from now on.
+            await partner.Client.SendAsync(
+                connection, url,
+                OcpiClient.Setup(HttpMethod.Delete) with { Timeout = s_unregisterTimeout }, ct);
+        }
+
+        foreach (OcpiModule module in Enumerable.Reverse(_modules))
+        {
+            await module.RemoveAsync(partner, ct);
+        }
+
+        await Context.Partners.DeleteAsync(partner);
+        Context.Pulls.Forget(partner);
+        _restarts.TryRemove(partner, out _);
+        Context.Logger.ConnectionChanged(partner.Name, "The connection was removed.");
+    }
+
+    private async Task TrimAsync(CancellationToken ct)
+    {
+        using PeriodicTimer timer = new(s_trimEvery, Context.Clock);
+        while (await timer.WaitForNextTickAsync(ct))
+        {
+            await Context.Problems.TrimAsync();
+        }
+    }
+
+    /// <summary>Runs work until it returns. Nothing that a backend causes stops the node.</summary>
+    private async Task KeepAsync(
+        string name, Func<CancellationToken, Task> work, CancellationToken ct)
+    {
+        for (int failures = 1; ; failures++)
+        {
+            long started = Context.Clock.GetTimestamp();
+            try
+            {
+                await Task.Run(() => work(ct), ct);
+                return;
+            }
+            catch (Exception failure) when (!ct.IsCancellationRequested)
+            {
+                Context.Logger.WorkFailed(name, failure);
+            }
+
+            failures = Context.Clock.GetElapsedTime(started) > OcpiLimits.RetryMax ? 1 : failures;
+            await Task.Delay(OcpiLimits.RetryAfter(failures), Context.Clock, ct);
+        }
+    }
+}
