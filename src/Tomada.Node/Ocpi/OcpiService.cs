@@ -93,6 +93,6 @@ internal sealed class OcpiService : IAsyncDisposable
         }
 
         using OcpiDatabase database = new(parts.DataDirectory, OcpiModules.Tables);
-        return database.Read(db => db.Number("SELECT count(*) FROM connections")) > 0;
+        return database.Read(db => db.Select("SELECT 1 FROM connections", _ => true)).Count > 0;
     }
 }

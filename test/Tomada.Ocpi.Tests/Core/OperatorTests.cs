@@ -1,0 +1,44 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.OcpiSimulator;
+using static Tomada.Ocpi.Tests.OcpiWorld;
+
+namespace Tomada.Ocpi.Tests.Core;
+
+/// <summary>The life of a connection on a whole node, through the control API.</summary>
+public sealed class OperatorTests
+{
+    [Fact]
+    public async Task A_connection_is_added_renewed_restarted_and_removed()
+    {
+        await using OcpiWorld world = await StartAsync();
+        WorldNode node = world.A;
+        string database = Path.Combine(node.DataDirectory, OcpiDatabase.FileName);
+        Assert.Empty((await node.Control.OcpiAsync(Stop)).Connections);
+        Assert.False(File.Exists(database));
+
+        SimulatedBackend backend = await world.ConnectAsync(node, BackendRoles.Both);
+        OcpiConnectionAnswer listed = (await node.Control.OcpiAsync(Stop)).Connections.Single();
+        Assert.Equal(("ONLINE", "2.2.1"), (listed.State, listed.Version));
+        Assert.Equal(["CPO BR-AAA", "EMSP BR-AAA"], listed.Roles);
+        Assert.Contains("BR-TOM", backend.PartnerParties);
+
+        UserException twice =
+            await Assert.ThrowsAsync<UserException>(() => ConnectAsync(node, backend));
+        Assert.Contains("'backend' exists", twice.Message, StringComparison.Ordinal);
+
+        await node.Control.RenewOcpiAsync(Connection, new(), Stop);
+        await node.RestartAsync();
+        await UntilAsync(() => node.Partner().IsReachable);
+        await backend.RenewAsync();
+
+        await node.Control.RemoveOcpiAsync(Connection, force: false, Stop);
+        await UntilAsync(() => node.Context.Partners.All.IsEmpty);
+        Assert.False(backend.IsRegistered);
+        Assert.Empty(backend.Violations);
+
+        await node.RestartAsync();
+        Assert.Null(node.Status.Ocpi!.Bridge);
+    }
+}
