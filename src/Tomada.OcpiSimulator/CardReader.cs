@@ -32,7 +32,8 @@ internal sealed class CardReader(BackendContext context, SimulatedCpo cpo)
 
         string allowed = ReadVerdict(reply);
         JsonObject? info = reply.Data as JsonObject;
-        string? reference = info.Text(context.Is211 ? "authorization_id" : "authorization_reference");
+        string? reference =
+            info.Text(context.Is211 ? "authorization_id" : "authorization_reference");
         if (allowed != "ALLOWED")
         {
             return (allowed, null);
@@ -48,7 +49,9 @@ internal sealed class CardReader(BackendContext context, SimulatedCpo cpo)
     }
 
     private static (string Allowed, Grant? Grant) FromWhitelist(JsonObject token) =>
-        token.IsTrue("valid") ? ("ALLOWED", new Grant(token, "WHITELIST", null)) : ("BLOCKED", null);
+        token.IsTrue("valid")
+            ? ("ALLOWED", new Grant(token, "WHITELIST", null))
+            : ("BLOCKED", null);
 
     private string ReadVerdict(OcpiReply reply)
     {

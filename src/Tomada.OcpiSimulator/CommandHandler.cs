@@ -50,6 +50,19 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
         };
     }
 
+    /// <summary>Ends the reservations whose expiry_date has passed.</summary>
+    public async Task ExpireAsync()
+    {
+        foreach (JsonObject each in cpo.Reservations.All())
+        {
+            if (each.Time("expiry_date") <= context.Now
+                && cpo.Reservations.Remove($"{each["reservation_id"]}"))
+            {
+                await ReleaseAsync(each);
+            }
+        }
+    }
+
     private string Decide(string type, JsonObject body)
     {
         if (type is "RESERVE_NOW" or "CANCEL_RESERVATION" && context.Has(Quirks.NoReservations))
@@ -73,8 +86,8 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
             return "REJECTED";
         }
 
-        string[] ids =
-            [.. new[] { body.Text("evse_uid"), body.Text("connector_id") }.TakeWhile(id => id is not null).OfType<string>()];
+        string?[] named = [body.Text("evse_uid"), body.Text("connector_id")];
+        string[] ids = [.. named.TakeWhile(id => id is not null).OfType<string>()];
         return body.Text("location_id") is { } location
             && Receiver.Descend(cpo.Locations.Find(location), "Location", ids) is null
             ? "REJECTED"
@@ -84,7 +97,8 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
     private Task<OcpiReply> ReportAsync(Uri url, string? to, string result)
     {
         result = context.Is211 && result is not ("ACCEPTED" or "TIMEOUT") ? "REJECTED" : result;
-        return cpo.Partner.SendAsync(HttpMethod.Post, url, new JsonObject { ["result"] = result }, to);
+        return cpo.Partner.SendAsync(
+            HttpMethod.Post, url, new JsonObject { ["result"] = result }, to);
     }
 
     private SimulatedSession? FindSession(JsonObject body) =>
@@ -108,7 +122,8 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
             body["token"]!.AsObject(), "COMMAND",
             body.Text("authorization_reference") ?? body.Text("authorization_id"));
         SimulatedSession? session = cpo.Begin(
-            grant, body.Text("location_id")!, body.Text("evse_uid"), body.Text("connector_id"), null);
+            grant, body.Text("location_id")!, body.Text("evse_uid"), body.Text("connector_id"),
+            startedAt: null);
         if (session is null)
         {
             await report(ExplainFailure(body));
@@ -167,8 +182,8 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
     {
         string location = reservation.Text("location_id")!;
         string evse = reservation.Text("evse_uid")!;
-        if (FindReservation(location, evse) is null
-            && cpo.Locations.Find(location).Child("evses", "uid", evse).Text("status") == "RESERVED")
+        string? status = cpo.Locations.Find(location).Child("evses", "uid", evse).Text("status");
+        if (status == "RESERVED" && FindReservation(location, evse) is null)
         {
             await cpo.SetStatusAsync(location, evse, "AVAILABLE");
         }

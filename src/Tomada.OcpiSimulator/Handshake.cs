@@ -47,8 +47,11 @@ internal sealed class Handshake(BackendContext context, Partner partner)
         string own = context.Options.Version;
         if (request.Path.Count > 0)
         {
-            return OcpiReply.Ok(
-                new JsonObject { ["version"] = own, ["endpoints"] = ListEndpoints().ToJsonArray() });
+            return OcpiReply.Ok(new JsonObject
+            {
+                ["version"] = own,
+                ["endpoints"] = ListEndpoints().ToJsonArray(),
+            });
         }
 
         string[] versions = context.Has(Quirks.UnknownVersions) ? ["9.9", own, "2.0-rc"] : [own];
@@ -100,7 +103,8 @@ internal sealed class Handshake(BackendContext context, Partner partner)
             throw new HttpRequestException($"The credentials exchange failed: {fault}");
         }
 
-        Save(pending with { Token = reply.Data.Text("token")!, Roles = ReadRoles(reply.Data!) }, [own]);
+        JsonNode theirs = reply.Data!;
+        Save(pending with { Token = theirs.Text("token")!, Roles = ReadRoles(theirs) }, [own]);
     }
 
     public void Save(Registration? registration, string[] accepted)
@@ -163,14 +167,16 @@ internal sealed class Handshake(BackendContext context, Partner partner)
         }
 
         string own = BackendContext.NewId();
-        Save(new Registration(url, token, TokenA, endpoints, ReadRoles(body!)), [.. stillValid, own]);
+        Registration registration = new(url, token, TokenA, endpoints, ReadRoles(body!));
+        Save(registration, [.. stillValid, own]);
         return OcpiReply.Ok(CreateCredentials(own));
     }
 
     private async Task<Endpoint[]> FetchEndpointsAsync(Uri versionsUrl, string token)
     {
         string own = context.Options.Version;
-        OcpiReply versions = await partner.SendAsync(HttpMethod.Get, versionsUrl, null, null, token);
+        OcpiReply versions =
+            await partner.SendAsync(HttpMethod.Get, versionsUrl, null, null, token);
         JsonNode version = (versions.EnsureSuccess().Data as JsonArray)
             ?.FirstOrDefault(each => each.Text("version") == own)
             ?? throw new HttpRequestException($"The partner does not offer OCPI {own}.");

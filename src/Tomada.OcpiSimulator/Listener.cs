@@ -53,7 +53,8 @@ internal sealed class Listener(
 
         using MemoryStream body = new();
         await http.Request.Body.CopyToAsync(body, http.RequestAborted);
-        string path = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
+        string target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
+        string path = target.Split('?')[0];
         ReceivedRequest? request = Parse(http.Request, path, body.ToArray());
         OcpiReply reply = request is null
             ? OcpiReply.NotFound()

@@ -48,7 +48,8 @@ internal sealed class Partner(BackendContext context) : IDisposable
         string.Join('/', segments.Select(Uri.EscapeDataString));
 
     /// <summary>Returns the path of one of the backend's own objects at a receiver.</summary>
-    public string OwnPath(params string[] ids) => PathOf([.. context.Options.Party.Split('-'), .. ids]);
+    public string OwnPath(params string[] ids) =>
+        PathOf([.. context.Options.Party.Split('-'), .. ids]);
 
     public string EncodeToken(string token) => context.Is211 || context.Has(Quirks.PlainToken)
         ? token
@@ -96,8 +97,8 @@ internal sealed class Partner(BackendContext context) : IDisposable
             + (parts.Length == 2 ? $"?{parts[1]}" : "");
         bool isForEmsp = module is "tokens" or "commands" ? role == "SENDER" : role == "RECEIVER";
         bool isRouted = module is not ("credentials" or "hubclientinfo");
-        return SendAsync(
-            method, new Uri(url), body, isRouted ? Address(to, isForEmsp && module != "tomada-trips") : null);
+        to = isRouted ? Address(to, isForEmsp && module != "tomada-trips") : null;
+        return SendAsync(method, new Uri(url), body, to);
     }
 
     /// <summary>Chooses the receiving party: the named one, else the hub, else by role.</summary>
@@ -115,7 +116,8 @@ internal sealed class Partner(BackendContext context) : IDisposable
             return OcpiReply.NotSent("the backend is offline");
         }
 
-        token ??= context.Has(Quirks.MixedUpTokens) ? Registration?.FirstToken : Registration?.Token;
+        token ??=
+            context.Has(Quirks.MixedUpTokens) ? Registration?.FirstToken : Registration?.Token;
         using HttpRequestMessage request = new(method, url);
         AddHeaders(request.Headers, token ?? "", to);
         if (body is not null)

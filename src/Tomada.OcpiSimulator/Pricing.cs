@@ -47,7 +47,8 @@ internal sealed class Pricing(JsonObject? tariff, TimeZoneInfo zone, IReadOnlyLi
     private static List<(JsonObject Component, decimal Volume)> RoundUp(
         List<(JsonObject Component, decimal Volume)> lines, int stepsPerUnit)
     {
-        if (lines is not [.., (JsonObject last, _)] || last.Number("step_size") is not ({ } step and > 0))
+        if (lines is not [.., (JsonObject last, _)]
+            || last.Number("step_size") is not ({ } step and > 0))
         {
             return lines;
         }

@@ -105,7 +105,8 @@ internal sealed class Receiver(BackendContext context, Partner partner)
             return "id is longer than 36 characters";
         }
 
-        if (cdr.Time(context.Is211 ? "stop_date_time" : "end_date_time") < cdr.Time("start_date_time"))
+        string end = context.Is211 ? "stop_date_time" : "end_date_time";
+        if (cdr.Time(end) < cdr.Time("start_date_time"))
         {
             return $"the CDR {id} ends before it starts";
         }
@@ -134,8 +135,8 @@ internal sealed class Receiver(BackendContext context, Partner partner)
                     ? OcpiReply.Ok(found)
                     : OcpiReply.NotFound();
             case { Method: "PUT", Path: [_, _] }:
-                return context.Reject(request, clients.Kind, body)
-                    ?? OcpiReply.Stored(clients.Put(body!, id: $"{body.Party()}/{body.Text("role")}"));
+                return context.Reject(request, clients.Kind, body) ?? OcpiReply.Stored(
+                    clients.Put(body!, id: $"{body.Party()}/{body.Text("role")}"));
             default:
                 return OcpiReply.NotAllowed();
         }
@@ -201,8 +202,9 @@ internal sealed class Receiver(BackendContext context, Partner partner)
         }
 
         JsonObject? body = request.Body;
-        if ((context.Reject(request, part.Kind, body)
-            ?? CheckIdentity(request, body!, party, part.Key, ids.LastOrDefault(id))) is { } rejection)
+        OcpiReply? rejection = context.Reject(request, part.Kind, body)
+            ?? CheckIdentity(request, body!, party, part.Key, ids.LastOrDefault(id));
+        if (rejection is not null)
         {
             return rejection;
         }

@@ -71,6 +71,7 @@ internal sealed class SampleData(BackendContext context)
 
     private JsonObject CreateEvse(int location, int number)
     {
+        string prefix = context.Has(Quirks.RepeatedEvseUids) ? "" : $"LOC{location}-";
         JsonArray capabilities = new("RFID_READER", "REMOTE_START_STOP_CAPABLE", "UNLOCK_CAPABLE");
         if (!context.Has(Quirks.NoReservations))
         {
@@ -79,7 +80,7 @@ internal sealed class SampleData(BackendContext context)
 
         return context.Touch(new JsonObject
         {
-            ["uid"] = context.Has(Quirks.RepeatedEvseUids) ? $"{number}" : $"LOC{location}-{number}",
+            ["uid"] = $"{prefix}{number}",
             ["evse_id"] = $"{Party.Replace('-', '*')}*E{location}*{number}",
             ["status"] = "AVAILABLE",
             ["capabilities"] = capabilities,

@@ -75,6 +75,8 @@ public sealed class SimulatedBackend : IAsyncDisposable
     /// </summary>
     public Func<ReceivedRequest, bool>? DropsResponse { get; set; }
 
+    internal BackendContext Context => _context;
+
     /// <exception cref="UserException">An option or the state file is invalid.</exception>
     /// <exception cref="IOException">The address is in use, or the disk is failing.</exception>
     public static async Task<SimulatedBackend> StartAsync(BackendOptions options)
@@ -148,7 +150,8 @@ public sealed class SimulatedBackend : IAsyncDisposable
             query = $"date_from=2000-01-01T00:00:00Z&{query}".TrimEnd('&');
         }
 
-        (string module, string path) = list == "booking_locations" ? ("bookings", list) : (list, "");
+        (string module, string path) =
+            list == "booking_locations" ? ("bookings", list) : (list, "");
         int count = 0;
         await _partner.CrawlAsync(module, $"{path}?{query}".TrimEnd('?'), item =>
         {
@@ -196,6 +199,19 @@ public sealed class SimulatedBackend : IAsyncDisposable
                 $"'{options.Party}' is not an OCPI party. Write it in capitals, like BR-SIM.");
         }
 
+        if (options.Currency.Length != 3 || !options.Currency.All(char.IsAsciiLetterUpper))
+        {
+            throw UserException.Configuration(
+                $"'{options.Currency}' is not a currency. Write its code, like BRL.");
+        }
+
+        if ((long)options.Locations * options.EvsesPerLocation > SimulatorLimits.EvsesMax)
+        {
+            throw UserException.Configuration(
+                $"{options.Locations} locations with {options.EvsesPerLocation} EVSEs each are too "
+                + $"many. Choose at most {SimulatorLimits.EvsesMax} EVSEs in all.");
+        }
+
         if (options is { Version: Wire.V211, Roles: BackendRoles.Both })
         {
             throw UserException.Configuration(
@@ -219,7 +235,7 @@ public sealed class SimulatedBackend : IAsyncDisposable
         }
     }
 
-    private ObjectStore? ReceivedStore(string list) => list switch
+    internal ObjectStore? ReceivedStore(string list) => list switch
     {
         "locations" => Emsp.Locations,
         "tariffs" => Emsp.Tariffs,

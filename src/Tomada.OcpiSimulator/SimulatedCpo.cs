@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 
 namespace Tomada.OcpiSimulator;
 
@@ -71,6 +73,15 @@ public sealed class SimulatedCpo
 
     /// <summary>Generates the location with a number, without storing it.</summary>
     public JsonObject CreateLocation(int number) => _samples.CreateLocation(number);
+
+    /// <summary>Stores the OCPI 2.2.1 locations of a file, without a push.</summary>
+    /// <exception cref="UserException">The file is unreadable or invalid.</exception>
+    public void LoadLocations(FileInfo file) => Load(file, "Location").ForEach(Store);
+
+    /// <summary>Stores the OCPI 2.2.1 tariffs of a file, without a push.</summary>
+    /// <exception cref="UserException">The file is unreadable or invalid.</exception>
+    public void LoadTariffs(FileInfo file) =>
+        Load(file, "Tariff").ForEach(tariff => Tariffs.Put(tariff));
 
     /// <summary>Stores and pushes a location, with the backend's party and the present time.
     /// </summary>
@@ -197,6 +208,9 @@ public sealed class SimulatedCpo
                 .With("incl_vat", -total.Number("incl_vat"))));
     }
 
+    /// <summary>Frees the EVSEs of expired reservations, and pushes their statuses.</summary>
+    public Task ExpireReservationsAsync() => Commands.ExpireAsync();
+
     /// <summary>Ends a booking from the CPO's side, with a status such as CANCELED.</summary>
     public Task<OcpiReply> EndBookingAsync(string id, string status) =>
         BookingHandler.EndAsync(id, status);
@@ -204,7 +218,8 @@ public sealed class SimulatedCpo
     internal Task<OcpiReply> PushAsync(
         string module, string kind, JsonObject value, string? to = null) =>
         Partner.PushAsync(
-            HttpMethod.Put, module, Partner.OwnPath(value.Text("id")!), Wire.Encode(kind, value), to);
+            HttpMethod.Put, module, Partner.OwnPath(value.Text("id")!), Wire.Encode(kind, value),
+            to);
 
     /// <summary>Finds an EVSE that is free or reserved for the card. It prefers the latter.
     /// </summary>
@@ -264,7 +279,8 @@ public sealed class SimulatedCpo
                 }
 
                 StoreStatus(locationId, evse, "RESERVED");
-                Reservations.Put(command.With("evse_uid", evse), id: $"{command["reservation_id"]}");
+                command["evse_uid"] = evse;
+                Reservations.Put(command, id: $"{command["reservation_id"]}");
             }
 
             return evse;
@@ -272,10 +288,37 @@ public sealed class SimulatedCpo
     }
 
     private static ArgumentException UnknownEvse(string locationId, string? evseUid) =>
-        new($"The backend has no EVSE {evseUid ?? "at all"} at the location {locationId}.");
+        new($"The backend has no {(evseUid is null ? "" : $"EVSE {evseUid} at ")}"
+            + $"location {locationId}.");
 
     private JsonObject Own(JsonObject value) =>
         Context.Touch(value.Copy().WithParty(Context.Options.Party));
+
+    private List<JsonObject> Load(FileInfo file, string kind)
+    {
+        JsonNode? root;
+        try
+        {
+            root = JsonNode.Parse(
+                Files.ReadAll(file, SimulatorLimits.FileBytesMax),
+                documentOptions: new() { AllowDuplicateProperties = false });
+        }
+        catch (JsonException failure)
+        {
+            throw UserException.Configuration($"{file} is not JSON: {failure.Message}");
+        }
+
+        JsonArray items = root as JsonArray ?? (root as JsonObject)?["data"] as JsonArray
+            ?? new JsonArray(root);
+        return [.. items.Select((item, index) =>
+        {
+            JsonObject value = Own(item as JsonObject ?? []);
+            return Schema.Of(Wire.V221).Check(kind, value).Find(each => each.Rejects) is { } fault
+                ? throw UserException.Configuration(
+                    $"{file}, object {index + 1}: {fault.Text}. Write it as in OCPI 2.2.1.")
+                : value;
+        })];
+    }
 
     private void Store(JsonObject location)
     {
@@ -295,7 +338,12 @@ public sealed class SimulatedCpo
     private JsonObject StoreStatus(string locationId, string evseUid, string status) =>
         Locations.Update(locationId, null, location =>
         {
-            JsonObject? evse = Context.Touch(location).Child("evses", "uid", evseUid);
-            return evse is not null && Context.Touch(evse).With("status", status) is not null;
+            if (Context.Touch(location).Child("evses", "uid", evseUid) is not { } evse)
+            {
+                return false;
+            }
+
+            Context.Touch(evse)["status"] = status;
+            return true;
         }) ?? throw UnknownEvse(locationId, evseUid);
 }

@@ -240,12 +240,15 @@ public sealed class SimulatedEmsp
 
     private void StoreBooking(JsonNode? booking)
     {
+        if (_context.Validate("The booking response", "Booking", booking) is not null)
+        {
+            return;
+        }
+
         // A push can overtake the response, so the response never replaces a newer state.
-        if (_context.Validate("The booking response", "Booking", booking) is null
-            && !(Bookings.Find(booking.Text("id")!).Time("last_updated")
-                >= booking.Time("last_updated")
-                && booking.Items("booking_requests").Count()
-                <= Bookings.Find(booking.Text("id")!).Items("booking_requests").Count()))
+        JsonObject? known = Bookings.Find(booking.Text("id")!, booking.Party());
+        if (known is null || known.Time("last_updated") < booking.Time("last_updated")
+            || known.Items("booking_requests").Count() < booking.Items("booking_requests").Count())
         {
             Bookings.Put(booking!.AsObject());
         }

@@ -28,7 +28,8 @@ public sealed class SimulatedSession
     {
         (_cpo, _context, _grant, _location) = (cpo, cpo.Context, grant, location);
         _evse = location.Child("evses", "uid", evseUid)!;
-        _connector = _evse.Child("connectors", "id", connectorId) ?? _evse.Items("connectors").First();
+        _connector = _evse.Child("connectors", "id", connectorId)
+            ?? _evse.Items("connectors").First();
         _tariff = cpo.Tariffs.Find($"{(_connector["tariff_ids"] as JsonArray)?.FirstOrDefault()}");
         (LocationId, EvseUid, StartedAt) = (location.Text("id")!, evseUid, startedAt);
         CardUid = grant.Token.Text("uid")!;
@@ -36,7 +37,8 @@ public sealed class SimulatedSession
         {
             ["uid"] = CardUid,
             ["type"] = grant.Token.Text("type") ?? "RFID",
-            ["contract_id"] = grant.Token.Text("contract_id") ?? grant.Token.Text("auth_id") ?? CardUid,
+            ["contract_id"] =
+                grant.Token.Text("contract_id") ?? grant.Token.Text("auth_id") ?? CardUid,
         }.WithParty(
             cpo.Partner.Address(grant.Token.Party(), isForEmsp: true) ?? _context.Options.Party);
     }
@@ -70,7 +72,8 @@ public sealed class SimulatedSession
 
     internal bool IsAnnounced => _announced.Task.IsCompleted;
 
-    private DateTimeOffset End => _periods is [.., Usage last] ? last.Start + last.Duration : StartedAt;
+    private DateTimeOffset End =>
+        _periods is [.., Usage last] ? last.Start + last.Duration : StartedAt;
 
     /// <summary>Adds a charging period after the previous one, and pushes the session.</summary>
     /// <param name="kwh">The energy. By default, what the connector's full power delivers.</param>
@@ -134,10 +137,10 @@ public sealed class SimulatedSession
     {
         // A period lasts at least a millisecond, so that no two have the same start.
         long ticks = Math.Max((duration ?? _context.Now - End).Ticks, TimeSpan.TicksPerMillisecond);
-        Usage usage = new(End, TimeSpan.FromTicks(ticks), 0, isParking);
         decimal watts = _connector.Number("max_electric_power")
             ?? (_connector.Number("max_voltage") * _connector.Number("max_amperage")) ?? 0;
-        _periods.Add(usage with { Kwh = kwh ?? (Math.Floor(watts * usage.Hours) / 1000) });
+        decimal wattHours = Math.Floor(watts * ticks / TimeSpan.TicksPerHour);
+        _periods.Add(new Usage(End, TimeSpan.FromTicks(ticks), kwh ?? wattHours / 1000, isParking));
     }
 
     private async Task<JsonObject> FinishAsync(bool sendCdr)
@@ -197,7 +200,8 @@ public sealed class SimulatedSession
         JsonObject patch = session.Pick("kwh", "charging_periods", "total_cost", "last_updated");
         if (_context.Has(Quirks.PatchAddsPeriods))
         {
-            patch["charging_periods"] = new JsonArray(patch.Items("charging_periods").Last().Copy());
+            patch["charging_periods"] =
+                new JsonArray(patch.Items("charging_periods").Last().Copy());
         }
 
         return _cpo.Partner.PushAsync(
@@ -209,9 +213,12 @@ public sealed class SimulatedSession
     {
         bool hidesMethod = _context.Has(Quirks.AlwaysWhitelist);
         bool ignoresParking = _context.Has(Quirks.ParkingPricedAsCharging);
-        TimeZoneInfo.TryFindSystemTimeZoneById(_location.Text("time_zone") ?? "UTC", out TimeZoneInfo? zone);
+        TimeZoneInfo zone = TimeZoneInfo.TryFindSystemTimeZoneById(
+            _location.Text("time_zone") ?? "UTC", out TimeZoneInfo? found)
+            ? found
+            : TimeZoneInfo.Utc;
         Pricing pricing = new(
-            _context.Has(Quirks.ZeroTotal) ? null : _tariff, zone ?? TimeZoneInfo.Utc,
+            _context.Has(Quirks.ZeroTotal) ? null : _tariff, zone,
             ignoresParking ? [.. _periods.Select(p => p with { IsParking = false })] : _periods);
         return _context.Touch(new JsonObject
         {

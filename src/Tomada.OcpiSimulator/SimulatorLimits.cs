@@ -21,8 +21,17 @@ public static class SimulatorLimits
     /// <summary>The EVSEs of one generated location.</summary>
     public const int EvsesPerLocationMax = 1_000;
 
+    /// <summary>The generated EVSEs of all locations.</summary>
+    public const int EvsesMax = 500_000;
+
     /// <summary>The generated cards.</summary>
     public const int CardsMax = 1_000_000;
+
+    /// <summary>The size of a file of locations or tariffs.</summary>
+    public const int FileBytesMax = 256 * 1024 * 1024;
+
+    /// <summary>The rows that the shell prints for one list.</summary>
+    public const int ListedMax = 50;
 
     /// <summary>The time that the partner has to respond.</summary>
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
