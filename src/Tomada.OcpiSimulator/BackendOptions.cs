@@ -36,6 +36,12 @@ public sealed record BackendOptions
     /// <summary>The position of LOC1. The others form a grid to its north and east.</summary>
     public (decimal Latitude, decimal Longitude) Position { get; init; } = (-22.9056m, -47.0608m);
 
+    /// <summary>A list of OCPI 2.2.1 locations that replaces the generated ones.</summary>
+    public FileInfo? LocationsFile { get; init; }
+
+    /// <summary>A list of OCPI 2.2.1 tariffs, in addition to STANDARD.</summary>
+    public FileInfo? TariffsFile { get; init; }
+
     /// <summary>The number of generated cards.</summary>
     public int Cards { get; init; } = 3;
 

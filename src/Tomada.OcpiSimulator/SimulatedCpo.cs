@@ -33,11 +33,7 @@ public sealed class SimulatedCpo
         BookingHandler = new BookingHandler(context, this);
         if (context.Options.Roles != BackendRoles.Emsp)
         {
-            Tariffs.Put(_samples.CreateTariff());
-            for (int number = 1; number <= context.Options.Locations; number++)
-            {
-                Store(CreateLocation(number));
-            }
+            Populate(context.Options);
         }
     }
 
@@ -73,15 +69,6 @@ public sealed class SimulatedCpo
 
     /// <summary>Generates the location with a number, without storing it.</summary>
     public JsonObject CreateLocation(int number) => _samples.CreateLocation(number);
-
-    /// <summary>Stores the OCPI 2.2.1 locations of a file, without a push.</summary>
-    /// <exception cref="UserException">The file is unreadable or invalid.</exception>
-    public void LoadLocations(FileInfo file) => Load(file, "Location").ForEach(Store);
-
-    /// <summary>Stores the OCPI 2.2.1 tariffs of a file, without a push.</summary>
-    /// <exception cref="UserException">The file is unreadable or invalid.</exception>
-    public void LoadTariffs(FileInfo file) =>
-        Load(file, "Tariff").ForEach(tariff => Tariffs.Put(tariff));
 
     /// <summary>Stores and pushes a location, with the backend's party and the present time.
     /// </summary>
@@ -293,6 +280,23 @@ public sealed class SimulatedCpo
 
     private JsonObject Own(JsonObject value) =>
         Context.Touch(value.Copy().WithParty(Context.Options.Party));
+
+    private void Populate(BackendOptions options)
+    {
+        Tariffs.Put(_samples.CreateTariff());
+        if (options.TariffsFile is { } tariffs)
+        {
+            Load(tariffs, "Tariff").ForEach(tariff => Tariffs.Put(tariff));
+        }
+
+        IEnumerable<JsonObject> locations = options.LocationsFile is { } file
+            ? Load(file, "Location")
+            : Enumerable.Range(1, options.Locations).Select(CreateLocation);
+        foreach (JsonObject location in locations)
+        {
+            Store(location);
+        }
+    }
 
     private List<JsonObject> Load(FileInfo file, string kind)
     {

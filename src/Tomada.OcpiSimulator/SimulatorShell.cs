@@ -225,7 +225,8 @@ public sealed class SimulatorShell(SimulatedBackend backend, TextWriter output)
                     words.ElementAtOrDefault(2) ?? "LOC1", words.ElementAtOrDefault(3));
                 return tap.Session is { } started
                     ? $"ALLOWED. Charging at {started.EvseUid}. Type 'stop' to end the session."
-                    : $"{tap.Allowed}. No session started.";
+                    : "No session started: "
+                        + (tap.Allowed == "EVSE_OCCUPIED" ? "no EVSE is available." : tap.Allowed);
             case ["charge"] or ["charge", _]:
                 return Pushed(
                     await Session.ChargeAsync(words is [_, string kwh] ? ParseAmount(kwh) : null));

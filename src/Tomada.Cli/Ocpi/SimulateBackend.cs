@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.OcpiSimulator;
 
 namespace Tomada.Cli.Ocpi;
@@ -108,7 +109,7 @@ internal sealed class SimulateBackend
 
     private readonly Option<bool> _verbose = new("--requests")
     {
-        Description = "Print every request from the node. Default: only violations of OCPI.",
+        Description = "Print every request from the node. Default: violations and handshakes.",
     };
 
     public static Command Create()
@@ -168,16 +169,6 @@ internal sealed class SimulateBackend
         }
 
         await using SimulatedBackend backend = await StartAsync(parsed);
-        if (parsed.GetValue(_locationsFile) is { } locations)
-        {
-            backend.Cpo.LoadLocations(locations);
-        }
-
-        if (parsed.GetValue(_tariffsFile) is { } tariffs)
-        {
-            backend.Cpo.LoadTariffs(tariffs);
-        }
-
         await ConnectAsync(backend, parsed.GetValue(_url), parsed.GetValue(_tokenFile), stop);
         SimulatorShell shell = new(backend, Console.Out);
         if (backend.IsRegistered)
@@ -256,8 +247,9 @@ internal sealed class SimulateBackend
                 Roles = Enum.Parse<BackendRoles>(parsed.GetRequiredValue(_role), ignoreCase: true),
                 Version = parsed.GetRequiredValue(_version),
                 Listen = new IPEndPoint(IPAddress.Loopback, parsed.GetValue(_port)),
-                Locations =
-                    parsed.GetValue(_locationsFile) is null ? parsed.GetValue(_locations) : 0,
+                Locations = parsed.GetValue(_locations),
+                LocationsFile = parsed.GetValue(_locationsFile),
+                TariffsFile = parsed.GetValue(_tariffsFile),
                 EvsesPerLocation = parsed.GetValue(_evses),
                 Cards = parsed.GetValue(_cards),
                 Currency = parsed.GetRequiredValue(_currency).ToUpperInvariant(),
@@ -267,7 +259,7 @@ internal sealed class SimulateBackend
                 StateFile = $"{parsed.GetRequiredValue(_state)}",
                 Log = line =>
                 {
-                    if (isVerbose || line.StartsWith("Violation", StringComparison.Ordinal))
+                    if (isVerbose || line.Split(' ') is ["Violation:", ..] or [_, "credentials:", ..])
                     {
                         Console.WriteLine($"< {line}");
                     }

@@ -225,6 +225,26 @@ public sealed class SimulatedBackendTests
     }
 
     [Fact]
+    public async Task A_file_replaces_the_generated_locations_if_it_is_valid()
+    {
+        FileInfo file = new(Path.GetTempFileName());
+        BackendOptions options = new() { Party = "BR-OTH", LocationsFile = file };
+        await using SimulatedBackend source = await SimulatedBackend.StartAsync(new());
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await File.WriteAllTextAsync(file.FullName, $"[{source.Cpo.CreateLocation(7)}]", stop);
+        await using SimulatedBackend loaded = await SimulatedBackend.StartAsync(options);
+        JsonObject location = Assert.Single(loaded.Cpo.Locations.All());
+        Assert.Equal(("LOC7", "OTH"), (location.Text("id"), location.Text("party_id")));
+
+        await File.WriteAllTextAsync(file.FullName, "[{}]", stop);
+        file.Refresh();
+        UserException failure =
+            await Assert.ThrowsAsync<UserException>(() => SimulatedBackend.StartAsync(options));
+        Assert.Contains("object 1: id is required", failure.Message, StringComparison.Ordinal);
+        file.Delete();
+    }
+
+    [Fact]
     public async Task The_shell_taps_a_card_and_reports_mistakes()
     {
         await using BackendPair pair = await BackendPair.StartAsync();
