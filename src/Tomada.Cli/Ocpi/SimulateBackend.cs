@@ -259,7 +259,8 @@ internal sealed class SimulateBackend
                 StateFile = $"{parsed.GetRequiredValue(_state)}",
                 Log = line =>
                 {
-                    if (isVerbose || line.Split(' ') is ["Violation:", ..] or [_, "credentials:", ..])
+                    if (isVerbose
+                        || line.Split(' ') is ["Violation:", ..] or [_, "credentials:", ..])
                     {
                         Console.WriteLine($"< {line}");
                     }
