@@ -93,10 +93,16 @@ public sealed class StationList
     /// <param name="import">The import, with all its feeds.</param>
     /// <param name="company">The only company to read; null reads all.</param>
     /// <param name="adopts">Whether the records of other companies become that company's.</param>
-    public static StationList Of(OcpiImport import, CompanyId? company, bool adopts)
+    public static StationList Of(OcpiImport import, CompanyId? company, bool adopts) =>
+        Of(import, import.Finish(), company, adopts);
+
+    /// <summary>Reads the records that a finished import returned.</summary>
+    public static StationList Of(
+        OcpiImport import, (JsonArray Locations, JsonArray Tariffs) records, CompanyId? company,
+        bool adopts)
     {
         StationList list = new(adopts ? company : null);
-        (JsonArray sites, JsonArray prices) = import.Finish();
+        (JsonArray sites, JsonArray prices) = records;
         foreach ((string reason, long count, _) in import.Report.LeftOut)
         {
             list._leftOut[reason] = (int)count;

@@ -9,7 +9,7 @@ namespace Tomada.Import.Ocpi;
 /// Converts a tariff to a valid OCPI 2.2.1 Tariff. If an unknown field could affect the price, the
 /// tariff is rejected and the error names the field.
 /// </summary>
-internal static class TariffNormalizer
+public static class TariffNormalizer
 {
     /// <summary>The number of decimals that a price has on the ledger.</summary>
     private const int PriceDigits = 6;

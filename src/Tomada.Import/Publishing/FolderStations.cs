@@ -41,6 +41,7 @@ public sealed class FolderStations
     private readonly TimeWindow _time;
     private readonly Edition _edition;
     private TariffId? _usual;
+    private int _evsesPerSiteMax = EvsesPerSiteMax;
 
     private FolderStations(
         StationList list, CompanyId company, Money? pricePerKwh, TimeWindow time, Edition edition)
@@ -93,10 +94,12 @@ public sealed class FolderStations
     /// <summary>Converts a list. EVSEs without a tariff get the given one, or are skipped.
     /// </summary>
     public static FolderStations Of(
-        StationList list, CompanyId company, TariffId? tariff, Timestamp now, Edition edition) =>
+        StationList list, CompanyId company, TariffId? tariff, Timestamp now, Edition edition,
+        int evsesPerSiteMax = EvsesPerSiteMax) =>
         new FolderStations(list, company, null, new(now, now.Plus(s_bookingHorizon)), edition)
         {
             _usual = tariff,
+            _evsesPerSiteMax = evsesPerSiteMax,
         }.AddAll();
 
     private FolderStations AddAll()
@@ -137,9 +140,9 @@ public sealed class FolderStations
         List<FolderEvse> evses = [];
         foreach (StationEvse each in site.Evses)
         {
-            if (evses.Count >= EvsesPerSiteMax)
+            if (evses.Count >= _evsesPerSiteMax)
             {
-                _list.Count($"EVSE: more than {EvsesPerSiteMax} at one location");
+                _list.Count($"EVSE: more than {_evsesPerSiteMax} at one location");
             }
             else if (ReadEvse(each, site.Id, isOpen) is { } evse)
             {

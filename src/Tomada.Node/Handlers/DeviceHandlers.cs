@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Threading.Channels;
@@ -73,13 +72,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         ReceiptHandler receipts = new(broker, store, options.Receipts);
-        PlanHandler plans = new(
-            _ledger,
-            () => _stations.Evses.ToImmutableSortedDictionary(
-                evse => evse, evse => _stations.Shown(evse).Status),
-            options.Roads,
-            options.Owners,
-            options.Logger);
+        Statuses = new EvseStatuses(_ledger, _stations);
+        PlanHandler plans =
+            new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
         _own = new OwnTrips(
             _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
         _trips = new TripHandler(
@@ -108,6 +103,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>The CPO's side of ad hoc charging.</summary>
     internal Roaming.Cpo.CpoService? Cpo => _adHoc?.Cpo;
+
+    /// <summary>The statuses of the company's EVSEs.</summary>
+    internal EvseStatuses Statuses { get; }
 
     /// <summary>How devices are heard and spoken to.</summary>
     public DeviceBroker Broker { get; }
@@ -190,9 +188,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         }
     }
 
-    /// <summary>The company's stations as the desks see them now.</summary>
+    /// <summary>Lists the company's stations and backends with their statuses.</summary>
     public Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken ct) =>
-        _loop.RunAsync(_stations.Describe, ct);
+        _loop.RunAsync(Statuses.Describe, ct);
 
     public async ValueTask DisposeAsync()
     {

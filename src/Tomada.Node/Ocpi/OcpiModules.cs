@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
@@ -12,6 +13,7 @@ internal static class OcpiModules
     public static ImmutableArray<StoreExtension> Tables =>
     [
         // Locations, tariffs and statuses of a CPO backend.
+        SiteRows.Tables,
 
         // Locations and tariffs for an eMSP backend.
         FeedModule.Tables,
@@ -33,6 +35,9 @@ internal static class OcpiModules
         modules.Add(feed);
 
         // Locations, tariffs and statuses of a CPO backend.
+        SitesModule sites = new(context);
+        modules.Add(sites);
+        feed.IsBackendTariff = sites.Evses.Owns;
 
         // Charging at a CPO backend.
 

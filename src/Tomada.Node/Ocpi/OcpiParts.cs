@@ -30,6 +30,9 @@ internal sealed record OcpiParts(string DataDirectory, TimeProvider Clock, ILogg
     /// <summary>What the company's stations show.</summary>
     public ReadStations Stations { get; init; } = null!;
 
+    /// <summary>Adds the backends' EVSEs to those stations; null removes them.</summary>
+    public Action<Sites.BackendEvses?> ShowEvses { get; init; } = _ => { };
+
     public CardService Cards { get; init; } = null!;
 
     public CpoService Cpo { get; init; } = null!;

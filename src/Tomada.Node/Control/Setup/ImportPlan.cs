@@ -12,11 +12,8 @@ internal sealed class ImportPlan
     private const string Changed = "CHANGED";
     private const string Unchanged = "UNCHANGED";
 
-    /// <summary>
-    /// The key of an EVSE that has no charging station yet. It is a hash, so nobody can sign with
-    /// it. Adding an OCPP station replaces it.
-    /// </summary>
-    public static readonly PublicKey NoStation = new(Digest.Of("no charging station"u8));
+    /// <summary>The key of an imported EVSE. Adding an OCPP station replaces it.</summary>
+    public static readonly PublicKey NoStation = Ocpi.Sites.SiteNames.NoStation;
 
     private readonly LedgerState _state;
     private readonly List<(Body Body, string Change)> _records = [];
@@ -89,8 +86,9 @@ internal sealed class ImportPlan
         }
 
         PutEvse wanted = new(
-            evse.Id, evse.Location, known?.Published.StationKey ?? NoStation, evse.Connectors,
-            evse.Tariff, evse.Label, known?.Published.MeterKey);
+            evse.Id, evse.Location, known is null ? NoStation : known.Published.StationKey,
+            evse.Connectors, evse.Tariff, evse.Label, known?.Published.MeterKey,
+            known?.Published.Keeps);
         PutEvse? published = known is { IsWithdrawn: false } ? known.Published : null;
         Repriced += published is not null && published.Tariff != wanted.Tariff ? 1 : 0;
         _records.Add((wanted, Compare(wanted, published)));

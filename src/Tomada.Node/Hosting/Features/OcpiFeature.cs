@@ -37,6 +37,7 @@ internal sealed class OcpiFeature(
         Store = store,
         History = status.History!,
         Stations = devices.Handlers.StationsAsync,
+        ShowEvses = evses => devices.Handlers.Statuses.Backends = evses,
         Cards = status.Cards!,
         Cpo = devices.Handlers.Cpo!,
         Emsp = emsp.Service,

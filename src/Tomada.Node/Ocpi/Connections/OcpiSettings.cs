@@ -55,6 +55,7 @@ public static class OcpiSettings
         AllowHttp, SendNulls, HttpErrors, LeaveOut,
 
         // Locations, tariffs and statuses of a CPO backend.
+        Sites.SiteSettings.Publish, Sites.SiteSettings.Keeps,
 
         // Locations and tariffs for an eMSP backend.
 

@@ -1,0 +1,156 @@
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Sites;
+
+/// <summary>
+/// Lists the transactions that make the ledger match the plan of one location. They come in three
+/// steps, and each step needs the state after the one before.
+/// </summary>
+internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, FaultWatch faults)
+{
+    private const int UidsListedMax = 3;
+
+    private string? _failure;
+
+    public SitePlan Plan => plan;
+
+    /// <summary>Whether the location belongs on the ledger.</summary>
+    public bool IsLive { get; } = plan.IsPublic && connection.IsOn(SiteSettings.Publish)
+        && connection.State != ConnectionState.Removing;
+
+    /// <summary>Whether a transaction failed, so that the location must be tried again.</summary>
+    public bool HasFailed { get; private set; }
+
+    public static bool IsUnused(LedgerState state, TariffId tariff) =>
+        state.TariffHashes.ContainsKey(tariff)
+        && !state.Of(Tables.TariffEvses).ContainsKey(tariff);
+
+    /// <summary>Notes a failed transaction, with the reason if the ledger rejected it.</summary>
+    public void Fail(string? rejection) => (HasFailed, _failure) = (true, _failure ?? rejection);
+
+    public IEnumerable<Body> TariffsAndLocation(LedgerState state) =>
+        plan.First.Where(body => IsLive && body switch
+        {
+            PutOcpiTariff each =>
+                state.TariffHashes.GetValueOrDefault(each.Id) != each.Tariff.Hash(),
+            PutLocation each => !IsSame(each, state.Locations.GetValueOrDefault(each.Location)),
+            _ => true,
+        });
+
+    public IEnumerable<Body> Evses(LedgerState state)
+    {
+        foreach (EvseRow row in plan.Rows.Where(each => !HasStation(state, each)))
+        {
+            EvseId id = row.Evse.Id;
+            PutEvse? published = FindActive(state, id)?.Published;
+            if (IsLive && row.Status.Exists())
+            {
+                if (!HasFailed && plan.Evses.TryGetValue(id, out PutEvse? wanted)
+                    && !IsSame(wanted, published))
+                {
+                    yield return wanted;
+                }
+            }
+            else if (published is not null && MayWithdraw(state, published))
+            {
+                yield return new WithdrawEvse(id);
+            }
+        }
+    }
+
+    public IEnumerable<Body> Offers(LedgerState state, Timestamp now)
+    {
+        LocationId location = plan.Location.Id;
+        if (state.Locations.ContainsKey(location) && !(IsLive && plan.Evses.Count > 0)
+            && !state.Of(Tables.SiteEvses).ContainsKey(location))
+        {
+            yield return new WithdrawLocation(location);
+        }
+
+        // After a timeout, the ledger may still have an old price.
+        bool isDecided = !HasFailed || _failure is not null;
+        foreach (EvseRow row in plan.Rows.Where(x => IsLive && isDecided && x.Status.Exists()))
+        {
+            EvseId id = row.Evse.Id;
+            if (FindActive(state, id) is not { Published.IsAtBackend: true } evse
+                || IsClosedByStaff(state, evse, now))
+            {
+                continue;
+            }
+
+            Availability wanted =
+                faults.IsFaulted(row, evse.Availability) || !plan.Evses.ContainsKey(id)
+                    || _failure is not null
+                    ? Availability.OutOfOrder
+                    : Availability.Available;
+            if (wanted != evse.Availability
+                || evse.AvailableUntil < now.Plus(SiteLimits.OfferLife / 2))
+            {
+                yield return new SetEvseAvailability(
+                    id, wanted, now.Plus(SiteLimits.OfferLife), evse.Reservable);
+            }
+        }
+    }
+
+    /// <summary>Describes what is left out, and why; null if nothing is.</summary>
+    public OcpiProblem? FindProblem(LedgerState state)
+    {
+        List<EvseRow> existing = plan.Rows.FindAll(each => plan.IsPublic && each.Status.Exists());
+        List<string> reasons = [.. plan.Reasons];
+        if (existing.Find(each => HasStation(state, each)) is { } taken)
+        {
+            reasons.Add($"A charging station of this node has taken over {taken.Evse.Id}");
+        }
+
+        if (existing.Count > 0 && !state.Edition.HasBackendEvses)
+        {
+            reasons.Add($"Charging needs edition 3, and the network uses {state.Edition}; vote "
+                + "with 'tomada network upgrade'");
+        }
+
+        if (_failure is not null)
+        {
+            reasons.Add($"The ledger rejected a transaction: {_failure.TrimEnd('.')}");
+        }
+
+        if (reasons.Count == 0)
+        {
+            return null;
+        }
+
+        string[] left = [.. existing.Where(each => !plan.Evses.ContainsKey(each.Evse.Id))
+            .Select(each => each.Evse.Uid)];
+        string summary = left.Length == 0
+            ? "is not offered in full"
+            : $"has {left.Length} EVSE(s) off the offer, such as "
+                + string.Join(", ", left.Take(UidsListedMax));
+        BackendKey key = plan.Location.Key;
+        return new OcpiProblem(
+            key.Connection, SiteProblems.Location, key.ToString(),
+            $"Location {key.Id} {summary}. {string.Join(". ", reasons)}.")
+        {
+            Group = reasons[0],
+        };
+    }
+
+    /// <summary>A new EVSE is inoperative too, but only until the time of its block.</summary>
+    private static bool IsClosedByStaff(LedgerState state, Evse evse, Timestamp now) =>
+        evse.Availability == Availability.Inoperative
+        && evse.AvailableUntil > state.Time && evse.AvailableUntil > now;
+
+    /// <summary>A dry run must not withdraw the EVSEs that were imported earlier.</summary>
+    private bool MayWithdraw(LedgerState state, PutEvse published) =>
+        published.IsAtBackend || (connection.IsOn(SiteSettings.Publish)
+            && (connection.State != ConnectionState.Removing || !state.Edition.HasBackendEvses));
+
+    private static Evse? FindActive(LedgerState state, EvseId id) =>
+        state.Evses.GetValueOrDefault(id) is { IsWithdrawn: false } evse ? evse : null;
+
+    private static bool HasStation(LedgerState state, EvseRow row) =>
+        FindActive(state, row.Evse.Id) is { } evse && SiteNames.HasStation(evse.Published);
+
+    private static bool IsSame(Body wanted, Body? published) => published is not null
+        && Digest.Of(Body.Codec.Encode(wanted)) == Digest.Of(Body.Codec.Encode(published));
+}

@@ -1,0 +1,254 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Tomada.Import.Ocpi;
+using Tomada.Import.Publishing;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Sites;
+
+/// <summary>
+/// Converts one stored location to the records that the ledger should have. It gives the location
+/// its ledger names and then applies the importer's rules.
+/// </summary>
+internal sealed class SitePlan
+{
+    /// <summary>A field of an EVSE that OCPI does not define.</summary>
+    private const string MeterKeyField = "meter_public_key";
+
+    private readonly OcpiConnection _connection;
+    private readonly LedgerState _state;
+    private readonly DateTimeOffset _now;
+    private readonly Func<BackendKey, TariffRow?> _findTariff;
+    private readonly Dictionary<BackendKey, (JsonObject? Json, bool IsPriced)> _tariffs = [];
+    private readonly Dictionary<EvseId, Digest> _meterKeys = [];
+    private readonly SortedSet<string> _reasons = new(StringComparer.Ordinal);
+
+    public SitePlan(
+        LocationRow location, List<EvseRow> rows, Func<BackendKey, TariffRow?> findTariff,
+        OcpiConnection connection, LedgerState state, DateTimeOffset now)
+    {
+        (Location, Rows, _findTariff) = (location, rows, findTariff);
+        (_connection, _state, _now) = (connection, state, now);
+        JsonObject json = location.Compose(rows);
+        IsPublic = json.Flag("publish") != false;
+        if (!IsPublic || !rows.Exists(each => each.Status.Exists()))
+        {
+            return;
+        }
+
+        try
+        {
+            Convert(json);
+        }
+        catch (Exception failure) when (failure is FormatException or OverflowException
+            or ArgumentException or InvalidOperationException or InvariantBrokenException)
+        {
+            // One odd location must not stop the others.
+            (First, Evses, Details) = ([], [], null);
+            _reasons.Add($"The ledger cannot store it: {failure.Message.TrimEnd('.')}");
+        }
+    }
+
+    public LocationRow Location { get; }
+
+    public List<EvseRow> Rows { get; }
+
+    /// <summary>Whether the backend allows the location to be passed on.</summary>
+    public bool IsPublic { get; }
+
+    /// <summary>The tariffs and the location, which must be published before the EVSEs.</summary>
+    public List<Body> First { get; private set; } = [];
+
+    /// <summary>The EVSEs that can be published.</summary>
+    public Dictionary<EvseId, PutEvse> Evses { get; private set; } = [];
+
+    /// <summary>The normalized Location, with ledger names and numbers as its IDs.</summary>
+    public JsonObject? Details { get; private set; }
+
+    /// <summary>The tariffs that its connectors name, also those that are unknown.</summary>
+    public IEnumerable<BackendKey> Tariffs => _tariffs.Keys;
+
+    /// <summary>The next wall time at which one of those tariffs starts or ends.</summary>
+    public DateTimeOffset ValidUntil { get; private set; } = DateTimeOffset.MaxValue;
+
+    /// <summary>Why something is left out, without a final period.</summary>
+    public IEnumerable<string> Reasons => _reasons;
+
+    private void Convert(JsonObject json)
+    {
+        Rename(json);
+        CompanyId company = Location.Id.Company;
+        OcpiImport import = new(company);
+        import.Add(new OcpiFeed(
+            [.. _tariffs.Values.Where(each => each.IsPriced).Select(each => each.Json), json],
+            null));
+        (JsonArray locations, JsonArray tariffs) = import.Finish();
+        FolderStations stations = FolderStations.Of(
+            StationList.Of(import, (locations, tariffs), company, adopts: true), company, null,
+            new Timestamp(_now.ToUnixTimeMilliseconds()), _state.Edition, int.MaxValue);
+        _reasons.UnionWith(stations.LeftOut.Keys.Where(IsReported));
+        Evses = stations.Evses.ToDictionary(
+            each => each.Id, each => ToBody(each, stations.Evses.Count));
+        if (Evses.Count > 0)
+        {
+            First = [.. stations.First.Select(ToLedgerTime)];
+            Details = locations[0]!.AsObject();
+        }
+
+        // Encoding checks the ledger's limits.
+        foreach (Body body in First.Concat(Evses.Values))
+        {
+            Body.Codec.Encode(body);
+        }
+    }
+
+    /// <summary>Leaves out the importer's notes that are harmless or have a clearer text here.
+    /// </summary>
+    private static bool IsReported(string reason) => reason is not (FolderStations.NoTariff
+        or "connector: no tariff" or "location: no EVSE that can be published"
+        or "location: no usable EVSE")
+        && !reason.StartsWith("text:", StringComparison.Ordinal)
+        && !reason.StartsWith("offer:", StringComparison.Ordinal);
+
+    private void Rename(JsonObject location)
+    {
+        Dictionary<string, EvseRow> rows = EvseRow.ByUid(Rows);
+        JsonArray evses = [];
+        foreach (JsonObject each in location.Items("evses"))
+        {
+            if (rows[each.IdOf("uid")] is { } row && row.Status.Exists())
+            {
+                evses.Add((JsonNode)Rename(each.DeepClone().AsObject(), row.Evse));
+            }
+        }
+
+        (location["id"], location["evses"]) = (Location.Id.Name, evses);
+        location["publish"] = true;
+    }
+
+    private JsonObject Rename(JsonObject json, BackendEvse evse)
+    {
+        // Faults are published separately, so only the status schedule may restrict the offer.
+        (json["uid"], json["status"]) = (evse.Id.Name, BackendStatus.Available.ToOcpi());
+        if (MeterKey.TryParse(json.Text(MeterKeyField), out MeterKey? key))
+        {
+            _meterKeys[evse.Id] = key.Hash;
+        }
+        else if (json[MeterKeyField] is not null)
+        {
+            _reasons.Add($"EVSE {evse.Uid}: {MeterKeyField} is not {MeterKey.Allowed}");
+        }
+
+        JsonArray connectors = [];
+        foreach (JsonObject each in json.Items("connectors"))
+        {
+            if (evse.ConnectorNumber(each.IdOf("id")) is not { } number)
+            {
+                _reasons.Add($"EVSE {evse.Uid} has over {LedgerLimits.ConnectorsMax} connectors");
+                continue;
+            }
+
+            JsonObject connector = each.DeepClone().AsObject();
+            connector["id"] = number.ToString(CultureInfo.InvariantCulture);
+            connector["tariff_ids"] = ChooseTariffs(SiteJson.TariffIdsOf(new OcpiFields(each)));
+            connectors.Add((JsonNode)connector);
+        }
+
+        json["connectors"] = connectors;
+        return json;
+    }
+
+    /// <summary>Returns the ledger names of a connector's roaming tariffs that apply now.</summary>
+    private JsonArray ChooseTariffs(List<string> ids)
+    {
+        (string Id, (JsonObject? Json, bool IsPriced) Tariff)[] valid =
+        [
+            .. ids.Distinct(StringComparer.OrdinalIgnoreCase)
+                .Select(id => (id, tariff: Load(Location.Key with { Id = id })))
+                .Where(each => each.tariff.Json is not null),
+        ];
+
+        // If one cannot be priced, another one would be the wrong price.
+        if (Array.Find(valid, each => !each.Tariff.IsPriced).Id is { } unpriced)
+        {
+            _reasons.Add($"Tariff {unpriced} cannot be priced");
+            return [];
+        }
+
+        if (valid.Length == 0)
+        {
+            _reasons.Add(ids.Count == 0
+                ? "A connector has no tariff_ids"
+                : $"The backend has sent no valid roaming tariff {string.Join(" or ", ids)}");
+        }
+
+        return [.. valid.Select(each => each.Tariff.Json!["id"]!.DeepClone())];
+    }
+
+    private (JsonObject? Json, bool IsPriced) Load(BackendKey key)
+    {
+        if (_tariffs.TryGetValue(key, out (JsonObject? Json, bool IsPriced) loaded))
+        {
+            return loaded;
+        }
+
+        TariffRow? row = _findTariff(key);
+        ValidUntil = (row?.Versions ?? [])
+            .SelectMany(each => (DateTimeOffset?[])
+                [each.TimeOf("start_date_time"), each.TimeOf("end_date_time")])
+            .OfType<DateTimeOffset>().Where(time => time > _now).Append(ValidUntil).Min();
+        if (row?.At(_now) is not { } json || !SiteJson.IsForRoaming(json))
+        {
+            return _tariffs[key] = (null, false);
+        }
+
+        json["id"] = row.Id.Name;
+        return _tariffs[key] = (json, SiteJson.PricesOf(json, out _) is not null);
+    }
+
+    private PutEvse ToBody(FolderEvse evse, int evsesAtLocation)
+    {
+        if (!_state.Edition.HasBackendEvses)
+        {
+            return new(evse.Id, evse.Location, SiteNames.NoStation, evse.Connectors, evse.Tariff);
+        }
+
+        // A promise needs a second EVSE, to which the reservation can move.
+        ReservationGuarantee keeps = _connection.Get(SiteSettings.Keeps) switch
+        {
+            _ when !evse.IsOffered => ReservationGuarantee.None,
+            "locked" when Rows.Find(each => each.Evse.Id == evse.Id)!.Evse.Can("RESERVABLE") =>
+                ReservationGuarantee.Locked,
+            "promised" when evsesAtLocation > 1 => ReservationGuarantee.Promised,
+            _ => ReservationGuarantee.None,
+        };
+        Digest? meterKey = _meterKeys.TryGetValue(evse.Id, out Digest sent)
+            ? sent
+            : _state.Evses.GetValueOrDefault(evse.Id)?.Published.MeterKey;
+        return new(
+            evse.Id, evse.Location, null, evse.Connectors, evse.Tariff, evse.Label, meterKey,
+            keeps);
+    }
+
+    private Body ToLedgerTime(Body body) => body is PutLocation { Hours: { } hours } location
+        ? location with
+        {
+            Hours = hours with
+            {
+                Opened = ToLedgerTime(hours.Opened),
+                Closed = ToLedgerTime(hours.Closed),
+            },
+        }
+        : body;
+
+    private ImmutableArray<TimeWindow> ToLedgerTime(ImmutableArray<TimeWindow> windows) =>
+    [
+        .. windows.Select(each =>
+            new TimeWindow(_state.Clock.ToLedger(each.From), _state.Clock.ToLedger(each.Until))),
+    ];
+}

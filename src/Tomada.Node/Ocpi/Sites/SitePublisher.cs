@@ -1,0 +1,254 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Sites;
+
+/// <summary>
+/// Keeps the ledger equal to the stored locations and tariffs. It submits only differences, so it
+/// needs no record of its progress and can be stopped at any moment.
+/// </summary>
+internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendEvses evses)
+    : IDisposable
+{
+    private readonly Lock _lock = new();
+    private readonly SortedSet<LocationId> _changed = [];
+    private readonly HashSet<BackendKey> _changedTariffs = [];
+    private readonly Wakeup _wakeup = new(context.Clock);
+
+    // The semaphore guards the fields below it.
+    private readonly SemaphoreSlim _working = new(1);
+    private readonly Dictionary<BackendKey, HashSet<LocationId>> _usersOfTariff = [];
+    private readonly Dictionary<LocationId, DateTimeOffset> _dueAt = [];
+    private readonly SortedSet<(DateTimeOffset At, LocationId Location)> _schedule = [];
+    private (Edition, ClockAnchor)? _rules;
+
+    public FaultWatch Faults { get; } = new(evses, context.Clock);
+
+    private HandlerLedger Ledger => context.Ledger;
+
+    public void Mark(LocationId location) => Mark([location], []);
+
+    public void Mark(BackendKey tariff) => Mark([], [tariff]);
+
+    public void MarkAll(string? connection) => Mark(evses.Locations(connection), []);
+
+    public async Task RunAsync(CancellationToken ct)
+    {
+        // A failure may have dropped the locations that were being published.
+        MarkAll(null);
+        while (true)
+        {
+            await PublishAsync(ct);
+            await _wakeup.WaitAsync(SiteLimits.Tick, ct);
+        }
+    }
+
+    /// <summary>Publishes every location that has changed or is due.</summary>
+    /// <returns>False if a transaction failed. Its location is tried again later.</returns>
+    public async Task<bool> PublishAsync(CancellationToken ct)
+    {
+        await _working.WaitAsync(ct);
+        try
+        {
+            bool isDone = true;
+            bool hasWorked = MarkDue();
+            for (List<SiteChanges> batch = TakeBatch(); batch.Count > 0; batch = TakeBatch())
+            {
+                await PublishAsync(batch, ct);
+                isDone &= !batch.Exists(each => each.HasFailed);
+                hasWorked = true;
+                MarkDue();
+            }
+
+            if (hasWorked)
+            {
+                await WithdrawTariffsAsync(context.Database.Read(rows.ListDeletedTariffs), ct);
+            }
+
+            return isDone;
+        }
+        finally
+        {
+            _working.Release();
+        }
+    }
+
+    /// <summary>Withdraws those of the tariffs that no EVSE uses.</summary>
+    public async Task WithdrawTariffsAsync(IEnumerable<TariffRow> tariffs, CancellationToken ct)
+    {
+        foreach (TariffRow[] part in tariffs
+            .Where(each => SiteChanges.IsUnused(Ledger.State(), each.Id))
+            .Chunk(SiteLimits.InFlightMax))
+        {
+            await Task.WhenAll(part.Select(each => Ledger.Submit(new WithdrawTariff(each.Id), ct)));
+        }
+    }
+
+    public void Dispose() => _working.Dispose();
+
+    private void Mark(IEnumerable<LocationId> locations, IEnumerable<BackendKey> tariffs)
+    {
+        lock (_lock)
+        {
+            _changed.UnionWith(locations);
+            _changedTariffs.UnionWith(tariffs);
+        }
+
+        _wakeup.Set();
+    }
+
+    /// <summary>Marks the locations that are due; returns whether a tariff has changed.</summary>
+    private bool MarkDue()
+    {
+        LedgerState state = Ledger.State();
+        List<LocationId> due = _rules == (state.Edition, state.Clock) ? [] : [.. evses.Locations()];
+        _rules = (state.Edition, state.Clock);
+        due.AddRange(Faults.TakeDue().Select(evses.Find).OfType<BackendEvse>()
+            .Select(each => each.Location));
+        while (_schedule.Count > 0 && _schedule.Min.At <= context.Clock.GetUtcNow())
+        {
+            due.Add(_schedule.Min.Location);
+            _dueAt.Remove(_schedule.Min.Location);
+            _schedule.Remove(_schedule.Min);
+        }
+
+        lock (_lock)
+        {
+            bool hasTariffs = _changedTariffs.Count > 0;
+            _changed.UnionWith(due);
+            _changed.UnionWith(
+                _changedTariffs.SelectMany(key => _usersOfTariff.GetValueOrDefault(key, [])));
+            _changedTariffs.Clear();
+            return hasTariffs;
+        }
+    }
+
+    private List<SiteChanges> TakeBatch()
+    {
+        List<SiteChanges> batch = [];
+        for (int size = 0; size < SiteLimits.InFlightMax && TakeChanged() is { } id;)
+        {
+            if (context.Database.Read(db => Plan(db, id)) is { } changes)
+            {
+                batch.Add(changes);
+                size += Math.Max(1, changes.Plan.Rows.Count);
+            }
+        }
+
+        return batch;
+    }
+
+    private LocationId? TakeChanged()
+    {
+        lock (_lock)
+        {
+            return _changed.Count > 0 && _changed.Min is var id && _changed.Remove(id) ? id : null;
+        }
+    }
+
+    private SiteChanges? Plan(SqliteConnection db, LocationId id)
+    {
+        if (rows.FindLocation(db, id) is not { } row
+            || context.Partners.Find(row.Key.Connection)?.Connection is not { } connection)
+        {
+            return null;
+        }
+
+        SitePlan plan = new(
+            row, rows.ListEvses(db, id), key => rows.FindTariff(db, key), connection,
+            Ledger.State(), context.Clock.GetUtcNow());
+        foreach (BackendKey tariff in plan.Tariffs)
+        {
+            _usersOfTariff.TryAdd(tariff, []);
+            _usersOfTariff[tariff].Add(id);
+        }
+
+        return new SiteChanges(plan, connection, Faults);
+    }
+
+    private async Task PublishAsync(List<SiteChanges> batch, CancellationToken ct)
+    {
+        // Other members fetch the details when they see the location on the ledger.
+        await Task.WhenAll(batch.Select(
+            each => context.Database.WriteAsync(db => SaveDetails(db, each))));
+        await SubmitAsync(batch, each => each.TariffsAndLocation(Ledger.State()), ct);
+        await SubmitAsync(batch, each => each.Evses(Ledger.State()), ct);
+        await SubmitAsync(batch, each => each.Offers(Ledger.State(), Ledger.Now()), ct);
+        await context.Database.WriteAsync(db => batch.ForEach(each => Report(db, each)));
+        batch.ForEach(Schedule);
+    }
+
+    private async Task SubmitAsync(
+        List<SiteChanges> batch, Func<SiteChanges, IEnumerable<Body>> step, CancellationToken ct)
+    {
+        // Many locations share a tariff, which is submitted once.
+        foreach (IGrouping<object, (SiteChanges Site, Body Body)>[] part in batch
+            .SelectMany(step, (site, body) => (Site: site, Body: body))
+            .GroupBy(each => each.Body is PutOcpiTariff tariff ? tariff.Id : (object)each.Body)
+            .Chunk(SiteLimits.InFlightMax))
+        {
+            Submission[] ends =
+                await Task.WhenAll(part.Select(same => Ledger.Submit(same.Last().Body, ct)));
+            for (int i = 0; i < part.Length; i++)
+            {
+                Outcome? outcome = ends[i].Outcome;
+                foreach ((SiteChanges site, _) in part[i].Where(_ => outcome?.IsApplied != true))
+                {
+                    site.Fail(outcome is null ? null : ReasonMessages.Of(outcome));
+                }
+            }
+        }
+    }
+
+    private static void SaveDetails(SqliteConnection db, SiteChanges changes)
+    {
+        SitePlan plan = changes.Plan;
+        if (!changes.IsLive || !plan.Rows.Exists(each => each.Status.Exists()))
+        {
+            SiteDetails.Remove(db, plan.Location.Id);
+        }
+        else if (plan.Details is { } details)
+        {
+            SiteDetails.Put(db, plan.Location.Id, details, plan.Evses.Values.Select(evse =>
+                new SiteEvse(evse.Evse, evse.Evse.Name, evse.Connectors.ToDictionary(
+                    each => each.Number, each => OutgoingIds.Connector(each.Number)))));
+        }
+    }
+
+    private void Report(SqliteConnection db, SiteChanges changes)
+    {
+        BackendKey key = changes.Plan.Location.Key;
+        if (changes.FindProblem(Ledger.State()) is { } problem)
+        {
+            context.Problems.Raise(db, problem);
+        }
+        else
+        {
+            OcpiProblems.Clear(db, key.Connection, SiteProblems.Location, key.ToString());
+        }
+    }
+
+    private void Schedule(SiteChanges changes)
+    {
+        // On a fast ledger clock, an offer could expire between two regular comparisons.
+        TimeSpan[] waits =
+        [
+            changes.HasFailed ? SiteLimits.RetryAfter : SiteLimits.CompareEvery,
+            SiteLimits.OfferLife / 4 / Ledger.State().Clock.Factor,
+        ];
+        DateTimeOffset due = context.Clock.GetUtcNow() + waits.Min();
+        due = changes.Plan.ValidUntil < due ? changes.Plan.ValidUntil : due;
+        LocationId id = changes.Plan.Location.Id;
+        if (_dueAt.TryGetValue(id, out DateTimeOffset before))
+        {
+            _schedule.Remove((before, id));
+        }
+
+        _dueAt[id] = due;
+        _schedule.Add((due, id));
+    }
+}
