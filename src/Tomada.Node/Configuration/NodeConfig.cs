@@ -48,6 +48,8 @@ namespace Tomada.Node.Configuration;
 /// none, so these headers are ignored.</param>
 /// <param name="Map">A PMTiles file or tile server for the map of the web apps. Default: the map
 /// shows the node's own roads and towns.</param>
+/// <param name="PublicOcpiFeed">Whether http.listen serves the company's own locations and tariffs
+/// to everyone as OCPI 2.3.0. Default: false.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -68,7 +70,8 @@ public sealed record NodeConfig(
     ImmutableArray<IPNetwork>? TrustedProxies = null,
     StaffConfig? Staff = null,
     BackupConfig? Backup = null,
-    MapConfig? Map = null)
+    MapConfig? Map = null,
+    bool? PublicOcpiFeed = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -102,7 +105,8 @@ public sealed record NodeConfig(
             Codecs.List(AddressCodec.Range, 1, NodeLimits.TrustedProxiesMax))
         .Optional(18, "staff", x => x.Staff, StaffConfig.Codec)
         .Optional(19, "backup", x => x.Backup, BackupConfig.Codec)
-        .Optional(20, "map", x => x.Map, MapConfig.Codec);
+        .Optional(20, "map", x => x.Map, MapConfig.Codec)
+        .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

@@ -31,6 +31,7 @@ public partial class LimitReferenceTests
         ("Driver app", "Node", "DriverAppLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
+        ("Locations and tariffs sent by OCPI", "Node", "FeedLimits"),
         ("OCPI simulator", "OcpiSimulator", "SimulatorLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),

@@ -2,6 +2,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -23,7 +24,10 @@ internal sealed class OcpiFeature(
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        OcpiService service = Own(new OcpiService(CreateParts()));
+        // Other members' backends need this company's statuses, even while its OCPI is off.
+        OcpiParts parts = CreateParts();
+        FeedSource.Serve(parts, null);
+        OcpiService service = Own(new OcpiService(parts));
         status.Ocpi = service;
         health.Add(service.CheckHealth);
         tasks.Add(service.RunAsync);
@@ -33,6 +37,7 @@ internal sealed class OcpiFeature(
     private OcpiParts CreateParts() => new(settings.DataDirectory, clock, logger)
     {
         Ledger = HandlerLedger.Of(ledger.Client),
+        IsAlwaysOn = settings.Config.PublicOcpiFeed == true,
         Calls = peers.Network.Calls,
         Store = store,
         History = status.History!,

@@ -4,6 +4,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Stations;
@@ -83,6 +84,12 @@ internal sealed partial class PublicApiFeature(
     private void MapBroker(IEndpointRouteBuilder routes)
     {
         driverApp.Service.Map(routes);
+        if (config.PublicOcpiFeed == true)
+        {
+            RequestDelegate feed = new PublicFeed(status.Ocpi!.Open().Context).ServeAsync;
+            routes.MapGet(PublicFeed.Template, feed);
+        }
+
         (devices.Handlers.Broker as EmbeddedBroker)?.ServeOn(routes);
         if (DeviceListener.Find(settings.DataDirectory, config.Mqtt) is { } external)
         {

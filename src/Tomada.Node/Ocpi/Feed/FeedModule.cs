@@ -10,7 +10,7 @@ namespace Tomada.Node.Ocpi.Feed;
 /// Gives eMSP backends the network's locations, statuses and tariffs, by push and by pull. It does
 /// no work unless the node has such a backend or a public feed.
 /// </summary>
-internal sealed class FeedModule : OcpiModule, IDisposable
+internal sealed class FeedModule : OcpiModule
 {
     private readonly OcpiContext _context;
     private readonly FeedPusher _pusher;
@@ -49,10 +49,8 @@ internal sealed class FeedModule : OcpiModule, IDisposable
     /// <summary>Returns whether one of the company's backends publishes a tariff.</summary>
     public Func<TariffId, bool> IsBackendTariff { get; set; } = _ => false;
 
-    public bool HasPublicFeed { get; set; }
-
     private Scope Needed => _context.Partners.All.Any(each => each.IsEmsp) ? Scope.Network
-        : HasPublicFeed ? Scope.Own
+        : _context.Parts.IsAlwaysOn ? Scope.Own
         : Scope.None;
 
     public override async Task RunAsync(CancellationToken ct)
@@ -69,6 +67,13 @@ internal sealed class FeedModule : OcpiModule, IDisposable
             await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await first;
             ct.ThrowIfCancellationRequested();
+
+            // A backend that has unregistered may come back.
+            if (scope == Scope.Network
+                && _context.Partners.All.All(each => each is { IsRegistered: true, IsEmsp: false }))
+            {
+                await _context.Database.WriteAsync(DeleteNetwork);
+            }
         }
     }
 
@@ -78,8 +83,20 @@ internal sealed class FeedModule : OcpiModule, IDisposable
     public override Task RemoveAsync(OcpiPartner partner, CancellationToken ct) =>
         _context.Database.WriteAsync(db => FeedPusher.Forget(db, partner));
 
-    /// <summary>The node goes on serving its statuses without the database.</summary>
-    public void Dispose() => FeedSource.Serve(_context.Parts, null);
+    /// <summary>Deletes the other members' data, which only an eMSP backend needs.</summary>
+    private void DeleteNetwork(SqliteConnection db)
+    {
+        string self = _context.Ledger.Self.Value;
+        db.Execute(
+            """
+            DELETE FROM feed_evses
+            WHERE location IN (SELECT number FROM feed_locations WHERE company != ?1)
+            """,
+            self);
+        db.Execute("DELETE FROM feed_locations WHERE company != ?1", self);
+        db.Execute("DELETE FROM feed_tariffs WHERE company != ?1", self);
+        db.Execute("DELETE FROM feed_details WHERE company != ?1", self);
+    }
 
     private Task UpdateAsync(Scope scope, CancellationToken ct) => scope switch
     {

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Peers.Calls;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;
@@ -88,7 +89,7 @@ internal sealed class FeedSource
     {
         Admit(from);
         List<byte[]> details = [];
-        long room = Peers.Calls.CallLimits.CallBytesMax - (2 * FeedLimits.DetailBytesMax);
+        long room = CallLimits.CallBytesMax - (2 * FeedLimits.DetailBytesMax);
         foreach (string name in request.Locations.TakeWhile(_ => room > 0))
         {
             LocationId id = new(_parts.Ledger.Self, name);

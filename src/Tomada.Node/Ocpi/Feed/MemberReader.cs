@@ -3,7 +3,6 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;
@@ -55,9 +54,9 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
             {
                 isRead = await ReadAsync(ct);
             }
-            catch (StoreFailedException failure)
+            catch (Exception failure) when (!ct.IsCancellationRequested)
             {
-                context.Logger.WorkFailed($"Storing the location details of {member}", failure);
+                context.Logger.WorkFailed($"Reading the statuses and details of {member}", failure);
             }
 
             await Task.Delay(isRead ? s_pause : FeedLimits.RetryInterval, context.Clock, ct);
