@@ -190,7 +190,8 @@ public sealed class FeedTests
             """;
         await world.BaobaDatabase.WriteAsync(db => SiteDetails.Store(
             db, id, SiteDetails.Hash(Encoding.UTF8.GetBytes(Claimed)), Claimed));
-        await world.UntilAsync(() => world.Backend.Find("locations", Site)!.Count > 13);
+        await world.UntilAsync(
+            () => world.Backend.Find("locations", Site)!.ContainsKey("postal_code"));
 
         JsonObject sent = world.Backend.Find("locations", Site)!;
         FeedObjectTests.AssertValid("2.2.1", "Location", sent);

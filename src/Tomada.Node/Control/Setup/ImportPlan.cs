@@ -13,7 +13,7 @@ internal sealed class ImportPlan
     private const string Unchanged = "UNCHANGED";
 
     /// <summary>The key of an imported EVSE. Adding an OCPP station replaces it.</summary>
-    public static readonly PublicKey NoStation = Ocpi.Sites.SiteNames.NoStation;
+    public static readonly PublicKey NoStation = Node.Ocpi.Sites.SiteNames.NoStation;
 
     private readonly LedgerState _state;
     private readonly List<(Body Body, string Change)> _records = [];

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -92,8 +93,11 @@ internal sealed class FeedWriter(
     {
         LocationId id = location.Location;
         JsonObject details = FeedJson.Parse(SiteDetails.Find(db, id) ?? "{}");
+
+        // Before edition 3, a backend's EVSEs have the same placeholder key as imported ones.
         bool isFromBackend = id.Company == context.Ledger.Self
-            && (details.Count > 0 || evses.Any(each => each.IsAtBackend));
+            && (details.Count > 0 || evses.Any(each => each.IsAtBackend
+                || (row?.IsFromBackend == true && each.StationKey == SiteNames.NoStation)));
         string json = LocationJson.Write(state, location, details).ToJsonString();
         (long now, long version) = (Later(row?.Updated), (row?.Version ?? 0) + 1);
         List<EvseRow> changed = [];
