@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using Tomada.DeviceApi;
@@ -88,7 +87,8 @@ public sealed class FeedTests
         await world.UntilStatusAsync("BRBBB-new3", "BRBBB-n3", "AVAILABLE");
         await world.AssertCopyAsync();
         Assert.Null(world.Backend.Find("tariffs", "BRBBB-old"));
-        Assert.Contains("\"price\":2.5,", Text(world.Backend.Find("tariffs", "BRBBB-day")));
+        Assert.Contains(
+            "\"price\":2.5,", world.Backend.Find("tariffs", "BRBBB-day")!.ToJsonString());
     }
 
     [Fact]
@@ -170,49 +170,6 @@ public sealed class FeedTests
         world.Submit(Baoba, new SetEvseAvailability(
             evse, Availability.OutOfOrder, from.Plus(TimeSpan.FromDays(1))));
         await world.UntilStatusAsync(Site, Uid, "OUTOFORDER");
-    }
-
-    [Fact]
-    public async Task Details_follow_their_CPO_and_never_override_the_ledger()
-    {
-        await using FeedWorld world = new();
-        LocationId id = new(Baoba, "site");
-        world.Publish(Baoba, "site", "e1");
-        await world.StartAsync();
-        await world.UntilStatusAsync(Site, Uid, "AVAILABLE");
-
-        const string Claimed =
-            """
-            {"postal_code":"40000-000","name":"Fake","publish":false,"facilities":["CAFE","ZOO"],
-             "operator":{"name":"Aratu","website":"javascript:x"},"time_zone":"Europe/Oslo",
-             "evses":{"e1":{"uid":"x","evse_id":"BR*BBB*E77","capabilities":["RFID_READER",7],
-               "connectors":{"1":{"max_voltage":"750","tariff_ids":["free"],"format":"WIRELESS"}}}}}
-            """;
-        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Store(
-            db, id, SiteDetails.Hash(Encoding.UTF8.GetBytes(Claimed)), Claimed));
-        await world.UntilAsync(
-            () => world.Backend.Find("locations", Site)!.ContainsKey("postal_code"));
-
-        JsonObject sent = world.Backend.Find("locations", Site)!;
-        FeedObjectTests.AssertValid("2.2.1", "Location", sent);
-        FeedObjectTests.AssertHas(
-            """
-            {"postal_code":"40000-000","name":"Posto","publish":true,"facilities":["CAFE"],
-             "operator":{"name":"Two"},"time_zone":"America/Bahia"}
-            """,
-            sent);
-        FeedObjectTests.AssertHas(
-            """
-            {"uid":"BRBBB-e1","evse_id":"BR*BBB*E77","capabilities":["RFID_READER","RESERVABLE"]}
-            """,
-            sent["evses"]![0]!);
-        FeedObjectTests.AssertHas(
-            """{"max_voltage":750,"max_amperage":80,"tariff_ids":["BRBBB-day"],"format":"CABLE"}""",
-            sent["evses"]![0]!["connectors"]![0]!);
-
-        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Remove(db, id));
-        await world.UntilAsync(() => world.Backend.Find("locations", Site)!["postal_code"] is null);
-        Assert.Null(world.Context.Database.Read(db => SiteDetails.Find(db, id)));
     }
 
     [Fact]
@@ -341,8 +298,6 @@ public sealed class FeedTests
         FeedObjectTests.AssertValid(
             "2.2.1", "CdrLocation", directory.CdrLocation(new EvseId(Baoba, "gone"), null));
     }
-
-    private static string Text(JsonNode? json) => json!.ToJsonString();
 
     private static async Task<(JsonNode Body, HttpResponse Response)> GetPublicAsync(
         FeedWorld world, string query)

@@ -130,12 +130,13 @@ internal sealed class FeedWorld : IAsyncDisposable
     public async Task UntilAsync(Func<bool> holds)
     {
         Stopwatch waited = Stopwatch.StartNew();
+        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(1));
         while (!holds())
         {
             Assert.True(
                 waited.Elapsed < TimeSpan.FromSeconds(60), string.Join('\n', _backend.Requests));
             Clock.Advance(TimeSpan.FromMilliseconds(50));
-            await Task.Delay(1, TestContext.Current.CancellationToken);
+            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
         }
     }
 
