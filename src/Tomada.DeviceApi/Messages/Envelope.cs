@@ -90,7 +90,8 @@ public sealed record Envelope(
     public bool TryRead<T>([NotNullWhen(true)] out T? body, [NotNullWhen(false)] out string? why)
         where T : class, IDeviceBody<T> => TryReadElement(Body, "body", out body, out why);
 
-    internal static bool TryReadElement<T>(
+    /// <summary>Reads a body that arrived without an envelope, under a field name.</summary>
+    public static bool TryReadElement<T>(
         JsonElement element,
         string name,
         [NotNullWhen(true)] out T? body,

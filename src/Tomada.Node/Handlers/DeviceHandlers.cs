@@ -75,6 +75,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         Statuses = new EvseStatuses(_ledger, _stations);
         PlanHandler plans =
             new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
+        BackendTrips = new BackendTrips(_ledger, plans, _loop, options.Owners);
         _own = new OwnTrips(
             _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
         _trips = new TripHandler(
@@ -106,6 +107,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>The statuses of the company's EVSEs.</summary>
     internal EvseStatuses Statuses { get; }
+
+    /// <summary>Plans and prices the trips of the company's OCPI backends.</summary>
+    internal BackendTrips BackendTrips { get; }
 
     /// <summary>How devices are heard and spoken to.</summary>
     public DeviceBroker Broker { get; }

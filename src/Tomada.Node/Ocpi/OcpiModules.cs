@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Sites;
@@ -23,6 +24,7 @@ internal static class OcpiModules
         // Cards and commands of an eMSP backend.
 
         // Bookings of an eMSP backend.
+        ReservationRows.Tables, BookingLocations.Tables,
     ];
 
     /// <summary>Constructs the modules. A module may use those before it.</summary>
@@ -46,6 +48,7 @@ internal static class OcpiModules
         modules.Add(emsp);
 
         // Bookings of an eMSP backend.
+        modules.Add(BookingsModule.Create(context, emsp));
 
         return modules;
     }

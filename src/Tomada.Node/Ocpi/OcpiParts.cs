@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -43,6 +44,8 @@ internal sealed record OcpiParts(string DataDirectory, TimeProvider Clock, ILogg
 
     /// <summary>Whether the modules run without a connection too.</summary>
     public bool IsAlwaysOn { get; init; }
+
+    public ITripServices Trips { get; init; } = null!;
 
     /// <summary>Replaces the network in tests.</summary>
     public HttpMessageHandler? Http { get; init; }

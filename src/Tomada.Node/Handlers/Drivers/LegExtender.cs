@@ -32,8 +32,20 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
     public async Task RunAsync(CancellationToken ct)
     {
         using PeriodicTimer timer = new(HandlerLimits.Tick, wall);
+        int sources = 1;
         while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
         {
+            // After a restart, a backend's legs become known later than their running sessions.
+            if (sources != emsp.LegSourceCount)
+            {
+                sources = emsp.LegSourceCount;
+                LedgerState state = ledger.State();
+                foreach (SessionId session in state.Sessions.Keys)
+                {
+                    Watch(state, session.Leg);
+                }
+            }
+
             foreach ((LegId id, Watched watched) in _legs)
             {
                 if (watched.Submitted.IsCompleted)

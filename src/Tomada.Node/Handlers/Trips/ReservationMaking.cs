@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -34,6 +35,23 @@ internal static class ReservationMaking
             Why: $"the tariff of {changed.Evse} is no longer {changed.Tariff}; send "
                 + "request/preview for the current price",
             Reason: "PRICE_CHANGED");
+    }
+
+    /// <summary>Builds the transaction for a request that was not rejected.</summary>
+    public static ProposeTrip Propose(
+        HandlerLedger ledger, LedgerState state, ReserveRequest request,
+        ImmutableArray<byte[]> secrets, ImmutableSortedSet<CompanyId> silent,
+        (TripId Trip, int? Leg)? replaced)
+    {
+        replaced = Replaced(state, replaced);
+        return new ProposeTrip(
+            Pseudonym(),
+            PriorityOf(state, ledger.Self, request),
+            DecideWithinMs(state, request, silent),
+            [.. request.Legs.Select((leg, i) => Pin(state, leg, secrets[i]))],
+            replaced?.Trip,
+            WaitMaking.Make(state, ledger.Now(), request, secrets),
+            replaced?.Leg);
     }
 
     /// <summary>Returns the name of the ledger rule that rejected a transaction.</summary>

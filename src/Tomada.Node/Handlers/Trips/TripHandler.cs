@@ -52,15 +52,8 @@ internal sealed class TripHandler(
         ImmutableArray<string> codes = [.. request.Legs.Select(
             _ => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length)))];
         ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
-        replaced = ReservationMaking.Replaced(state, replaced);
-        ProposeTrip proposal = new(
-            ReservationMaking.Pseudonym(),
-            ReservationMaking.PriorityOf(state, ledger.Self, request),
-            ReservationMaking.DecideWithinMs(state, request, silent()),
-            [.. request.Legs.Select((leg, i) => ReservationMaking.Pin(state, leg, secrets[i]))],
-            replaced?.Trip,
-            WaitMaking.Make(state, ledger.Now(), request, secrets),
-            replaced?.Leg);
+        ProposeTrip proposal =
+            ReservationMaking.Propose(ledger, state, request, secrets, silent(), replaced);
 
         // The secrets first: a trip whose secrets are lost could never be used.
         store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);

@@ -47,5 +47,6 @@ internal sealed class OcpiFeature(
         Cpo = devices.Handlers.Cpo!,
         Emsp = emsp.Service,
         SignedValues = signed.Service,
+        Trips = devices.Handlers.BackendTrips,
     };
 }

@@ -49,6 +49,11 @@ public static class OcpiSettings
             ? null
             : "Use company IDs with commas between them, or none.");
 
+    public static OcpiSetting Trips { get; } = OcpiSetting.Flag(
+        "trips",
+        "Offer the tomada-trips and bookings modules from OCPI 2.2.1 on, so that an eMSP's app can "
+        + "plan and book whole trips.");
+
     /// <summary>The settings of the connection itself, and those of its modules.</summary>
     public static ImmutableArray<OcpiSetting> All { get; } =
     [
@@ -64,5 +69,6 @@ public static class OcpiSettings
         // Cards and commands of an eMSP backend.
 
         // Bookings of an eMSP backend.
+        Trips,
     ];
 }

@@ -64,6 +64,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public ILogger Logger => _parts.Logger;
 
+    /// <summary>The number of makers of reservations. It grows when OCPI starts.</summary>
+    public int LegSourceCount => _legSources.Length;
+
     /// <summary>Works until it is canceled. A failure must stop the node.</summary>
     public async Task RunAsync(CancellationToken ct)
     {

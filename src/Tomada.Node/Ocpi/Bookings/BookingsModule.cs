@@ -1,0 +1,196 @@
+using System.Globalization;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Configuration;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Bookings;
+
+/// <summary>
+/// Lets an eMSP's backend reserve every member's EVSEs: by the Bookings module, by the
+/// tomada-trips module, and by RESERVE_NOW.
+/// </summary>
+internal sealed class BookingsModule : OcpiModule, IDisposable
+{
+    private const string OutboxKind = "booking";
+
+    private readonly OcpiContext _context;
+    private readonly BookingLocations _locations;
+    private EmspService? _emsp;
+
+    public BookingsModule(OcpiContext context, SessionsConfig config)
+    {
+        _context = context;
+        _locations = new BookingLocations(context);
+        Service = new ReservationService(context);
+        Service.Changed += Mark;
+        ReservationRequests requests = new(context, Service, config);
+        Commands = new ReserveCommands(context, Service, requests);
+        context.Outbox.Register(OutboxKind, SendAsync);
+        context.Outbox.Register(BookingLocations.OutboxKind, _locations.SendAsync);
+        context.Outbox.Register(ReserveCommands.OutboxKind, Commands.SendAsync);
+
+        BookingRoutes routes = new(context, Service, requests);
+        const string Locations = BookingLocations.Segment;
+        MapBookings(HttpMethod.Get, "", ObjectKind.Booking, routes.ListAsync);
+        MapBookings(HttpMethod.Post, "", ObjectKind.Booking, routes.PostAsync);
+        MapBookings(HttpMethod.Get, Locations, ObjectKind.BookingLocation, _locations.ListAsync);
+        MapBookings(
+            HttpMethod.Get, Locations + "/{id}", ObjectKind.BookingLocation, _locations.GetAsync);
+        MapBookings(
+            HttpMethod.Get, Locations + "/{id}/{calendar_id}", ObjectKind.Calendar,
+            _locations.GetAsync);
+        MapTrips(HttpMethod.Post, "plans", new TripPlans(context).PostAsync);
+        MapTrips(HttpMethod.Post, "trips", routes.PostTripAsync);
+        MapTrips(HttpMethod.Get, "trips/{trip_id}", routes.GetTripAsync);
+    }
+
+    public ReservationService Service { get; }
+
+    public ReserveCommands Commands { get; }
+
+    /// <summary>Creates the module, and lets the backend's cards and commands reach it.</summary>
+    public static BookingsModule Create(OcpiContext context, EmspModule emsp)
+    {
+        BookingsModule module = new(context, context.Parts.Emsp.Config);
+        module._emsp = context.Parts.Emsp;
+        module._emsp.AddLegSource(module.FindLeg);
+        emsp.Commands.Handle("RESERVE_NOW", module.Commands.ReserveAsync);
+        emsp.Commands.Handle("CANCEL_RESERVATION", module.Commands.CancelAsync);
+        return module;
+    }
+
+    /// <summary>Returns whether bookings and booking locations are pushed to a backend.</summary>
+    public static bool IsReceiver(OcpiPartner partner) =>
+        HasBookings(partner.Connection, partner.Connection.Version)
+        && partner.Offers(ModuleIds.Bookings, OcpiSide.Receiver);
+
+    public static string KeyOf(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Finds the reservation of an outbox key, which starts with its number.</summary>
+    public static ReservationRow? Find(OcpiContext context, OutboxItem item) =>
+        context.Database.Read(db => ReservationRows.Find(
+            db, long.Parse(item.Key.Split(' ')[0], CultureInfo.InvariantCulture)));
+
+    /// <summary>Finds the driver and the secret of a leg that a backend reserved.</summary>
+    public DriverLeg? FindLeg(LegId leg) =>
+        _context.Database.Read(db => ReservationRows.FindStop(db, leg)) is { } stop
+            ? new DriverLeg(stop.Use.Driver, stop.Secret, stop.IsUntilFull) { Backend = stop.Use }
+            : null;
+
+    public override Task RunAsync(CancellationToken ct) =>
+        BlockFollower.RunTogetherAsync([Service.RunAsync, _locations.RunAsync], ct);
+
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
+        _locations.IntroduceAsync(partner, ct);
+
+    public override string? WhyNotRemove(OcpiPartner partner) =>
+        _context.Database.Read(db => ReservationRows.ListOpen(db, partner.Name)).Count
+            is > 0 and int count
+            ? $"The backend has {count} open reservation(s), which would be canceled."
+            : null;
+
+    public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        OcpiDatabase database = _context.Database;
+        List<long> open = database.Read(db => ReservationRows.ListOpen(db, partner.Name));
+        await Task.WhenAll(open.Select(number => database.WriteAsync(db => Cancel(db, number))));
+        foreach (long number in open)
+        {
+            while (await Service.WaitAsync(
+                number, IsSettled, Service.WallNow.Plus(BookingLimits.SubmissionExpiry), ct)
+                is { } row && !IsSettled(row.Value))
+            {
+                ct.ThrowIfCancellationRequested();
+            }
+        }
+
+        await database.WriteAsync(db =>
+        {
+            ReservationRows.Delete(db, ReservationRows.ListOf(db, partner.Name));
+            BookingLocations.Forget(db, partner.Name);
+        });
+    }
+
+    public void Dispose() => _emsp?.RemoveLegSource(FindLeg);
+
+    private static bool HasBookings(OcpiConnection connection, OcpiVersion version) =>
+        version >= OcpiVersion.V230 || HasTrips(connection, version);
+
+    private static bool HasTrips(OcpiConnection connection, OcpiVersion version) =>
+        version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips);
+
+    private static bool IsSettled(Reservation value) => !value.IsOpen || value.Cancellation is null;
+
+    private void Cancel(SqliteConnection db, long number)
+    {
+        if (ReservationRows.Find(db, number) is { Value.IsOpen: true } row)
+        {
+            Service.Update(db, row, row.Value with { Cancellation = ReservationRules.NoReason });
+        }
+    }
+
+    private void MapBookings(
+        HttpMethod method, string template, ObjectKind data, OcpiHandler handler)
+    {
+        ObjectKind body = method == HttpMethod.Post ? ObjectKind.BookingRequest : ObjectKind.None;
+        _context.Routes.Map(
+            new OcpiRoute(method, ModuleIds.Bookings, OcpiSide.Sender, template, body, data)
+            {
+                IsOffered = HasBookings,
+            },
+            handler);
+    }
+
+    private void MapTrips(HttpMethod method, string template, OcpiHandler handler)
+    {
+        ObjectKind body = method == HttpMethod.Post ? ObjectKind.Other : ObjectKind.None;
+        _context.Routes.Map(
+            new OcpiRoute(
+                method, ModuleIds.Trips, OcpiSide.Sender, template, body, ObjectKind.Other)
+            {
+                IsOffered = HasTrips,
+            },
+            handler);
+    }
+
+    private void Mark(SqliteConnection db, Reservation before, ReservationRow row)
+    {
+        bool isBooking = row.Value.Kind == ReservationKind.Booking;
+        if (_context.Partners.Find(row.Connection) is { } partner
+            && (isBooking
+                ? IsReceiver(partner)
+                : ReserveCommands.IsCanceledByCpo(before, row.Value)))
+        {
+            _context.Outbox.Mark(
+                db, row.Connection, isBooking ? OutboxKind : ReserveCommands.OutboxKind,
+                $"{KeyOf(row.Number)} {row.Value.Id}", OutboxPriority.Live);
+        }
+    }
+
+    private async Task<OcpiResponse?> SendAsync(OutboxItem item, CancellationToken ct)
+    {
+        if (!IsReceiver(item.Partner) || Find(_context, item) is not { } row)
+        {
+            return null;
+        }
+
+        OcpiConnection connection = item.Partner.Connection;
+        OcpiParty party = connection.PartyOf(row.Value.Stop.Terms.Evse.Company);
+        return await item.Partner.SendAsync(
+            new OcpiCall(
+                HttpMethod.Put, ModuleIds.Bookings, OcpiSide.Receiver,
+                party.CountryCode, party.PartyId, row.Value.Id)
+            {
+                Body = new BookingJson(_context.Ledger.State(), connection, _context.Ledger.Self)
+                    .WriteBooking(row),
+                BodyKind = ObjectKind.Booking,
+                From = party,
+                To = OcpiParty.Parse(row.Value.Stop.Use.Party),
+            },
+            ct);
+    }
+}
