@@ -32,6 +32,7 @@ public partial class LimitReferenceTests
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
         ("Locations and tariffs sent by OCPI", "Node", "FeedLimits"),
+        ("OCPI bookings", "Node", "BookingLimits"),
         ("OCPI simulator", "OcpiSimulator", "SimulatorLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),
