@@ -143,7 +143,8 @@ internal sealed class BookingNode : IAsyncDisposable
                 RequestOf(body) with
                 {
                     Path = OcpiRoutes.ValuesOf(route, path[1..]),
-                    Query = new QueryCollection(QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1))),
+                    Query = new QueryCollection(
+                        QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1))),
                 },
                 OcpiWorld.Stop).WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop);
         }

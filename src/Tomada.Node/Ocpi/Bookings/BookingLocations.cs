@@ -41,7 +41,7 @@ internal sealed class BookingLocations(OcpiContext context)
     public static StoreExtension Tables { get; } = new("booking-locations", [
         """
         CREATE TABLE booking_locations (
-            number INTEGER PRIMARY KEY AUTOINCREMENT, id TEXT NOT NULL UNIQUE COLLATE NOCASE,
+            number INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE COLLATE NOCASE,
             evse TEXT NOT NULL, location TEXT NOT NULL, company TEXT NOT NULL,
             updated INTEGER NOT NULL, hash BLOB NOT NULL);
         CREATE TABLE booking_receivers (connection TEXT PRIMARY KEY, settings TEXT NOT NULL);

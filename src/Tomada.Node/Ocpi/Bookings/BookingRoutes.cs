@@ -25,7 +25,7 @@ internal sealed class BookingRoutes(
         "NO_CANCELED", ReservationRules.NoReason,
     ];
 
-    public Task<OcpiReply> ListAsync(OcpiRequest request, CancellationToken ct)
+    public Task<OcpiReply> ListAsync(OcpiRequest request, CancellationToken _)
     {
         PageQuery page = request.ReadPage();
         long after = request.ReadCursorNumber();
@@ -50,7 +50,7 @@ internal sealed class BookingRoutes(
             ReservationRows.ListTrip(db, row.Connection, row.Value.TripId!)),
         ct);
 
-    public Task<OcpiReply> GetTripAsync(OcpiRequest request, CancellationToken ct) =>
+    public Task<OcpiReply> GetTripAsync(OcpiRequest request, CancellationToken _) =>
         Task.FromResult(context.Database.Read(db => ReservationRows.ListTrip(
             db, request.Partner.Name, request.Path["trip_id"])) is [_, ..] rows
             ? OcpiReply.Ok(Json(request).WriteTrip(rows))

@@ -28,12 +28,12 @@ internal sealed class ReserveCommands(
         before.Status == BookingStatus.Reserved
         && (after.Broken is not null || after.Status == BookingStatus.NoShow);
 
-    public Task<CommandReply> ReserveAsync(OcpiRequest request, CancellationToken ct) =>
+    public Task<CommandReply> ReserveAsync(OcpiRequest request, CancellationToken _) =>
         context.Ledger.State().Edition.HasBackendEvses
             ? context.Database.WriteAsync(db => Reserve(db, request.Partner, request.Fields))
             : Task.FromResult(CommandReply.Rejected(ReservationRequests.NeedsEdition));
 
-    public Task<CommandReply> CancelAsync(OcpiRequest request, CancellationToken ct) =>
+    public Task<CommandReply> CancelAsync(OcpiRequest request, CancellationToken _) =>
         context.Database.WriteAsync(db =>
         {
             OcpiFields fields = request.Fields;
