@@ -25,6 +25,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(ResolveOcpiRequest))]
 [JsonSerializable(typeof(OcpiListenRequest))]
 [JsonSerializable(typeof(OcpiAnswer))]
+[JsonSerializable(typeof(CheckOcpiRequest))]
+[JsonSerializable(typeof(OcpiCheckAnswer))]
 [JsonSerializable(typeof(OcpiHandshakeAnswer))]
 [JsonSerializable(typeof(OcpiTraceAnswer[]))]
 [JsonSerializable(typeof(OcpiProblemAnswer[]))]

@@ -26,6 +26,12 @@ public static class OcpiControlClient
         control.PostAsync<OcpiHandshakeAnswer>(
             PathOf(name, "renewal"), ControlClient.Json(request), stop);
 
+    /// <summary>Checks a backend. This pulls all its locations, so it can take minutes.</summary>
+    public static Task<OcpiCheckAnswer> CheckOcpiAsync(
+        this ControlClient control, string name, int days, CancellationToken stop) =>
+        control.PostAsync<OcpiCheckAnswer>(
+            PathOf(name, "check"), ControlClient.Json(new CheckOcpiRequest(days)), stop);
+
     /// <summary>Starts the removal. The connection is listed until it has ended.</summary>
     public static Task<OcpiAnswer> RemoveOcpiAsync(
         this ControlClient control, string name, bool force, CancellationToken stop) =>

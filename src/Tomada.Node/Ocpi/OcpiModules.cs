@@ -20,6 +20,7 @@ internal static class OcpiModules
         FeedModule.Tables,
 
         // Charging at a CPO backend.
+        Cpo.ChargingTables.Extension,
 
         // Cards and commands of an eMSP backend.
 
@@ -42,6 +43,8 @@ internal static class OcpiModules
         feed.IsBackendTariff = sites.Evses.Owns;
 
         // Charging at a CPO backend.
+        Cpo.ChargingModule charging = new(context, sites.Evses);
+        modules.Add(charging);
 
         // Cards and commands of an eMSP backend.
         EmspModule emsp = new(context);

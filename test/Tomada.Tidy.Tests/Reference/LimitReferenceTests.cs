@@ -26,6 +26,7 @@ public partial class LimitReferenceTests
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
+        ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),
         ("Cards", "Node", "CardLimits"),
         ("Sessions of your drivers", "Node", "EmspLimits"),
         ("Driver app", "Node", "DriverAppLimits"),

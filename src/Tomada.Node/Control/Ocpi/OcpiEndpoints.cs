@@ -63,6 +63,7 @@ internal sealed class OcpiEndpoints(NodeStatus status)
                 "Start to remove a connection, and withdraw what its backend published.", Name),
             (RemoveOcpiRequest request, HttpContext context) => RemoveAsync(request, context));
         routes.MapOcpiViews(status);
+        OcpiCheck.Map(routes, status);
     }
 
     private static ControlProblemException Conflict(string detail, string? portuguese = null) =>

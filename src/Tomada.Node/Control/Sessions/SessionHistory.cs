@@ -95,7 +95,8 @@ internal sealed class SessionHistory(
             new CpoFilter(Evse: query.Evse, From: EarliestStart(), Until: query.Until),
             before, pageSize) ?? [];
         _rows.AddRange(found.Select(each => each.Session)
-            .Where(each => each.State != CpoState.Reserved && !IsInEmspRecords(each))
+            .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
+                && !IsInEmspRecords(each))
             .Select(_describer.Describe));
         return found.Count == pageSize ? found[^1].Sequence : 0;
     }

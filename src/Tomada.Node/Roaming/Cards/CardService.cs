@@ -41,6 +41,7 @@ internal sealed partial class CardService : IAsyncDisposable
         Received = new ReceivedLists(self, _database, cardsMax, wall, log);
         Cards = new CardLookup(
             self, _database, Own, _aliases, company => Others.Contains(company), wall);
+        Accepted = new AcceptedCards(self, _database, _aliases, () => Others);
         calls.Handle(CardListCalls.Send, Received.ReceiveAsync);
         calls.Handle(CardListCalls.Withdraw, (emsp, _, ct) => Received.EraseAsync(emsp, ct));
     }
@@ -48,6 +49,8 @@ internal sealed partial class CardService : IAsyncDisposable
     public CompanyId Self { get; }
 
     public ICards Cards { get; }
+
+    public AcceptedCards Accepted { get; }
 
     public OwnCards Own { get; }
 

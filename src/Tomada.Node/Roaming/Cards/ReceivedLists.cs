@@ -33,6 +33,9 @@ internal sealed partial class ReceivedLists(
     private readonly TokenBuckets<CompanyId> _restarts =
         new(1 / 60.0, CardLimits.RestartsMax, wall);
 
+    /// <summary>Raised with the IDs of cards that may have changed on disk; null for any.</summary>
+    public event Action<IReadOnlyCollection<string>?>? Changed;
+
     public List<CompanyId> Emsps => database.Read(
         db => db.Select("SELECT emsp FROM lists", row => CompanyId.Parse(row.GetString(0))));
 
@@ -132,6 +135,7 @@ internal sealed partial class ReceivedLists(
                 "UPDATE listed SET is_blocked = 1 WHERE id = ?1 AND emsp = ?2 "
                 + "AND (alias = ?3 OR generation < ?4)",
                 card.Id, emsp.Value, card.Alias, list.Generation)));
+            Changed?.Invoke([.. page.Blocks.Select(each => each.Id)]);
         }
 
         ReceivedList after = Find(emsp)!;
@@ -170,6 +174,11 @@ internal sealed partial class ReceivedLists(
         if (!page.Cards.IsEmpty && !TryStore(emsp, list, page))
         {
             return ListRejection.TooManyCards;
+        }
+
+        if (!page.Cards.IsEmpty)
+        {
+            Changed?.Invoke([.. page.Cards.Select(each => each.Id)]);
         }
 
         if (!page.IsLast)
@@ -249,6 +258,7 @@ internal sealed partial class ReceivedLists(
         }
 
         database.Checkpoint();
+        Changed?.Invoke(null);
 
         static string? LastOfRange(SqliteConnection db, string after) => db.Select(
             "SELECT max(id) FROM (SELECT id FROM listed WHERE id > ?1 ORDER BY id LIMIT ?2)",

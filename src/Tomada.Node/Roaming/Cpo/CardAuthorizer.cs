@@ -15,8 +15,10 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Reply">Present if it may.</param>
 /// <param name="Code">The code of a rejection.</param>
 /// <param name="Why">The reason for a rejection. It never contains the card.</param>
+/// <param name="Leg">The reservation that the card opens.</param>
 internal sealed record CardVerdict(
-    string Result, AuthorizeReply? Reply, ReplyCode Code = ReplyCode.Ok, string? Why = null);
+    string Result, AuthorizeReply? Reply, ReplyCode Code = ReplyCode.Ok, string? Why = null,
+    LegSecret? Leg = null);
 
 /// <summary>Decides whether a card may charge, by asking its eMSP.</summary>
 internal sealed class CardAuthorizer(
@@ -32,10 +34,25 @@ internal sealed class CardAuthorizer(
     /// <param name="evses">The station's EVSEs at which the session may start.</param>
     /// <param name="request">The card, and the start if the session is already running.</param>
     /// <param name="ct">Canceled when the node stops.</param>
-    public async Task<CardVerdict> AuthorizeAsync(
-        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
+    public Task<CardVerdict> AuthorizeAsync(
+        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request,
+        CancellationToken ct) => CountAsync(DecideAsync(station, evses, request, null, ct));
+
+    /// <summary>Does the same, but ignores a reservation of the card's holder.</summary>
+    public Task<CardVerdict> AuthorizeAdHocAsync(
+        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request,
+        CancellationToken ct) => CountAsync(DecideAsync(station, evses, request, true, ct));
+
+    /// <summary>Creates the authorization of a session that has started, without asking or storing.
+    /// </summary>
+    public Grant? CreateOffline(string cardId, EvseId evse, Timestamp startedAt) =>
+        parts.Cards.Find(cardId) is { } card
+            ? CreateGrant(parts.Ledger.State(), card, [evse], startedAt)
+            : null;
+
+    private static async Task<CardVerdict> CountAsync(Task<CardVerdict> deciding)
     {
-        CardVerdict decision = await DecideAsync(station, evses, request, ct);
+        CardVerdict decision = await deciding;
         CpoMetrics.Authorized(decision.Result);
         return decision;
     }
@@ -44,7 +61,8 @@ internal sealed class CardAuthorizer(
         new(result, null, code, CpoParts.Brief(why));
 
     private async Task<CardVerdict> DecideAsync(
-        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
+        string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, bool? isAdHoc,
+        CancellationToken ct)
     {
         if (IsPaused(station))
         {
@@ -77,15 +95,15 @@ internal sealed class CardAuthorizer(
                 "the EVSE has no tariff; publish it with 'tomada company put-evse'");
         }
 
-        return await AskAsync(card, grant, request.StartedAt, ct);
+        return await AskAsync(card, grant, request.StartedAt, isAdHoc, ct);
     }
 
     private async Task<CardVerdict> AskAsync(
-        ListedCard card, Grant grant, Timestamp? startedAt, CancellationToken ct)
+        ListedCard card, Grant grant, Timestamp? startedAt, bool? isAdHoc, CancellationToken ct)
     {
         ImmutableArray<EvseId> evses = [.. grant.Offers.Select(each => each.Evse).Distinct()];
         AuthorizeResult? result = await parts.Calls.CallAsync(
-            card.Home, RoamingCalls.Authorize, new(grant.Id, card.Alias, evses, startedAt),
+            card.Home, RoamingCalls.Authorize, new(grant.Id, card.Alias, evses, startedAt, isAdHoc),
             CpoLimits.CallTimeout, ct);
         LedgerState state = parts.Ledger.State();
         string? wrong = result switch
@@ -171,7 +189,7 @@ internal sealed class CardAuthorizer(
         }
 
         return new CardVerdict(
-            "reservation", new(fallback?.Id, fallback?.StartBy, leg.Evse, leg.Secret));
+            "reservation", new(fallback?.Id, fallback?.StartBy, leg.Evse, leg.Secret), Leg: leg);
     }
 
     /// <summary>Creates an authorization without a voucher, for the EVSEs of one location.

@@ -103,6 +103,15 @@ internal static class CpoLimits
     /// </summary>
     public static TimeSpan VoucherWait { get; } = TimeSpan.FromDays(30);
 
+    /// <summary>How long an ended session waits for the backend's CDR before its last values are
+    /// billed, in ledger time. It waits at most half of the time that is left to report it.
+    /// </summary>
+    public static TimeSpan BackendCdrWait { get; } = TimeSpan.FromDays(7);
+
+    /// <summary>How often a backend's running session is checked against the next reservation, in
+    /// ledger time.</summary>
+    public static TimeSpan CalendarInterval { get; } = TimeSpan.FromSeconds(30);
+
     /// <summary>How far the clock of an eMSP or a station may be ahead, in wall time.</summary>
     public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromMinutes(5);
 

@@ -11,27 +11,37 @@ internal sealed class CpoService
 {
     private readonly CpoParts _parts;
     private readonly SessionBook _book;
+    private readonly StationRouter _stations;
     private readonly Func<Digest, SessionWorker> _createWorker;
 
     /// <param name="parts">The rest of the node.</param>
     /// <param name="database">Opened with <see cref="CpoStore.Extension"/>.</param>
     public CpoService(CpoParts parts, NodeStore database)
     {
-        _parts = parts;
+        _stations = new StationRouter(parts.Stations);
+        _parts = parts = parts with { Stations = _stations };
         Store = new CpoStore(database, parts.Wall);
         _book = new SessionBook(Store, parts.Logger);
         SessionPricing pricing = new(Store);
         VoucherChecks checks = new(parts, _book, pricing);
         EmspCalls emsp = new(parts, _book, pricing, checks);
-        SessionBilling billing = new(parts, _book, pricing, new(CpoLimits.SubmissionsMax));
+        LegUse legs = new(parts, _book, pricing);
+        SessionBilling billing = new(parts, _book, pricing, legs, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders = new(parts, Store, _book, pricing, checks);
-        _createWorker = id => new SessionWorker(id, parts, _book, pricing, emsp, billing);
         Cards = new CardAuthorizer(parts, Store, pricing, checks);
         Reports = new ReportIntake(parts, Store, _book, pricing);
+        BackendReports = new BackendIntake(parts, _book, pricing, Reports, legs);
+        _createWorker = id => new SessionWorker(
+            id, parts, _book, pricing, emsp, billing, BackendReports, _stations);
         Reserved = new ReservedSessions(parts, _book, emsp);
         Review = new SessionReview(parts, _book, pricing);
         parts.Calls.Handle(RoamingCalls.Start, orders.StartAsync);
         parts.Calls.Handle(RoamingCalls.Stop, orders.StopAsync);
+        parts.Calls.Handle(
+            RoamingCalls.Unlock,
+            (home, call, ct) => orders.MayOrder(home)
+                ? _stations.UnlockAsync(home, call, ct)
+                : Task.FromResult(RemoteOrders.Busy));
     }
 
     public TimeProvider Wall => _parts.Wall;
@@ -42,9 +52,14 @@ internal sealed class CpoService
 
     public ReportIntake Reports { get; }
 
+    public BackendIntake BackendReports { get; }
+
     public ReservedSessions Reserved { get; }
 
     public SessionReview Review { get; }
+
+    /// <summary>Sends the commands for a backend's EVSEs to it; null ends that.</summary>
+    public void Attach(ICpoBackend? backend) => _stations.Backend = backend;
 
     /// <summary>Works until it is canceled. An exception is a defect or a failed disk.</summary>
     public async Task RunAsync(CancellationToken ct)

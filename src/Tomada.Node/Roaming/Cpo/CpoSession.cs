@@ -56,6 +56,8 @@ internal enum CpoState
 /// <param name="Cdr">The CDR, once there is one.</param>
 /// <param name="Reservation">For a reserved session: its id on the ledger.</param>
 /// <param name="Home">The eMSP, if one is known.</param>
+/// <param name="Backend">Present if the company's backend reports it.</param>
+/// <param name="Next">A report of the backend that waits for a transaction to finish.</param>
 internal sealed record CpoSession(
     Digest Id,
     ReportRequest Report,
@@ -73,7 +75,9 @@ internal sealed record CpoSession(
     bool IsEndSent = false,
     SessionId? Cdr = null,
     SessionId? Reservation = null,
-    CompanyId? Home = null)
+    CompanyId? Home = null,
+    BackendFacts? Backend = null,
+    BackendReport? Next = null)
 {
     // Reasons quote what stations send, so any character must be storable.
     private static readonly Codec<string> s_text = Codecs.Bytes(0, 1 << 20).Convert(
@@ -92,6 +96,11 @@ internal sealed record CpoSession(
         .Field(1, "at", x => x.At, Timestamp.Codec)
         .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, long.MaxValue));
 
+    private static readonly Codec<BackendReport> s_next = RecordCodec<BackendReport>.Part()
+        .Field(1, "report", x => x.Report, s_report)
+        .Field(2, "stage", x => x.Stage, Codecs.Enum<BackendStage>())
+        .OptionalValue(3, "cdr", x => x.Cdr, Digest.Codec);
+
     public static Codec<CpoSession> Codec { get; } = RecordCodec<CpoSession>.Versioned(1)
         .Field(1, "id", x => x.Id, Digest.Codec)
         .Field(2, "report", x => x.Report, s_report)
@@ -109,7 +118,23 @@ internal sealed record CpoSession(
         .Field(14, "isEndSent", x => x.IsEndSent, Codecs.Bool)
         .OptionalValue(15, "cdr", x => x.Cdr, SessionId.Codec)
         .OptionalValue(16, "reservation", x => x.Reservation, SessionId.Codec)
-        .OptionalValue(17, "home", x => x.Home, CompanyId.Codec);
+        .OptionalValue(17, "home", x => x.Home, CompanyId.Codec)
+        .Optional(18, "backend", x => x.Backend, BackendFacts.Codec)
+        .Optional(19, "next", x => x.Next, s_next);
+
+    /// <summary>The reservation that pays for a backend's session.</summary>
+    public LegId? Leg => Backend?.Claim?.Key.Leg;
+
+    /// <summary>Whether it has a voucher or a reservation, or a voucher is being requested.
+    /// </summary>
+    public bool HasPayer => Voucher is not null || Grant?.Alias is not null || Leg is not null;
+
+    /// <summary>Whether it has ended, and is not reported until the backend's CDR comes.</summary>
+    public bool AwaitsCdr =>
+        this is { State: CpoState.Reporting, Backend.Stage: BackendStage.Ended, Decided: null };
+
+    /// <summary>Whether a transaction for it may be under way.</summary>
+    public bool IsSubmitting => State is CpoState.Reporting or CpoState.Revoking && !AwaitsCdr;
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
@@ -118,11 +143,13 @@ internal sealed record CpoSession(
 
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
-        || (!IsEndSent && (Voucher is not null || Grant?.Alias is not null));
+        || (!IsEndSent && HasPayer) || Next is not null;
 
     /// <summary>The billed start. Time at the EVSE before the authorization is free.</summary>
     public Timestamp Start =>
-        Voucher?.Start.From is { } from && from > Report.StartedAt ? from : Report.StartedAt;
+        (Voucher?.Start.From ?? Backend?.Claim?.At) is { } from && from > Report.StartedAt
+            ? from
+            : Report.StartedAt;
 
     /// <summary>The newest reading of the station.</summary>
     public EnergyReading Last => LastOf(Report);

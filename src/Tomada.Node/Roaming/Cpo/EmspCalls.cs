@@ -61,32 +61,31 @@ internal sealed class EmspCalls(
     }
 
     /// <summary>Sends a session's progress, and takes a higher cap or an order to stop.</summary>
-    /// <param name="session">A session with a voucher.</param>
+    /// <param name="session">A session with a voucher or a reservation.</param>
     /// <param name="needed">The cost that the cap should cover soon.</param>
     /// <param name="ct">Canceled when the node stops.</param>
     /// <returns>The updated session, or null if the eMSP did not respond.</returns>
     public async Task<CpoSession?> SendProgressAsync(
         CpoSession session, Money? needed, CancellationToken ct)
     {
-        Grant grant = session.Grant!;
         ReportRequest report = session.Report;
         bool isEnded = session.State != CpoState.Charging;
         bool isVoid = session.State is CpoState.Revoking or CpoState.WrittenOff;
-        Money cost = isVoid ? Money.Zero(session.Voucher!.Cap.Currency) : session.Cost!.Value;
+        Money cost = isVoid ? Money.Zero(session.Cost!.Value.Currency) : session.Cost!.Value;
         ProgressCall call = new(
-            grant.Id, null, report.Evse, session.Start, session.Readings()[^1].At,
+            session.Grant?.Id, session.Leg, report.Evse, session.Start, session.Readings()[^1].At,
             session.Total.EnergyWh, cost, isEnded, isEnded ? null : report.PowerW,
             report.SocPermille, needed);
-        if (await CallAsync(grant.Home, RoamingCalls.Progress, call, ct) is not { } result)
+        if (await CallAsync(session.Home!.Value, RoamingCalls.Progress, call, ct) is not { } result)
         {
             return null;
         }
 
-        SignedVoucher? higher = Higher(session, result.Voucher);
+        SignedVoucher? higher = session.Leg is null ? Higher(session, result.Voucher) : null;
         return await book.UpdateAsync(session.Id, now =>
         {
             string? stop = isEnded ? now!.Stop : now!.Stop ?? result.Stop;
-            Grant raised = grant with { Voucher = higher ?? grant.Voucher };
+            Grant? raised = higher is null ? now.Grant : now.Grant! with { Voucher = higher };
             return higher is null && stop == now.Stop
                 ? null
                 : now with { Grant = raised, Stop = stop };

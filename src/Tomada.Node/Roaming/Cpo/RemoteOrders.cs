@@ -11,19 +11,22 @@ internal sealed class RemoteOrders(
 {
     private static readonly OrderResult s_ok = new(ReplyCode.Ok, null, null, null);
 
-    private static readonly OrderResult s_busy =
-        CpoParts.Rejected(ReplyCode.Busy, "too many remote commands; try again in a moment");
-
     private readonly TokenBuckets<CompanyId> _rate =
         new(CpoLimits.OrdersPerSecond, CpoLimits.OrdersBurst, parts.Wall);
 
     private readonly RecordQuota _unused = new(parts.UnusedPerEmspMax);
 
+    public static OrderResult Busy { get; } =
+        CpoParts.Rejected(ReplyCode.Busy, "too many remote commands; try again in a moment");
+
+    /// <summary>Counts a command against the eMSP's rate limit.</summary>
+    public bool MayOrder(CompanyId home) => _rate.TryTake(home);
+
     public async Task<OrderResult> StartAsync(CompanyId home, StartCall call, CancellationToken ct)
     {
-        if (!_rate.TryTake(home))
+        if (!MayOrder(home))
         {
-            return s_busy;
+            return Busy;
         }
 
         LedgerState state = parts.Ledger.State();
@@ -61,9 +64,9 @@ internal sealed class RemoteOrders(
 
     public async Task<OrderResult> StopAsync(CompanyId home, StopCall call, CancellationToken ct)
     {
-        if (!_rate.TryTake(home))
+        if (!MayOrder(home))
         {
-            return s_busy;
+            return Busy;
         }
 
         return call switch
@@ -153,7 +156,11 @@ internal sealed class RemoteOrders(
             return CpoParts.Rejected(ReplyCode.NotFound, $"{home} has no such reservation here");
         }
 
-        return leg.State == LegState.Charging
+        // At a backend's EVSE, the leg is used only after energy has flowed.
+        bool mayRun = leg.State == LegState.Confirmed
+            && parts.Ledger.State().Evses.GetValueOrDefault(leg.Request.Evse)?.Published
+                is { IsAtBackend: true };
+        return leg.State == LegState.Charging || mayRun
             ? await parts.Stations.StopLegAsync(id, new(leg.Request.Evse, why), ct)
             : CpoParts.Rejected(ReplyCode.Conflict, $"the leg is {leg.State}, not charging");
     }

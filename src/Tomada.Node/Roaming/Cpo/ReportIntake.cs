@@ -30,7 +30,7 @@ internal sealed class ReportIntake(
 
     /// <summary>Brings absurd times into a range that can be priced. Staff still see them.
     /// </summary>
-    private ReportRequest Bounded(ReportRequest report)
+    public ReportRequest Bounded(ReportRequest report)
     {
         long nowMs = parts.Ledger.Now().UnixMs;
         long rangeMs = (long)CpoLimits.TimeRange.TotalMilliseconds;
@@ -46,7 +46,8 @@ internal sealed class ReportIntake(
             new(Math.Clamp(time.UnixMs, nowMs - rangeMs, nowMs + rangeMs));
     }
 
-    private CpoSession? Create(Digest id, ReportRequest report)
+    /// <summary>Creates a session. Returns null if too many are open.</summary>
+    public CpoSession? Create(Digest id, ReportRequest report)
     {
         if (!book.HasRoomFor(report))
         {
@@ -64,7 +65,8 @@ internal sealed class ReportIntake(
         return pricing.Priced(Authorize(session, report.Authorization));
     }
 
-    private CpoSession? Merge(CpoSession known, ReportRequest report)
+    /// <summary>Applies a report to its session. Returns null if that changes nothing.</summary>
+    public CpoSession? Merge(CpoSession known, ReportRequest report)
     {
         bool isNewer = IsNewer(report, known);
         if (known.State is not (CpoState.Charging or CpoState.Held))
@@ -80,11 +82,12 @@ internal sealed class ReportIntake(
             session = session with { Review = null };
         }
 
-        if (known.Grant is null)
+        if (known is { Grant: null, Leg: null })
         {
             session = Authorize(session, report.Authorization);
         }
-        else if (isNewer && known.Report.Connector is null && report.Connector is not null)
+        else if (isNewer && known is { Grant: not null, Report.Connector: null }
+            && report.Connector is not null)
         {
             session = session with
             {
@@ -111,7 +114,7 @@ internal sealed class ReportIntake(
     }
 
     /// <summary>Gives a session the authorization that it names, or stops it.</summary>
-    private CpoSession Authorize(CpoSession session, Digest? id)
+    public CpoSession Authorize(CpoSession session, Digest? id)
     {
         if (id is null)
         {

@@ -43,7 +43,9 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
     public async Task SendAsync(SessionId id, CancellationToken ct)
     {
         LedgerState state = parts.Ledger.State();
-        if (!state.Sessions.TryGetValue(id, out Session? known)
+
+        // The session's worker sends the progress of a backend's session.
+        if (!state.Sessions.TryGetValue(id, out Session? known) || known.Backend is not null
             || known.State != SessionState.Active || !CanCall(state, known.Home))
         {
             return;

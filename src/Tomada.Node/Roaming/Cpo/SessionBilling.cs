@@ -9,13 +9,32 @@ namespace Tomada.Node.Roaming.Cpo;
 /// from the ledger what was already done, and the ledger accepts each attempt only once.
 /// </summary>
 internal sealed class SessionBilling(
-    CpoParts parts, SessionBook book, SessionPricing pricing, SemaphoreSlim slots)
+    CpoParts parts, SessionBook book, SessionPricing pricing, LegUse legs, SemaphoreSlim slots)
 {
+    private readonly EarlierReports _earlier = new(parts.Ledger);
+
     /// <summary>Returns the session's newest CDR, and whether it still stands.</summary>
     public static (Cdr? Cdr, bool IsLive) FindCdr(LedgerState state, CpoSession session) =>
-        session.Voucher is { } voucher && Vouchers.CdrOf(state, voucher.Leg) is { } cdr
-            ? (cdr, state.Of(Tables.Reports)[cdr.Session].RevokedAt is null)
+        session switch
+        {
+            { Voucher: { } voucher } => Vouchers.CdrOf(state, voucher.Leg),
+            { Leg: { } leg, Reservation: not null } => LegReports.CdrOf(state, leg),
+            _ => null,
+        } is { } cdr
+            ? (cdr, !LegReports.IsRevoked(state, cdr.Session))
             : (null, false);
+
+    /// <summary>Returns the last ledger time at which the session can be reported.</summary>
+    public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch
+    {
+        { Voucher: { } voucher } => Vouchers.DeadlineOf(state.Rules, voucher),
+        { Leg: { } leg } => LegUse.Find(state, leg)?.ReportBy
+            ?? new Timestamp(session.Start.UnixMs + state.Rules.ReportTimeMs),
+        _ => null,
+    };
+
+    public static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
+        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded;
 
     /// <summary>Returns the most energy that the EVSE can deliver until an end, in Wh.</summary>
     public static long MostWh(LedgerState state, CpoSession session, Timestamp end) =>
@@ -45,7 +64,14 @@ internal sealed class SessionBilling(
         bool isEmpty = session is { Last.EnergyWh: 0, Report.Doubt: null };
         if (isFree || isEmpty)
         {
-            return session with { State = CpoState.Recorded, Review = null };
+            // A reservation is marked as used even then, so that the driver pays no no-show fee.
+            CpoState state = session switch
+            {
+                { Leg: not null, Reservation: null } => CpoState.Reporting,
+                _ when FindCdr(parts.Ledger.State(), session).IsLive => CpoState.Revoking,
+                _ => CpoState.Recorded,
+            };
+            return session with { State = state, Review = null };
         }
 
         if (WhyHeld(session) is { } why)
@@ -53,12 +79,34 @@ internal sealed class SessionBilling(
             return session with { State = CpoState.Held, Review = why };
         }
 
-        bool isOwn = session.Home == parts.Ledger.Self;
+        bool isOwn = session.Home == parts.Ledger.Self && session.Leg is null;
         return session with
         {
             State = isOwn ? CpoState.Recorded : CpoState.Reporting,
             Review = null,
         };
+    }
+
+    /// <summary>Returns how much longer a backend's session must wait, in wall time.</summary>
+    public TimeSpan WaitOf(CpoSession session)
+    {
+        LedgerState state = parts.Ledger.State();
+        long untilMs = 0;
+        if (session is { State: CpoState.Reporting, Total.EnergyWh: 0, Reservation: null })
+        {
+            // Until the window ends, the driver can try again with the same reservation.
+            untilMs = LegUse.Find(state, session.Leg)?.Request.Window.Until.UnixMs ?? 0;
+        }
+        else if (session.AwaitsCdr && DeadlineOf(state, session) is { } deadline)
+        {
+            Timestamp heardAt = state.Clock.ToLedger(session.HeardAt);
+            untilMs = Math.Min(
+                heardAt.Plus(CpoLimits.BackendCdrWait).UnixMs,
+                (heardAt.UnixMs + deadline.UnixMs) / 2);
+        }
+
+        long leftMs = untilMs - parts.Ledger.Now().UnixMs;
+        return TimeSpan.FromMilliseconds(leftMs > 0 ? (leftMs / state.Clock.Factor) + 1 : 0);
     }
 
     /// <summary>Returns whether it is time to submit, or to wait for the eMSP.</summary>
@@ -69,7 +117,7 @@ internal sealed class SessionBilling(
             return session.State == CpoState.Revoking;
         }
 
-        if (session.IsEndSent)
+        if (session.IsEndSent || session.Leg is not null)
         {
             return true;
         }
@@ -87,7 +135,9 @@ internal sealed class SessionBilling(
         await slots.WaitAsync(ct);
         try
         {
-            return await StepAsync(session, ct);
+            return await (session is { Leg: not null, Reservation: null }
+                ? legs.UseAsync(session, ct)
+                : StepAsync(session, ct));
         }
         finally
         {
@@ -95,14 +145,12 @@ internal sealed class SessionBilling(
         }
     }
 
-    private static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
-        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded;
-
     private static CpoSession Billed(CpoSession session, Cdr cdr) => session with
     {
         State = CpoState.Billed,
         Cdr = cdr.Session,
-        Review = cdr.DriverTotal.Amount < session.Cost?.Amount
+        Cost = session.Leg is null ? session.Cost : cdr.DriverTotal,
+        Review = session.Leg is null && cdr.DriverTotal.Amount < session.Cost?.Amount
             ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.DriverTotal}"
             : session.Review,
     };
@@ -110,7 +158,7 @@ internal sealed class SessionBilling(
     private string? WhyHeld(CpoSession session)
     {
         long energyWh = session.Last.EnergyWh;
-        if (session.Grant is null or { Voucher: null, Alias: null })
+        if (!session.HasPayer)
         {
             string? cause = session is { Last.EnergyWh: 0, Report.Doubt: { } only }
                 ? only.Why
@@ -132,6 +180,11 @@ internal sealed class SessionBilling(
         if (session.Last.At > parts.Ledger.Now().Plus(CpoLimits.ClockAheadMax * state.Clock.Factor))
         {
             return $"its end {session.Last.At} is in the future";
+        }
+
+        if (_earlier.Find(state, session) is { } earlier)
+        {
+            return $"CDR {earlier} has the same EVSE and end, so it may be billed already";
         }
 
         if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)
@@ -159,20 +212,29 @@ internal sealed class SessionBilling(
             return await ChangeAsync(session, now => now with { State = CpoState.WrittenOff });
         }
 
-        Timestamp deadline = Vouchers.DeadlineOf(state.Rules, session.Voucher!);
-        if (parts.Ledger.Now() > deadline)
+        if (session is { State: CpoState.Reporting, Total.EnergyWh: 0 })
         {
+            return await ChangeAsync(session, now => now with { State = CpoState.Recorded });
+        }
+
+        if (DeadlineOf(state, session) is var deadline && parts.Ledger.Now() > deadline)
+        {
+            string payer = session.Leg is null ? "voucher" : "reservation";
             return await HoldAsync(
-                session, $"its voucher expired at {deadline}; check with 'tomada company cdrs' "
+                session, $"its {payer} expired at {deadline}; check with 'tomada company cdrs' "
                     + "whether it has a CDR");
         }
 
         Body body = isLive ? new RevokeCharge(cdr!.Session) : CreateReport(state, session);
 
         // Rejections in a block are public, so the report is checked here first.
-        Outcome? outcome = body is ReportCharge report
-            ? Vouchers.Check(state, report, parts.Ledger.Now(), Ed25519.Verify)
-            : null;
+        Outcome? outcome = body switch
+        {
+            ReportCharge report =>
+                Vouchers.Check(state, report, parts.Ledger.Now(), Ed25519.Verify),
+            ReportLeg report => LegReports.Check(state, report, parts.Ledger.Now()),
+            _ => null,
+        };
         outcome ??= (await parts.Ledger.Submit(body, ct)).Outcome;
         if (outcome is null || IsTemporary(outcome))
         {
@@ -185,30 +247,42 @@ internal sealed class SessionBilling(
             || await HoldAsync(session, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
     }
 
-    private ReportCharge CreateReport(LedgerState state, CpoSession session)
+    private Body CreateReport(LedgerState state, CpoSession session)
+    {
+        ReportedPeriods periods = SessionPricing.PeriodsOf(session);
+        ChargeWitness witness = session switch
+        {
+            { Backend: not null } => ChargeWitness.Backend,
+            { Report.Gateway: true } => ChargeWitness.Gateway,
+            _ => ChargeWitness.Station,
+        };
+        if (session.Leg is { } leg)
+        {
+            ReportLeg reserved = LegReports.Report(state, leg, periods, witness, null);
+            return reserved with { SignedData = KeepSigned(session, reserved.Session) };
+        }
+
+        ReportCharge report = Vouchers.Report(
+            state, session.Grant!.Voucher!, session.Report.Evse, pricing.TariffOf(session.Offer!),
+            periods, witness);
+        report = report with { Attempt = session.Attempt };
+        return report with { SignedData = KeepSigned(session, report.Session) };
+    }
+
+    // If staff chose an energy that the meter did not sign, the CDR claims no signed values.
+    private Digest? KeepSigned(CpoSession session, SessionId cdr)
     {
         (EvseId evse, long energyWh) = (session.Report.Evse, session.Total.EnergyWh);
-        ReportCharge report = Vouchers.Report(
-            state, session.Grant!.Voucher!, evse, pricing.TariffOf(session.Offer!),
-            SessionPricing.PeriodsOf(session),
-            session.Report.Gateway == true ? ChargeWitness.Gateway : ChargeWitness.Station);
-        report = report with { Attempt = session.Attempt };
-
-        // If staff chose an energy that the meter did not sign, the CDR claims no signed values.
         return session.Report.SignedValues is { IsEmpty: false } values
             && parts.CheckSigned(evse, energyWh, values) is null
-                ? report with
-                {
-                    SignedData = parts.KeepSigned(
-                        report.Session, session.Grant.Home, evse, energyWh, values),
-                }
-                : report;
+                ? parts.KeepSigned(cdr, session.Home!.Value, evse, energyWh, values)
+                : null;
     }
 
     private Task<bool> HoldAsync(CpoSession session, string why) =>
         ChangeAsync(session, now => now with { State = CpoState.Held, Review = why });
 
-    // Staff cannot change a session that is being reported or revoked, so its state is the same.
+    // Nothing else changes the state of a session that is being reported or revoked.
     private async Task<bool> ChangeAsync(CpoSession session, Func<CpoSession, CpoSession> change)
     {
         await book.UpdateAsync(session.Id, now => change(now!));

@@ -18,14 +18,24 @@ internal sealed class SessionPricing(CpoStore store)
     public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse)
     {
         ImmutableArray<Offer> offers = Offer.At(state, evse);
-        foreach (Offer offer in offers.Where(each => !_tariffs.ContainsKey(each.Tariff)))
+        foreach (Offer offer in offers)
         {
-            TariffContent tariff = TariffContent.Find(state, offer.Tariff)!;
-            store.Save(offer.Tariff, tariff);
-            _tariffs[offer.Tariff] = tariff;
+            TryPin(state, offer.Tariff);
         }
 
         return offers;
+    }
+
+    /// <summary>Stores a tariff. Returns false if it has already left the ledger's state.</summary>
+    public bool TryPin(LedgerState state, Digest hash)
+    {
+        if (!_tariffs.ContainsKey(hash) && TariffContent.Find(state, hash) is { } tariff)
+        {
+            store.Save(hash, tariff);
+            _tariffs[hash] = tariff;
+        }
+
+        return _tariffs.ContainsKey(hash);
     }
 
     public TariffContent TariffOf(Offer offer) =>

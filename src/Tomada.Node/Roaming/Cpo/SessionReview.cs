@@ -17,9 +17,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) =>
-        session.Voucher is { } voucher && session.Home != parts.Ledger.Self
-            ? Vouchers.DeadlineOf(parts.Ledger.State().Rules, voucher)
-            : null;
+        IsOffLedger(session) ? null : SessionBilling.DeadlineOf(parts.Ledger.State(), session);
 
     /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
     /// <param name="id">The session.</param>
@@ -38,8 +36,8 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                 return rejected;
             }
 
-            bool isOwn = session.Home == parts.Ledger.Self;
-            CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting);
+            CpoSession billed =
+                Close(session, IsOffLedger(session) ? CpoState.Recorded : CpoState.Reporting);
             return new(pricing.Priced(billed with { Decided = total, Attempt = attempt }), null);
         });
 
@@ -118,11 +116,14 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         { State: CpoState.Charging, Review: null } => new(
             session, "it is still running. Stop it first",
             "A sessão ainda está em andamento. Encerre-a primeiro."),
-        { State: CpoState.Reporting or CpoState.Revoking } => new(
+        { IsSubmitting: true } => new(
             session, "it is on its way to the ledger. Try again when it has arrived",
             "A sessão está sendo enviada à rede. Tente novamente em instantes."),
         _ => null,
     };
+
+    private bool IsOffLedger(CpoSession session) =>
+        session.Home == parts.Ledger.Self && session.Leg is null;
 
     private ReviewResult? WhyExpired(CpoSession session) =>
         DeadlineOf(session) is { } deadline && parts.Ledger.Now() > deadline
@@ -135,7 +136,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
     private ReviewResult? WhyNotBilled(
         LedgerState state, CpoSession session, EnergyReading total, int attempt)
     {
-        if (session.Grant is null or { Voucher: null, Alias: null })
+        if (!session.HasPayer)
         {
             return new(
                 session, "no eMSP has authorized it, so it can only be written off",

@@ -9,7 +9,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class SessionWorker(
     Digest id, CpoParts parts, SessionBook book, SessionPricing pricing, EmspCalls emsp,
-    SessionBilling billing)
+    SessionBilling billing, BackendIntake backend, StationRouter stations)
 {
     private readonly Backoff _calls = new(parts.Wall);
     private readonly Backoff _stops = new(parts.Wall);
@@ -35,7 +35,10 @@ internal sealed class SessionWorker(
             TimeSpan wait = session switch
             {
                 { IsOpen: false } => TimeSpan.Zero,
+                { Next: not null, IsSubmitting: false } => await AdvanceAsync(),
                 { State: not CpoState.Charging } => await SettleAsync(session, ct),
+                { Leg: not null, Reservation: null, Last.EnergyWh: > 0 } =>
+                    await SubmitAsync(session, ct),
                 { Report.Reason: null } => await FollowAsync(session, ct),
                 _ => await EndAsync(session),
             };
@@ -56,7 +59,8 @@ internal sealed class SessionWorker(
             session = asked ?? session;
         }
 
-        if (session.Voucher is not null)
+        bool hasProgress = session.Voucher is not null || session.Leg is not null;
+        if (hasProgress)
         {
             session = await SendProgressAsync(session, ct);
         }
@@ -71,8 +75,13 @@ internal sealed class SessionWorker(
         }
 
         bool hasCall = session.Grant?.Alias is not null
-            || (session.Voucher is not null && !ReferenceEquals(_sent, session.Report));
+            || (hasProgress && !ReferenceEquals(_sent, session.Report));
         TimeSpan wait = Min(await StopAsync(session, ct), await WatchSilenceAsync(session));
+        if (session is { Backend: not null, Stop: null })
+        {
+            wait = Min(wait, CpoLimits.CalendarInterval / parts.Ledger.State().Clock.Factor);
+        }
+
         return hasCall ? Min(wait, _calls.Left) : wait;
     }
 
@@ -86,7 +95,7 @@ internal sealed class SessionWorker(
 
         Money needed = pricing.CostAhead(session, intervals: 2);
         bool isUrgent = !ReferenceEquals(_tried, session.Report)
-            && session.Stop is null && needed.Amount > session.Voucher!.Cap.Amount;
+            && session.Stop is null && needed.Amount > session.Voucher?.Cap.Amount;
         if (!isUrgent && !_calls.IsDue)
         {
             return session;
@@ -113,6 +122,13 @@ internal sealed class SessionWorker(
 
     private string? WhyStop(CpoSession session)
     {
+        // A station keeps its own calendar, but a backend does not know the reservations.
+        if (session.Backend is not null
+            && LegUse.WhyStop(parts.Ledger.State(), session, parts.Ledger.Now()) is { } why)
+        {
+            return why;
+        }
+
         if (session.Grant is not { } grant)
         {
             return null;
@@ -138,15 +154,16 @@ internal sealed class SessionWorker(
 
         // Without an authorization a command could stop a later session. The reply to the next
         // report stops this one.
-        if (session.Grant is not { } grant)
+        if (session is { Grant: null, Backend: null })
         {
             return CpoLimits.SilenceMax;
         }
 
         if (_stops.IsDue)
         {
-            OrderResult result =
-                await parts.Stations.StopAsync(new(session.Report.Evse, why, grant.Id), ct);
+            OrderResult result = await (session.Backend is null
+                ? stations.StopAsync(new(session.Report.Evse, why, session.Grant!.Id), ct)
+                : stations.StopSessionAsync(session.Report.Session, ct));
             _isStopAcknowledged = result.Code != ReplyCode.Unavailable;
             _stops.Note(_isStopAcknowledged);
         }
@@ -177,6 +194,12 @@ internal sealed class SessionWorker(
         return TimeSpan.Zero;
     }
 
+    private async Task<TimeSpan> AdvanceAsync()
+    {
+        await book.UpdateAsync(id, now => backend.Advance(now!));
+        return TimeSpan.Zero;
+    }
+
     /// <summary>Looks after a session that has ended. Returns how long nothing is due.</summary>
     private async Task<TimeSpan> SettleAsync(CpoSession session, CancellationToken ct)
     {
@@ -200,11 +223,24 @@ internal sealed class SessionWorker(
             }
         }
 
-        if (!billing.MaySubmit(session))
+        if (billing.WaitOf(session) is var wait && wait > TimeSpan.Zero)
         {
-            return _calls.Left;
+            return Min(wait, session.IsEndSent ? CpoLimits.SilenceMax : _calls.Left);
         }
 
+        if (session.AwaitsCdr)
+        {
+            await book.UpdateAsync(id, now => now!.AwaitsCdr
+                ? now with { Backend = now.Backend! with { Stage = BackendStage.Overdue } }
+                : null);
+            return TimeSpan.Zero;
+        }
+
+        return billing.MaySubmit(session) ? await SubmitAsync(session, ct) : _calls.Left;
+    }
+
+    private async Task<TimeSpan> SubmitAsync(CpoSession session, CancellationToken ct)
+    {
         if (_submissions.IsDue)
         {
             _submissions.Note(await billing.SubmitAsync(session, ct));
@@ -216,15 +252,16 @@ internal sealed class SessionWorker(
     /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>
     private async Task<bool> SendEndAsync(CpoSession session, CancellationToken ct)
     {
-        if (parts.Ledger.Now() <= session.Voucher!.ReportBy)
+        Timestamp until = session.Voucher?.ReportBy ?? session.Start.Plus(CpoLimits.VoucherWait);
+        if (parts.Ledger.Now() <= until)
         {
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)
             {
                 return false;
             }
 
-            long cap = updated.Voucher!.Cap.Amount;
-            if (cap > session.Voucher.Cap.Amount && cap < session.Cost?.Amount
+            long? cap = updated.Voucher?.Cap.Amount;
+            if (cap > session.Voucher?.Cap.Amount && cap < session.Cost?.Amount
                 && ++_finalRaises < CpoLimits.FinalRaisesMax)
             {
                 return true;

@@ -28,7 +28,7 @@ internal sealed record SignedBundle(
 
     private static Codec<SignedValue> ValueCodec() => RecordCodec<SignedValue>.Part()
         .Field(1, "format", x => x.Format, Utf8(DeviceLimits.TextMax))
-        .Field(2, "data", x => x.Data, Utf8(DeviceLimits.SignedValueMax))
+        .Field(2, "data", x => x.Data, Utf8(SignedValueLimits.BackendCharsMax))
         .Optional(3, "publicKey", x => x.PublicKey, Utf8(DeviceLimits.MeterKeyMax));
 
     /// <summary>Signed data may contain line breaks, which a text field does not allow.</summary>

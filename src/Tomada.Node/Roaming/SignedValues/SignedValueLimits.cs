@@ -9,6 +9,9 @@ public static class SignedValueLimits
     /// </summary>
     public const int ToleranceWh = 10;
 
+    /// <summary>The most characters of signed values in a CDR of the company's backend.</summary>
+    public const int BackendCharsMax = 65_536;
+
     /// <summary>Sessions whose values the eMSP fetches from one CPO in one round.</summary>
     public const int FetchesPerRoundMax = 200;
 

@@ -1,0 +1,73 @@
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Limits of charging at the EVSEs of the company's OCPI backend.</summary>
+internal static class BackendChargingLimits
+{
+    /// <summary>The most charging periods in a session or CDR. More get status 2001.</summary>
+    public const int PeriodsMax = 10_000;
+
+    /// <summary>The most dimensions in one charging period. More get status 2001.</summary>
+    public const int DimensionsMax = 64;
+
+    /// <summary>The largest difference from the backend's total that is not listed, in minor
+    /// units of the currency.</summary>
+    public const int DifferenceMax = 2;
+
+    /// <summary>The most cards that one write compares with the backend's tokens.</summary>
+    public const int TokensPerWriteMax = 1_000;
+
+    /// <summary>The most changed cards that are remembered. After more, all are compared.</summary>
+    public const int ChangedCardsMax = 20_000;
+
+    /// <summary>The most commands that wait for their result. Further ones are rejected.</summary>
+    public const int OpenCommandsMax = 10_000;
+
+    /// <summary>The most pulled sessions or CDRs that are processed at once.</summary>
+    public const int ParallelObjectsMax = 16;
+
+    /// <summary>The most waiting sessions and CDRs that one round tries again.</summary>
+    public const int RetriesPerRoundMax = 200;
+
+    /// <summary>The most expired records of one table that one round removes.</summary>
+    public const int PrunePerRoundMax = 5_000;
+
+    /// <summary>The most past CDRs that 'tomada ocpi check' prices.</summary>
+    public const int CheckedCdrsMax = 5_000;
+
+    /// <summary>The time between two rounds of retrying and pruning.</summary>
+    public static TimeSpan RoundInterval { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long an eMSP's command waits for the backend's response and result. A start
+    /// or stop that the backend has accepted by then counts as sent.</summary>
+    public static TimeSpan CommandWait { get; } = TimeSpan.FromSeconds(4);
+
+    /// <summary>The longest wait for a command's result, whatever the backend announces.</summary>
+    public static TimeSpan ResultWaitMax { get; } = TimeSpan.FromMinutes(3);
+
+    /// <summary>How long an accepted stop is not sent again.</summary>
+    public static TimeSpan StopPause { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long after its session an eMSP may unlock the connector.</summary>
+    public static TimeSpan UnlockWithin { get; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>The least time for an ad hoc session before a reservation's lead time, in ledger
+    /// time.</summary>
+    public static TimeSpan AdHocMin { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>How far the backend's clock may be behind the node's when a session is matched
+    /// with an authorization or a CDR.</summary>
+    public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How far back the daily pull requests sessions and CDRs.</summary>
+    public static TimeSpan LookBack { get; } = TimeSpan.FromDays(35);
+
+    /// <summary>How long the backend's sessions and CDRs and their authorizations are kept.
+    /// </summary>
+    public static TimeSpan Retention { get; } = TimeSpan.FromDays(100);
+
+    /// <summary>How long a removed card remains as an invalid token.</summary>
+    public static TimeSpan RemovedTokenKept { get; } = TimeSpan.FromDays(7);
+
+    /// <summary>How often all cards are compared with the backend's tokens.</summary>
+    public static TimeSpan CompareAllEvery { get; } = TimeSpan.FromDays(1);
+}

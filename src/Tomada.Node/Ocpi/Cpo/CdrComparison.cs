@@ -1,0 +1,55 @@
+using System.Globalization;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>A backend's total compared with the ledger's price for the same periods.</summary>
+/// <param name="Ledger">The ledger's price.</param>
+/// <param name="Backend">The backend's total, in whole units of its currency.</param>
+/// <param name="BackendCurrency">That currency.</param>
+/// <param name="IsBeforeTaxes">True if the backend gave no total with taxes.</param>
+internal sealed record CdrComparison(
+    Money Ledger, decimal Backend, string BackendCurrency, bool IsBeforeTaxes)
+{
+    /// <summary>Some backends always send zero, which is not a price.</summary>
+    public bool IsPriced => Backend != 0;
+
+    public bool Differs => IsPriced
+        && (BackendCurrency != Ledger.Currency.Code
+            || Math.Abs((Backend * MinorPerUnit) - Ledger.Amount)
+                > BackendChargingLimits.DifferenceMax);
+
+    private decimal MinorPerUnit => (decimal)Math.Pow(10, Ledger.Currency.Exponent);
+
+    public static CdrComparison Of(
+        BackendTotal total, TariffContent tariff, string timeZone, ReportedPeriods session)
+    {
+        Money price = ReportPricing.Price(tariff, timeZone, session);
+        bool isBeforeTaxes = total.AfterTaxes is null && tariff.Ocpi is not null;
+        if (isBeforeTaxes)
+        {
+            IEnumerable<ChargingPeriod> periods = session.Periods.Zip(
+                session.Periods.Skip(1).Select(each => each.From).Append(session.End),
+                (each, until) => new ChargingPeriod(
+                    new TimeWindow(each.From, until), each.Activity, each.EnergyWh));
+            price = OcpiPricing.Price(
+                tariff.Ocpi!, new PricedSession([.. periods], false, timeZone)).BeforeTaxes;
+        }
+
+        return new CdrComparison(
+            session.EnergyWh == 0 ? Money.Zero(price.Currency) : price,
+            total.AfterTaxes ?? total.BeforeTaxes, total.Currency, isBeforeTaxes);
+    }
+
+    /// <summary>Returns both amounts as one sentence.</summary>
+    public string Describe()
+    {
+        string format = "0." + new string('0', Ledger.Currency.Exponent) + "##";
+        return $"The backend's total is {Text(Backend)} {BackendCurrency}, and the ledger's price "
+            + $"is {Text(Ledger.Amount / MinorPerUnit)} {Ledger.Currency}"
+            + (IsBeforeTaxes ? ", both before taxes." : ".");
+
+        string Text(decimal amount) => amount.ToString(format, CultureInfo.InvariantCulture);
+    }
+}

@@ -1,0 +1,198 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>The token that a session or CDR names. It does not print its ID.</summary>
+/// <param name="Uid">The normalized ID.</param>
+/// <param name="Contract">The contract ID. In OCPI 2.1.1 it is all that is known.</param>
+/// <param name="Party">The eMSP's party, if it is given.</param>
+/// <param name="Reference">The session's <c>authorization_reference</c>.</param>
+internal sealed record UsedToken(string Uid, string Contract, OcpiParty? Party, string? Reference)
+{
+    public static UsedToken Read(OcpiFields charge)
+    {
+        OcpiFields token = charge.Object("cdr_token");
+        string uid = token.Text("uid");
+        return new UsedToken(
+            CardId.Normalize(uid) ?? "", token.OptionalText("contract_id") ?? uid,
+            OcpiParty.From(token.OptionalText("country_code"), token.OptionalText("party_id")),
+            charge.OptionalText("authorization_reference"));
+    }
+
+    public override string ToString() => nameof(UsedToken);
+}
+
+/// <summary>One of OCPI's charging periods.</summary>
+/// <param name="From">Its start.</param>
+/// <param name="Kwh">Null if it has no such dimension.</param>
+/// <param name="IsCharging">Whether it has charging time.</param>
+/// <param name="ParkingHours">Its parking time.</param>
+/// <param name="IsReservation">Whether the EVSE was only reserved.</param>
+/// <param name="Tariff">The backend's ID of its tariff.</param>
+internal sealed record PeriodFields(
+    DateTimeOffset From, decimal? Kwh, bool IsCharging, decimal ParkingHours,
+    bool IsReservation = false, string? Tariff = null)
+{
+    public static PeriodFields Read(OcpiFields period)
+    {
+        ILookup<string, decimal> volumes = period
+            .Objects("dimensions", 0, BackendChargingLimits.DimensionsMax)
+            .ToLookup(
+                each => each.Text("type"), each => Math.Max(0, each.Number("volume")),
+                StringComparer.OrdinalIgnoreCase);
+        decimal? kwh = Sum("ENERGY") ?? Sum("ENERGY_IMPORT");
+        bool isCharging = Sum("TIME") > 0;
+        decimal parking = Sum("PARKING_TIME") ?? 0;
+        return new PeriodFields(
+            period.Time("start_date_time"), kwh, isCharging, parking,
+            Sum("RESERVATION_TIME") > 0 && !(kwh > 0) && !isCharging && parking == 0,
+            period.OptionalText("tariff_id"));
+
+        decimal? Sum(string type) => volumes.Contains(type) ? volumes[type].Sum() : null;
+    }
+}
+
+/// <summary>What a backend's CDR says that the session costs.</summary>
+internal sealed record BackendTotal(string Currency, decimal BeforeTaxes, decimal? AfterTaxes);
+
+/// <summary>The fields of a backend's session or CDR that the node uses. Times are wall times.
+/// </summary>
+internal sealed record ChargeFields
+{
+    /// <summary>The EVSE of a reservation that never became a session.</summary>
+    public const string NoEvse = "#NA";
+
+    public const int CdrIdMax = 39;
+
+    public required string Id { get; init; }
+
+    /// <summary>The session's ID. A CDR may lack it.</summary>
+    public required string? Session { get; init; }
+
+    /// <summary>The session's status; null for a CDR.</summary>
+    public string? Status { get; init; }
+
+    public required UsedToken Token { get; init; }
+
+    public required string Location { get; init; }
+
+    public required string Evse { get; init; }
+
+    public required string? Connector { get; init; }
+
+    public required DateTimeOffset Start { get; init; }
+
+    /// <summary>The end, or the time of the latest values.</summary>
+    public required DateTimeOffset End { get; init; }
+
+    public required decimal Kwh { get; init; }
+
+    public required ImmutableArray<PeriodFields> Periods { get; init; }
+
+    public decimal ParkingHours { get; init; }
+
+    public BackendTotal? Total { get; init; }
+
+    /// <summary>The backend's ID of the tariff, if it names one.</summary>
+    public string? Tariff { get; init; }
+
+    public ImmutableArray<SignedValue>? Signed { get; init; }
+
+    public bool IsCdr => Status is null;
+
+    public bool IsEnded => Status is null or "COMPLETED" or "INVALID";
+
+    /// <summary>Some backends leave a session PENDING while energy flows.</summary>
+    public bool HasStarted =>
+        Evse != NoEvse && (Status is not ("PENDING" or "RESERVATION") || Kwh > 0);
+
+    /// <exception cref="OcpiFieldException">A field is missing or invalid.</exception>
+    public static ChargeFields ReadSession(OcpiFields session)
+    {
+        string status =
+            session.Choice("status", "ACTIVE", "COMPLETED", "INVALID", "PENDING", "RESERVATION");
+        ImmutableArray<PeriodFields> periods = ReadPeriods(session);
+        DateTimeOffset start = StartOf(session, periods);
+        DateTimeOffset updated = session.Time("last_updated");
+        DateTimeOffset end =
+            (status == "COMPLETED" ? session.OptionalTime("end_date_time") : null) ?? updated;
+        return new ChargeFields
+        {
+            Id = session.Id("id"),
+            Session = session.Id("id"),
+            Status = status,
+            Token = UsedToken.Read(session),
+            Location = session.Id("location_id", CdrIdMax),
+            Evse = session.Id("evse_uid", CdrIdMax),
+            Connector = session.OptionalId("connector_id"),
+            Start = start,
+            End = end > start ? end : start,
+            Kwh = session.Number("kwh", 0),
+            Periods = periods,
+        };
+    }
+
+    /// <exception cref="OcpiFieldException">A field is missing or invalid.</exception>
+    public static ChargeFields ReadCdr(OcpiFields cdr)
+    {
+        OcpiFields location = cdr.Object("cdr_location");
+        OcpiFields cost = cdr.Object("total_cost");
+        ImmutableArray<PeriodFields> periods = ReadPeriods(cdr);
+        DateTimeOffset start = StartOf(cdr, periods);
+        DateTimeOffset end = cdr.Time("end_date_time");
+        return new ChargeFields
+        {
+            Id = cdr.Id("id", CdrIdMax),
+            Session = cdr.OptionalId("session_id"),
+            Token = UsedToken.Read(cdr),
+            Location = location.Id("id", CdrIdMax),
+            Evse = location.Id("evse_uid", CdrIdMax),
+            Connector = location.OptionalId("connector_id"),
+            Start = start,
+            End = end >= start
+                ? end
+                : throw cdr.Invalid("end_date_time", "must not be before start_date_time"),
+            Kwh = cdr.Number("total_energy", 0),
+            Periods = periods,
+            ParkingHours = cdr.OptionalNumber("total_parking_time") ?? 0,
+            Total = new BackendTotal(
+                cdr.Id("currency", 3).ToUpperInvariant(), cost.Number("excl_vat"),
+                cost.OptionalNumber("incl_vat")),
+            Tariff = periods.Select(each => each.Tariff).OfType<string>().FirstOrDefault()
+                ?? cdr.Objects("tariffs").Select(each => each.OptionalText("id")).FirstOrDefault(),
+            Signed = cdr.OptionalObject("signed_data") is { } signed
+                ? SignedDataReader.Read(signed)
+                : null,
+        };
+    }
+
+    /// <summary>Returns the ID of the CDR that a credit CDR cancels; null for another CDR.
+    /// </summary>
+    public static string? ReadCredited(OcpiFields cdr) =>
+        cdr.OptionalFlag("credit") == true ? cdr.Id("credit_reference_id", CdrIdMax) : null;
+
+    /// <summary>Returns whether a repeated CDR is the same in all that decides the money.</summary>
+    public bool BillsLike(ChargeFields other) =>
+        (Token.Uid, Start, End, Kwh, Total) ==
+            (other.Token.Uid, other.Start, other.End, other.Kwh, other.Total)
+        && Evse.Equals(other.Evse, StringComparison.OrdinalIgnoreCase)
+        && Periods.SequenceEqual(other.Periods);
+
+    private static ImmutableArray<PeriodFields> ReadPeriods(OcpiFields charge) =>
+    [
+        .. charge.Objects("charging_periods", 0, BackendChargingLimits.PeriodsMax)
+            .Select(PeriodFields.Read).OrderBy(each => each.From),
+    ];
+
+    /// <summary>The time in which the EVSE was only reserved is not part of the session.</summary>
+    private static DateTimeOffset StartOf(OcpiFields charge, ImmutableArray<PeriodFields> periods)
+    {
+        DateTimeOffset start = charge.Time("start_date_time");
+        return periods is [{ IsReservation: true }, ..]
+            ? periods.FirstOrDefault(each => !each.IsReservation)?.From ?? start
+            : start;
+    }
+}

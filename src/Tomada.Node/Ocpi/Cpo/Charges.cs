@@ -1,0 +1,149 @@
+using System.Text;
+using Microsoft.Data.Sqlite;
+using Tomada.DeviceApi;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>
+/// One physical session at a backend's EVSE. The backend's session and its CDRs all refer to it.
+/// Times are wall times. It does not print its token.
+/// </summary>
+/// <param name="Key">The session's ID in the node's list of sessions.</param>
+/// <param name="Party">The backend's party.</param>
+/// <param name="Session">The backend's ID of the session, if it is known.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Location">Its location.</param>
+/// <param name="Connector">The connector's number, if it is known.</param>
+/// <param name="Token">The ID of the card or token.</param>
+/// <param name="Reference">The <c>authorization_reference</c>, if the backend gave one.</param>
+/// <param name="StartedAt">The start.</param>
+/// <param name="LastAt">The end, or the time of the latest values.</param>
+/// <param name="IsEnded">Whether it has ended.</param>
+/// <param name="Home">The eMSP, if one pays.</param>
+/// <param name="Payer">The ID of the node's authorization, or of the reservation's leg.</param>
+/// <param name="LegKey">Present if a reservation pays.</param>
+internal sealed record Charge(
+    MessageId Key, OcpiParty Party, string? Session, EvseId Evse, LocationId Location,
+    int? Connector, string Token, string? Reference, DateTimeOffset StartedAt,
+    DateTimeOffset LastAt, bool IsEnded, CompanyId? Home = null, string? Payer = null,
+    LegSecret? LegKey = null)
+{
+    /// <summary>The key depends only on the backend's ID, so a restored node derives it again.
+    /// </summary>
+    public static Charge Create(OcpiParty party, ChargeFields given, BackendEvse evse, string token)
+    {
+        string name = given.Session is { } id ? $"{party} session {id}" : $"{party} cdr {given.Id}";
+        byte[] bytes = Digest.Tagged(
+            "tomada/v1/backend-session", Encoding.UTF8.GetBytes(name.ToUpperInvariant()))
+            .ToArray()[..16];
+
+        // A message ID must have the version and the variant of a UUID of version 7.
+        bytes[6] = (byte)((bytes[6] & 0x0F) | 0x70);
+        bytes[8] = (byte)((bytes[8] & 0x3F) | 0x80);
+        return new Charge(
+            new MessageId(new Guid(bytes, bigEndian: true)), party, given.Session, evse.Id,
+            evse.Location, null, token, given.Token.Reference, given.Start, given.End, false);
+    }
+
+    /// <summary>Returns whether a session or CDR without a matching ID is this session.</summary>
+    public bool IsSameAs(ChargeFields given, string token)
+    {
+        bool? hasReference = Reference is null || given.Token.Reference is null
+            ? null
+            : Reference.Equals(given.Token.Reference, StringComparison.OrdinalIgnoreCase);
+        if ((Session is not null && given.Session is not null) || !(hasReference ?? Token == token))
+        {
+            return false;
+        }
+
+        // One EVSE charges one car at a time, so two sessions cannot mostly overlap.
+        DateTimeOffset end = IsEnded ? LastAt : LastAt + BackendChargingLimits.ClockSlack;
+        TimeSpan overlap = new[] { end, given.End }.Min() - new[] { StartedAt, given.Start }.Max();
+        return given.Start == StartedAt
+            || (given.Start < end
+                && 2 * overlap >= new[] { end - StartedAt, given.End - given.Start }.Min());
+    }
+
+    public override string ToString() => Key.ToString();
+}
+
+/// <summary>Stores the sessions at the backends' EVSEs, and finds them again. Thread-safe.
+/// </summary>
+internal sealed class Charges(OcpiContext context)
+{
+    private const int NeighborsMax = 8;
+
+    private const string Select =
+        "SELECT key, party, session, evse, location, connector, token, reference, started_at, "
+        + "last_at, is_ended, home, payer, leg_key FROM cpo_charges WHERE ";
+
+    public static Charge? Find(SqliteConnection db, MessageId key) =>
+        db.Select(Select + "key = ?1", Read, key.ToString()).FirstOrDefault();
+
+    public Charge? Find(MessageId key) => context.Database.Read(db => Find(db, key));
+
+    /// <summary>Finds the latest session of an authorization or a leg.</summary>
+    public Charge? FindByPayer(string payer) =>
+        Read("payer = ?1 ORDER BY started_at DESC, is_ended LIMIT 1", payer).FirstOrDefault();
+
+    public Charge? FindLatest(EvseId evse) =>
+        Read("evse = ?1 ORDER BY started_at DESC, is_ended LIMIT 1", $"{evse}").FirstOrDefault();
+
+    public Charge? FindBySession(OcpiParty party, string? session) => session is null
+        ? null
+        : Read("party = ?1 AND session = ?2", party.ToString(), session).FirstOrDefault();
+
+    /// <summary>Finds the session of a CDR, or the reverse, by ID, reference, token and time.
+    /// </summary>
+    public Charge? Match(OcpiParty party, ChargeFields given, EvseId evse, string token)
+    {
+        // Without a session ID, a CDR often has the ID of its session.
+        if (FindBySession(party, given.Session ?? given.Id) is { } named
+            && (given.Session is not null || (named.Evse, named.Token) == (evse, token)))
+        {
+            return named;
+        }
+
+        return Read(
+                "evse = ?1 AND started_at <= ?2 ORDER BY started_at DESC LIMIT ?3",
+                evse.ToString(), given.End.ToUnixTimeMilliseconds(), NeighborsMax)
+            .Where(each => each.IsSameAs(given, token))
+            .MinBy(each => (each.StartedAt - given.Start).Duration());
+    }
+
+    /// <summary>Lists the EVSEs that had a running session within a time.</summary>
+    public List<EvseId> RunningSince(DateTimeOffset since) => context.Database.Read(db => db.Select(
+        "SELECT evse FROM cpo_charges WHERE changed_at >= ?1 AND is_ended = 0",
+        row => EvseId.Parse(row.GetString(0)), since.ToUnixTimeMilliseconds()));
+
+    public void Save(SqliteConnection db, Charge charge) => db.Execute(
+        """
+        INSERT INTO cpo_charges
+        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)
+        ON CONFLICT DO UPDATE SET session = ?3, connector = ?6, started_at = ?9, last_at = ?10,
+            is_ended = ?11, home = ?12, payer = ?13, leg_key = ?14, changed_at = ?15
+        """,
+        charge.Key.ToString(), charge.Party.ToString(), CardTables.OrNull(charge.Session),
+        charge.Evse.ToString(), charge.Location.ToString(), CardTables.OrNull(charge.Connector),
+        charge.Token, CardTables.OrNull(charge.Reference),
+        charge.StartedAt.ToUnixTimeMilliseconds(), charge.LastAt.ToUnixTimeMilliseconds(),
+        charge.IsEnded, CardTables.OrNull(charge.Home?.Value), CardTables.OrNull(charge.Payer),
+        Tickets.WriteKey(charge.LegKey), context.Clock.NowMs());
+
+    private static Charge Read(SqliteDataReader row) => new(
+        MessageId.Parse(row.GetString(0)), OcpiParty.Parse(row.GetString(1)), row.TextOrNull(2),
+        EvseId.Parse(row.GetString(3)), LocationId.Parse(row.GetString(4)),
+        (int?)row.NumberOrNull(5), row.GetString(6), row.TextOrNull(7), row.TimeOrNull(8)!.Value,
+        row.TimeOrNull(9)!.Value, row.GetBoolean(10),
+        row.TextOrNull(11) is { } home ? CompanyId.Parse(home) : null, row.TextOrNull(12),
+        Tickets.ReadKey(row, 13));
+
+    private List<Charge> Read(string where, params object[] values) =>
+        context.Database.Read(db => db.Select(Select + where, Read, values));
+}

@@ -1,0 +1,149 @@
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>
+/// Lets the network's drivers charge at a CPO backend. It sends cards and commands to the backend,
+/// and hands its sessions and CDRs to <see cref="CpoService"/>, which bills them.
+/// </summary>
+internal sealed class ChargingModule : OcpiModule, IDisposable
+{
+    private readonly OcpiContext _context;
+    private readonly BackendEvses _evses;
+    private readonly TokenCopy _tokens;
+    private readonly TokenSender _sender;
+    private readonly Charges _charges;
+    private readonly ChargeReceiver _receiver;
+    private long _retriedThrough;
+
+    public ChargingModule(OcpiContext context, BackendEvses evses)
+    {
+        (_context, _evses) = (context, evses);
+        Tickets tickets = new(context);
+        _tokens = new TokenCopy(context);
+        _sender = new TokenSender(context, _tokens);
+        _charges = new Charges(context);
+        PayerFinder payers = new(context, _tokens, tickets, _charges);
+        _receiver = new ChargeReceiver(
+            context, payers, new ChargeIntake(context, evses, _charges, payers));
+        new TokenAuthorizer(context, evses, tickets).Map();
+        Commands = new BackendCommands(context);
+        Stations = new BackendStations(context, evses, tickets, _charges, Commands);
+        context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
+        context.Parts.Cpo.Attach(Stations);
+    }
+
+    public BackendCommands Commands { get; }
+
+    public BackendStations Stations { get; }
+
+    /// <summary>Returns whether a leg's driver has a running session, even without energy.
+    /// </summary>
+    public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { IsEnded: false };
+
+    public override async Task RunAsync(CancellationToken ct)
+    {
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task[] work =
+        [
+            Task.Run(() => _tokens.RunAsync(stop.Token), CancellationToken.None),
+            Task.Run(() => RunRoundsAsync(stop.Token), CancellationToken.None),
+        ];
+        Task first = await Task.WhenAny(work);
+        await stop.CancelAsync();
+        await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await first;
+    }
+
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
+        _sender.MarkAllAsync(partner, ct);
+
+    public override string? WhyNotRemove(OcpiPartner partner)
+    {
+        int running = _charges.RunningSince(_context.Clock.GetUtcNow() - CpoLimits.SilenceMax)
+            .Count(each => _evses.Find(each)?.Connection == partner.Name);
+        long waiting = _context.Database.Read(db => db.Number(
+            "SELECT count(*) FROM cpo_objects WHERE is_applied = 0 AND connection = ?1",
+            partner.Name));
+        return running + waiting == 0
+            ? null
+            : $"{running + waiting} session(s) at the backend are running or not billed yet.";
+    }
+
+    public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        await _sender.ForgetAsync(partner);
+        bool isLast = !_context.Partners.All.Any(each => each != partner && each.IsCpo);
+        await _context.Database.WriteAsync(db =>
+        {
+            db.Execute(
+                "DELETE FROM cpo_objects WHERE is_applied = 0 AND connection = ?1", partner.Name);
+            if (isLast)
+            {
+                db.Execute("DELETE FROM cpo_tokens");
+            }
+        });
+    }
+
+    /// <summary>Tries the waiting sessions and CDRs again, and removes expired records.</summary>
+    public async Task RunRoundAsync(CancellationToken ct)
+    {
+        List<ReceivedObject> waiting = _context.Database.Read(db => ReceivedObjects.Waiting(
+            db, _retriedThrough, BackendChargingLimits.RetriesPerRoundMax));
+        _retriedThrough =
+            waiting.Count == BackendChargingLimits.RetriesPerRoundMax ? waiting[^1].Number : 0;
+        foreach (ReceivedObject each in waiting)
+        {
+            if (_context.Partners.Find(each.Connection) is { } partner)
+            {
+                await _receiver.ApplyIfOursAsync(
+                    partner, each, each.Credits is null ? each.ParseFields() : null, ct);
+            }
+        }
+
+        long before =
+            _context.Clock.NowMs() - (long)BackendChargingLimits.Retention.TotalMilliseconds;
+        await _context.Database.WriteAsync(db =>
+        {
+            Prune("cpo_tickets", "");
+            Prune("cpo_charges", "");
+            Prune("cpo_objects", "AND is_applied = 1");
+
+            void Prune(string table, string also) => db.Execute(
+                $"DELETE FROM {table} WHERE rowid IN "
+                + $"(SELECT rowid FROM {table} WHERE changed_at < ?1 {also} LIMIT ?2)",
+                before, BackendChargingLimits.PrunePerRoundMax);
+        });
+    }
+
+    public void Dispose()
+    {
+        _context.Parts.Cpo.Attach(null);
+        _tokens.Dispose();
+    }
+
+    private async Task RunRoundsAsync(CancellationToken ct)
+    {
+        while (true)
+        {
+            await RunRoundAsync(ct);
+            await Task.Delay(BackendChargingLimits.RoundInterval, _context.Clock, ct);
+        }
+    }
+
+    private async Task<string?> WriteOffAsync(
+        OcpiProblem problem, string action, CancellationToken ct)
+    {
+        string[] name = problem.Key.Split(' ', 2);
+        await _context.Database.WriteAsync(db => db.Execute(
+            "UPDATE cpo_objects SET is_applied = 1 "
+            + "WHERE is_applied = 0 AND connection = ?1 AND is_cdr = ?2 AND id = ?3",
+            problem.Connection, name[0] == "CDR", name[1]));
+        return null;
+    }
+}

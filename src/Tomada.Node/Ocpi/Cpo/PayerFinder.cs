@@ -1,0 +1,86 @@
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Finds out whether the network pays for a backend's session, and how.</summary>
+internal sealed class PayerFinder(
+    OcpiContext context, TokenCopy tokens, Tickets tickets, Charges charges)
+{
+    /// <summary>
+    /// Returns whether a token came from the node. A backend may also send the sessions of its own
+    /// customers and of its other partners, which must never reach the ledger.
+    /// </summary>
+    public bool IsOfNetwork(OcpiConnection connection, UsedToken used, DateTimeOffset start)
+    {
+        if (tickets.Find(used.Reference) is not null
+            || tokens.FindByContract(used.Contract) is not null
+            || tickets.Of(used.Uid, new(long.MaxValue)) is [{ IsCard: false }, ..]
+            || used.Contract.Equals(
+                context.Parts.Cards.Accepted.Find(used.Uid)?.Alias,
+                StringComparison.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
+        // A member's own party may have reached the backend through another hub before.
+        return (used.Party == connection.Party
+                && !connection.AllowedParties.Contains(connection.Party))
+            || (tokens.FindById(used.Uid) is { } known && start >= known.AddedAt
+                && used.Party == connection.PartyOf(known.Card.Home)
+                && !connection.LeavesOut(known.Card.Home));
+    }
+
+    /// <summary>Returns the token's ID. OCPI 2.1.1 names a card only by its contract.</summary>
+    public string IdOf(UsedToken used) => tickets.Find(used.Reference)?.Token is { } named
+        && (named == used.Uid || CardId.Normalize(used.Contract) == used.Uid)
+            ? named
+            : tokens.FindByContract(used.Contract)?.Card.Id ?? used.Uid;
+
+    /// <summary>Uses an authorization that the backend was given, or requests one afterwards.
+    /// </summary>
+    /// <returns>The session with its payer, or the reason why nobody pays.</returns>
+    public async Task<(Charge Charge, string? Why)> FindAsync(Charge charge, CancellationToken ct)
+    {
+        LedgerState state = context.Ledger.State();
+        Timestamp start = ChargePeriods.ToLedger(state, charge.StartedAt);
+        Timestamp until =
+            ChargePeriods.ToLedger(state, charge.LastAt + BackendChargingLimits.ClockSlack);
+        Ticket? ticket = new[] { tickets.Find(charge.Reference) }.OfType<Ticket>()
+            .Concat(tickets.Of(charge.Token, until).OrderBy(x => x.At.Since(start).Duration()))
+            .FirstOrDefault(each => Covers(each, charge, start));
+        if (ticket is not null)
+        {
+            return (
+                charge with { Home = ticket.Home, Payer = ticket.Payer, LegKey = ticket.LegKey },
+                null);
+        }
+
+        if (context.Parts.Cards.Accepted.Find(charge.Token) is not { } card)
+        {
+            return (charge, "its token is unknown, or its authorization had expired");
+        }
+
+        CardVerdict verdict = await context.Parts.Cpo.Cards.AuthorizeAsync(
+            charge.Location.ToString(), [charge.Evse], new(card.Id, null, start), ct);
+        return verdict.Reply is { } reply
+            ? (charge with
+            {
+                Home = card.Home,
+                Payer = verdict.Leg?.Leg.ToString() ?? $"{reply.Authorization}",
+                LegKey = verdict.Leg,
+            }, null)
+            : (charge, verdict.Why);
+    }
+
+    private bool Covers(Ticket ticket, Charge charge, Timestamp start) =>
+        ticket.Location == charge.Location && ticket.Token == charge.Token && start < ticket.StartBy
+        && (ticket.LegKey is not null
+            || (Digest.TryParse(ticket.Payer, out Digest id)
+                && charges.FindByPayer(ticket.Payer) is null
+                && context.Parts.Cpo.Store.FindGrant(id) is { } grant
+                && grant.Offers.Any(each => each.Evse == charge.Evse)));
+}

@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
+using Tomada.DeviceApi;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>A backend's session or CDR as it arrived. It does not print its JSON.</summary>
+/// <param name="Party">The backend's party.</param>
+/// <param name="IsCdr">False for a session.</param>
+/// <param name="Id">The backend's ID.</param>
+/// <param name="Connection">The connection over which it came.</param>
+/// <param name="Bytes">Its JSON.</param>
+/// <param name="Credits">For a credit CDR: the ID of the CDR that it cancels.</param>
+/// <param name="Charge">The session that it belongs to, once that is known.</param>
+/// <param name="IsApplied">Whether the node's list of sessions reflects it.</param>
+/// <param name="Number">Its place in the order of arrival.</param>
+internal sealed record ReceivedObject(
+    OcpiParty Party, bool IsCdr, string Id, string Connection, byte[] Bytes, string? Credits = null,
+    MessageId? Charge = null, bool IsApplied = false, long Number = 0)
+{
+    /// <summary>Names it in the list of problems.</summary>
+    public string Name => $"{(IsCdr ? "CDR" : "session")} {Id}";
+
+    public JsonObject ParseJson() => (JsonObject)OcpiJson.Parse(Bytes)!;
+
+    public ChargeFields ParseFields() => IsCdr
+        ? ChargeFields.ReadCdr(new OcpiFields(ParseJson()))
+        : ChargeFields.ReadSession(new OcpiFields(ParseJson()));
+}
+
+/// <summary>The statements on the table of received sessions and CDRs.</summary>
+internal static class ReceivedObjects
+{
+    private const string Select =
+        "SELECT party, is_cdr, id, connection, json, credits, charge, is_applied, number "
+        + "FROM cpo_objects WHERE ";
+
+    public static ReceivedObject? Find(
+        SqliteConnection db, OcpiParty party, bool isCdr, string id) => db.Select(
+        Select + "party = ?1 AND is_cdr = ?2 AND id = ?3", Read, party.ToString(), isCdr, id)
+        .FirstOrDefault();
+
+    /// <summary>Stores a new or changed object as not applied, and returns it as stored.</summary>
+    public static ReceivedObject Save(SqliteConnection db, ReceivedObject given, long nowMs)
+    {
+        db.Execute(
+            """
+            INSERT INTO cpo_objects VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, NULL, 0, ?7)
+            ON CONFLICT DO UPDATE SET connection = ?4, json = ?5, is_applied = 0, changed_at = ?7
+            """,
+            given.Party.ToString(), given.IsCdr, given.Id, given.Connection, given.Bytes,
+            CardTables.OrNull(given.Credits), nowMs);
+        return Find(db, given.Party, given.IsCdr, given.Id)!;
+    }
+
+    public static void Link(SqliteConnection db, ReceivedObject stored, MessageId charge) =>
+        db.Execute(
+            "UPDATE cpo_objects SET charge = ?2 WHERE number = ?1", stored.Number, $"{charge}");
+
+    /// <summary>Marks an object as applied. Returns false if it was, or has changed.</summary>
+    public static bool MarkApplied(SqliteConnection db, ReceivedObject stored) => db.Execute(
+        "UPDATE cpo_objects SET is_applied = 1 WHERE number = ?1 AND json = ?2 AND is_applied = 0",
+        stored.Number, stored.Bytes) > 0;
+
+    public static bool IsCredited(SqliteConnection db, ReceivedObject cdr) => db.Select(
+        "SELECT 1 FROM cpo_objects WHERE party = ?1 AND credits = ?2 LIMIT 1",
+        _ => true, cdr.Party.ToString(), cdr.Id).Count > 0;
+
+    /// <summary>Lists a session's CDRs in the order of their arrival.</summary>
+    public static List<ReceivedObject> CdrsOf(SqliteConnection db, MessageId charge) =>
+        db.Select(Select + "charge = ?1 AND is_cdr = 1 ORDER BY number", Read, $"{charge}");
+
+    public static List<ReceivedObject> Waiting(SqliteConnection db, long after, int count) =>
+        db.Select(
+            Select + "is_applied = 0 AND number > ?1 ORDER BY number LIMIT ?2", Read, after, count);
+
+    private static ReceivedObject Read(SqliteDataReader row) => new(
+        OcpiParty.Parse(row.GetString(0)), row.GetBoolean(1), row.GetString(2), row.GetString(3),
+        row.Blob(4), row.TextOrNull(5),
+        row.TextOrNull(6) is { } charge ? MessageId.Parse(charge) : null, row.GetBoolean(7),
+        row.GetInt64(8));
+}

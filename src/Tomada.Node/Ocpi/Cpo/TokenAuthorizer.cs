@@ -1,0 +1,183 @@
+using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Responds to a CPO backend's real-time authorization requests.</summary>
+internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, Tickets tickets)
+{
+    private const string Allowed = "ALLOWED";
+    private const string NotAllowed = "NOT_ALLOWED";
+
+    public void Map() => context.Routes.Map(
+        new OcpiRoute(
+            HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, "{token_uid}/authorize",
+            ObjectKind.LocationReferences, ObjectKind.AuthorizationInfo),
+        AuthorizeAsync);
+
+    /// <summary>Takes the EVSEs that one voucher can cover, in their order.</summary>
+    private static List<EvseId> Coverable(LedgerState state, IEnumerable<EvseId> wanted)
+    {
+        List<EvseId> taken = [];
+        List<Digest> tariffs = [];
+        foreach (EvseId evse in wanted.TakeWhile(_ => taken.Count < DeviceLimits.EvsesMax))
+        {
+            List<Digest> all =
+            [
+                .. tariffs.Union(Offer.At(state, evse).Select(each => each.Tariff))
+                    .Union([state.TariffHashes[state.Evses[evse].Published.Tariff]]),
+            ];
+            if (taken.Count == 0 || (all.Count <= VoucherLimits.TariffsMax
+                && all.DistinctBy(each => TariffContent.Find(state, each)?.Currency).Count() == 1))
+            {
+                taken.Add(evse);
+                tariffs = all;
+            }
+        }
+
+        return taken;
+    }
+
+    private async Task<OcpiReply> AuthorizeAsync(OcpiRequest request, CancellationToken ct)
+    {
+        string uid = CardId.Normalize(request.Path["token_uid"]) ?? "";
+        Timestamp now = context.Ledger.Now();
+        if (tickets.Of(uid, now) is [{ IsCard: false } ticket, ..])
+        {
+            bool isOpen = now < ticket.StartBy
+                && (ticket.LegKey is not null || (Digest.TryParse(ticket.Payer, out Digest id)
+                    && context.Parts.Cpo.Store.FindGrant(id) is not null));
+            return isOpen
+                ? Reply(request, ticket.AdHocCard, Allowed, ticket.Reference)
+                : Reject(request, ticket.AdHocCard, NotAllowed, "start the session in your app");
+        }
+
+        AcceptedCard? card = context.Parts.Cards.Accepted.Find(uid);
+        if (card is null || request.Partner.Connection.LeavesOut(card.Home))
+        {
+            return OcpiReply.UnknownToken();
+        }
+
+        if (!card.IsValid(context.Clock.NowMs()))
+        {
+            return Reject(request, card, card.IsBlocked ? "BLOCKED" : "EXPIRED", null);
+        }
+
+        if (request.Body is not { Count: > 0 })
+        {
+            return DecideWithoutLocation(request, card);
+        }
+
+        string locationId = request.Fields.Id("location_id");
+        return evses.FindLocation(request.Partner.Name, request.From, locationId) is { } location
+            ? await AskAsync(request, card, location, ct)
+            : OcpiReply.Error(
+                OcpiStatus.UnknownLocation, $"location_id {locationId} is not a known location");
+    }
+
+    /// <summary>A voucher needs a location, so it is requested when the session appears.</summary>
+    private OcpiReply DecideWithoutLocation(OcpiRequest request, AcceptedCard card) =>
+        card.Whitelist != Whitelist.Never
+        && context.Parts.Cards.Cards.Find(card.Id) is { IsListFresh: true }
+            ? Reply(request, card, Allowed, null)
+            : OcpiReply.Error(
+                OcpiStatus.NotEnoughInformation, "location_id is needed to authorize this token");
+
+    private async Task<OcpiReply> AskAsync(
+        OcpiRequest request, AcceptedCard card, LocationId location, CancellationToken ct)
+    {
+        (LedgerState state, Timestamp now) = (context.Ledger.State(), context.Ledger.Now());
+        HashSet<string> named =
+            new(request.Fields.Texts("evse_uids"), StringComparer.OrdinalIgnoreCase);
+
+        // Some backends always name the first EVSE, so the voucher covers the whole location.
+        List<BackendEvse> all =
+        [
+            .. evses.At(location).Where(each => AdHocRule.IsInService(state, each.Id, now))
+                .OrderByDescending(each => named.Contains(each.Uid)),
+        ];
+        List<BackendEvse> wanted = [.. all.Where(x => named.Count == 0 || named.Contains(x.Uid))];
+        if (wanted.Count == 0)
+        {
+            return Reject(request, card, NotAllowed, "the EVSE is not in service for roaming");
+        }
+
+        CardAuthorizer cards = context.Parts.Cpo.Cards;
+        List<EvseId> covered = Coverable(state, all.Select(each => each.Id));
+        CardVerdict verdict =
+            await cards.AuthorizeAsync($"{location}", covered, new(card.Id), ct);
+        Leg? leg = LegUse.Find(state, verdict.Leg?.Leg);
+        if (leg is { State: not LegState.Confirmed })
+        {
+            leg = null;
+            verdict = await cards.AuthorizeAdHocAsync($"{location}", covered, new(card.Id), ct);
+        }
+
+        if (verdict.Reply is not { } reply)
+        {
+            return Reject(
+                request, card, verdict.Result == "no-credit" ? "NO_CREDIT" : NotAllowed,
+                verdict.Why);
+        }
+
+        List<BackendEvse> free =
+        [
+            .. all.Where(each => each.Id == verdict.Leg?.Evse || (wanted.Contains(each)
+                && AdHocRule.Decide(state, each.Id, now).Code == ReplyCode.Ok)),
+        ];
+        if (free.Count == 0)
+        {
+            return Reject(
+                request, card, NotAllowed, AdHocRule.Decide(state, wanted[0].Id, now).Why);
+        }
+
+        Ticket ticket = new(
+            Ticket.NewReference(), card.Id, true, card.Home, location,
+            verdict.Leg?.Leg.ToString() ?? $"{reply.Authorization}", verdict.Leg, now,
+            leg?.Request.Window.Until ?? reply.StartBy ?? now.Plus(BackendChargingLimits.AdHocMin));
+        await tickets.SaveAsync(ticket);
+        OcpiReply allowed = Reply(request, card, Allowed, ticket.Reference);
+        allowed.Data!["location"] = new JsonObject
+        {
+            ["location_id"] = free[0].LocationId,
+            ["evse_uids"] = new JsonArray([.. free.Select(each => JsonValue.Create(each.Uid))]),
+        };
+        return allowed;
+    }
+
+    private OcpiReply Reply(
+        OcpiRequest request, AcceptedCard card, string allowed, string? reference)
+    {
+        JsonObject info = new()
+        {
+            ["allowed"] = allowed,
+            ["token"] = TokenJson.Write(
+                card, request.Partner.Connection, context.Ledger.State(),
+                context.Clock.GetUtcNow()),
+        };
+        if (reference is not null)
+        {
+            info["authorization_reference"] = reference;
+        }
+
+        return OcpiReply.Ok(info);
+    }
+
+    private OcpiReply Reject(OcpiRequest request, AcceptedCard card, string allowed, string? why)
+    {
+        OcpiReply reply = Reply(request, card, allowed, null);
+        if (why is not null)
+        {
+            reply.Data!["info"] = new JsonObject { ["language"] = "en", ["text"] = why };
+        }
+
+        return reply;
+    }
+}

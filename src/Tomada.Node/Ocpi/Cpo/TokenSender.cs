@@ -1,0 +1,130 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Pushes the cards to CPO backends as tokens, and serves the list of tokens.</summary>
+internal sealed class TokenSender
+{
+    private const string Filter = "changed_at >= ?1 AND changed_at < ?2 AND instr(?3, home) = 0";
+
+    // Counting a million tokens for each page would make a crawl quadratic.
+    private readonly ConcurrentDictionary<string, (long From, long To, long Total)> _totals = [];
+    private readonly OcpiContext _context;
+    private readonly TokenCopy _copy;
+
+    public TokenSender(OcpiContext context, TokenCopy copy)
+    {
+        (_context, _copy) = (context, copy);
+        context.Outbox.Register(TokenCopy.Kind, PushAsync);
+        context.Routes.Map(
+            new OcpiRoute(
+                HttpMethod.Get, ModuleIds.Tokens, OcpiSide.Sender, "", DataKind: ObjectKind.Token),
+            (request, _) => Task.FromResult(List(request)));
+    }
+
+    /// <summary>Marks all tokens for a backend that is new, or whose settings changed.</summary>
+    public async Task MarkAllAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        OcpiConnection connection = partner.Connection;
+        if (!partner.Offers(ModuleIds.Tokens, OcpiSide.Receiver))
+        {
+            await ForgetAsync(partner);
+            return;
+        }
+
+        string settings = string.Join(
+            ' ', connection.Party, connection.IsHub, connection.Get(OcpiSettings.LeaveOut),
+            connection.UrlOf(ModuleIds.Tokens, OcpiSide.Receiver));
+        await _context.Database.WriteAsync(db => db.Execute(
+            "INSERT INTO cpo_token_pushes VALUES (?1, ?2, 0) "
+            + "ON CONFLICT DO UPDATE SET settings = ?2, through = 0 WHERE settings != ?2",
+            partner.Name, settings));
+        bool hasMore = true;
+        while (hasMore)
+        {
+            ct.ThrowIfCancellationRequested();
+            hasMore = await _context.Database.WriteAsync(db =>
+            {
+                List<long> numbers = db.Select(
+                    "SELECT number FROM cpo_tokens WHERE number > (SELECT through FROM "
+                    + "cpo_token_pushes WHERE connection = ?1) ORDER BY number LIMIT ?2",
+                    row => row.GetInt64(0), partner.Name, BackendChargingLimits.TokensPerWriteMax);
+                numbers.ForEach(each => _context.Outbox.Mark(
+                    db, partner.Name, TokenCopy.Kind, each.ToString(CultureInfo.InvariantCulture),
+                    OutboxPriority.Bulk));
+                db.Execute(
+                    "UPDATE cpo_token_pushes SET through = ?2 WHERE connection = ?1",
+                    partner.Name, numbers.LastOrDefault(long.MaxValue));
+                return numbers.Count > 0;
+            });
+        }
+    }
+
+    /// <summary>Stops marking tokens for a backend.</summary>
+    public Task ForgetAsync(OcpiPartner partner) => _context.Database.WriteAsync(
+        db => db.Execute("DELETE FROM cpo_token_pushes WHERE connection = ?1", partner.Name));
+
+    private JsonObject Write(StoredToken token, OcpiConnection connection) =>
+        TokenJson.Write(token.Card, connection, _context.Ledger.State(), token.ChangedAt);
+
+    private async Task<OcpiResponse?> PushAsync(OutboxItem item, CancellationToken ct)
+    {
+        OcpiConnection connection = item.Partner.Connection;
+        if (_copy.Find(long.Parse(item.Key, CultureInfo.InvariantCulture)) is not { } token
+            || connection.LeavesOut(token.Card.Home)
+            || !item.Partner.Offers(ModuleIds.Tokens, OcpiSide.Receiver))
+        {
+            return null;
+        }
+
+        OcpiParty party = connection.PartyOf(token.Card.Home);
+        return await item.Partner.SendAsync(
+            new OcpiCall(
+                HttpMethod.Put, ModuleIds.Tokens, OcpiSide.Receiver, party.CountryCode,
+                party.PartyId, token.Card.Id)
+            {
+                Body = Write(token, connection),
+                BodyKind = ObjectKind.Token,
+                Query = [("type", TokenJson.NameOf(token.Card.Type))],
+                From = party,
+            },
+            ct);
+    }
+
+    private OcpiReply List(OcpiRequest request)
+    {
+        OcpiConnection connection = request.Partner.Connection;
+        PageQuery page = request.ReadPage();
+        long after = request.ReadCursorNumber();
+        long from = page.From?.ToUnixTimeMilliseconds() ?? 0;
+        long to = page.To?.ToUnixTimeMilliseconds() ?? long.MaxValue;
+        string leftOut = connection.Get(OcpiSettings.LeaveOut);
+        string only = connection.MemberOf(request.To)?.Value ?? "";
+        return _context.Database.Read(db =>
+        {
+            if (after == 0 || !_totals.TryGetValue(connection.Name, out var counted)
+                || (counted.From, counted.To) != (from, to))
+            {
+                _totals[connection.Name] = counted = (from, to, db.Number(
+                    $"SELECT count(*) FROM cpo_tokens WHERE {Filter} AND ?4 IN ('', home)",
+                    from, to, leftOut, only));
+            }
+
+            List<StoredToken> found = db.Select(
+                $"{TokenCopy.Select}{Filter} AND ?4 IN ('', home) AND number > ?5 "
+                + "ORDER BY number LIMIT ?6 OFFSET ?7",
+                TokenCopy.Read, from, to, leftOut, only, after, page.Limit + 1, page.Offset);
+            return OcpiReply.Page(
+                found.Take(page.Limit).Select(each => Write(each, connection)), counted.Total,
+                found.Count > page.Limit
+                    ? found[^2].Number.ToString(CultureInfo.InvariantCulture)
+                    : null);
+        });
+    }
+}

@@ -1,0 +1,180 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Who pays for a backend's session, apart from the authorization in its report.</summary>
+/// <param name="Leg">The reservation, if one pays.</param>
+/// <param name="Fallback">Pays if the ledger no longer accepts that reservation.</param>
+/// <param name="WhyNobody">The reason, if the session has no authorization either.</param>
+internal sealed record BackendPayer(
+    LegSecret? Leg = null, Grant? Fallback = null, string? WhyNobody = null);
+
+/// <summary>
+/// Stores what a backend reports. Unlike a station, a backend ends a session first and sends the
+/// values to bill later, and it can replace those values with a credit and a new CDR.
+/// </summary>
+internal sealed class BackendIntake(
+    CpoParts parts, SessionBook book, SessionPricing pricing, ReportIntake reports, LegUse legs)
+{
+    /// <summary>Stores a report. The same report again changes nothing.</summary>
+    /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
+    public Task<CpoSession?> ReportAsync(BackendReport given, BackendPayer payer)
+    {
+        given = given with { Report = reports.Bounded(given.Report) };
+        Digest id = CpoSession.IdOf(given.Report.Evse, given.Report.Session.ToString());
+        return book.UpdateAsync(id, known => known switch
+        {
+            null => Create(id, given, payer),
+            _ when given.Stage <= BackendStage.Ended => Follow(known, given, payer),
+            _ => Replace(known, given, payer),
+        });
+    }
+
+    /// <summary>
+    /// Applies the report that waits in a session. It keeps waiting while a transaction for the
+    /// session may be under way, so that the ledger sees one change after the other.
+    /// </summary>
+    public CpoSession Advance(CpoSession known)
+    {
+        if (known.Next is not { } next || known.IsSubmitting)
+        {
+            return known;
+        }
+
+        CpoSession session = known with
+        {
+            Report = next.Report,
+            HeardAt = parts.WallNow,
+            Backend = known.Backend! with { Stage = next.Stage, Cdr = next.Cdr },
+            Next = null,
+        };
+        (Cdr? cdr, bool isLive) = SessionBilling.FindCdr(parts.Ledger.State(), known);
+        if (next.Stage == BackendStage.Void)
+        {
+            return session with
+            {
+                Report = known.Report with { Reason = SessionEndReason.Driver },
+                State = isLive ? CpoState.Revoking : CpoState.WrittenOff,
+                Review = null,
+                Note = "The backend credited its CDR or declared the session invalid.",
+                IsEndSent = false,
+            };
+        }
+
+        return known.Decided is not null && known.Backend!.Stage < BackendStage.Final
+            ? AfterDecision(session)
+            : Reopen(known, session, (cdr?.Session.Attempt ?? 0) + 1);
+    }
+
+    /// <summary>The decision of staff stands against the backend's first CDR.</summary>
+    private static CpoSession AfterDecision(CpoSession session) =>
+        session.Last.EnergyWh == session.Total.EnergyWh
+            ? session
+            : session with
+            {
+                Review = $"the backend's CDR has {session.Last.EnergyWh} Wh, and came after staff "
+                    + "had closed the session",
+            };
+
+    /// <summary>Keeps the earlier readings of a backend that sends only the total.</summary>
+    private static ReportRequest Accumulate(CpoSession known, ReportRequest report)
+    {
+        if (report.Readings is not [var total])
+        {
+            return report;
+        }
+
+        // A repeated total does not prove that the car has stopped charging.
+        int count = known.Report.Readings.Length;
+        bool isNews = total.EnergyWh > known.Last.EnergyWh || report.Reason is not null;
+        return report with
+        {
+            Readings = !isNews && count > 0
+                ? known.Report.Readings
+                :
+                [
+                    .. known.Report.Readings
+                        .Where((_, at) => count < DeviceLimits.ReadingsMax || at % 2 == 1)
+                        .Where(each => each.At < total.At && each.EnergyWh is > 0
+                            && each.EnergyWh <= total.EnergyWh),
+                    total,
+                ],
+        };
+    }
+
+    private CpoSession? Create(Digest id, BackendReport given, BackendPayer payer) =>
+        given.Stage != BackendStage.Void && reports.Create(id, given.Report) is { } session
+            ? Pay(session with { Backend = new(given.Stage, given.Cdr) }, payer)
+            : null;
+
+    private CpoSession? Follow(CpoSession known, BackendReport given, BackendPayer payer) =>
+        known is { Backend.Stage: BackendStage.Running, Next: null }
+        && reports.Merge(known, Accumulate(known, given.Report)) is { } session
+            ? Pay(session with { Backend = known.Backend with { Stage = given.Stage } }, payer)
+            : null;
+
+    private CpoSession? Replace(CpoSession known, BackendReport given, BackendPayer payer)
+    {
+        (BackendStage, Digest?) newest = known.Next is { } next
+            ? (next.Stage, next.Cdr)
+            : (known.Backend!.Stage, known.Backend.Cdr);
+        if (newest == (given.Stage, given.Cdr))
+        {
+            return null;
+        }
+
+        CpoSession session = Advance(known with { Next = given });
+        return session is { State: CpoState.Charging, Grant: null, Leg: null }
+            ? Pay(pricing.Priced(reports.Authorize(session, given.Report.Authorization)), payer)
+            : session;
+    }
+
+    /// <summary>Lets the session's worker decide again how the session is billed.</summary>
+    private CpoSession Reopen(CpoSession known, CpoSession session, int attempt)
+    {
+        ReportRequest report = session.Report;
+        session = pricing.Priced(session with
+        {
+            Decided = null,
+            Offer = known.Grant is { } grant
+                ? Offer.Pick(grant.Offers, report.Evse, report.Connector)
+                : known.Offer,
+        });
+        if (known.State == CpoState.Billed && report.SignedValues is null
+            && (session.Start, session.Total, session.Cost)
+                == (known.Start, known.Total, known.Cost))
+        {
+            return session;
+        }
+
+        return attempt > SessionId.AttemptMax
+            ? session with
+            {
+                State = CpoState.Held,
+                Review = $"it was already reported {SessionId.AttemptMax} times, which is the "
+                    + "limit",
+            }
+            : session with
+            {
+                State = CpoState.Charging,
+                Attempt = attempt,
+                Review = null,
+                Note = known.Backend!.Stage == BackendStage.Void ? null : known.Note,
+                IsEndSent = false,
+            };
+    }
+
+    private CpoSession Pay(CpoSession session, BackendPayer payer)
+    {
+        if (session is not { State: CpoState.Charging, Grant: null, Leg: null })
+        {
+            return session;
+        }
+
+        return payer.Leg is { } key
+            ? legs.Claim(session, key, payer.Fallback)
+            : session with { Stop = session.Stop ?? payer.WhyNobody };
+    }
+}

@@ -1,0 +1,127 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// Lets a reservation pay for a session at a backend's EVSE. The ledger lets a leg be used only
+/// once, so the node waits until energy flows. A driver can then retry after a failed start.
+/// </summary>
+internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pricing)
+{
+    public static Leg? Find(LedgerState state, LegId? id) =>
+        id is { } leg
+            ? state.Trips.GetValueOrDefault(leg.Trip)?.Legs.ElementAtOrDefault(leg.Number - 1)
+            : null;
+
+    /// <summary>Finds the next reservation of an EVSE whose car has not come yet.</summary>
+    public static Booking? FindNext(
+        LedgerState state, EvseId evse, Timestamp now, LegId? except = null) =>
+        state.Calendar.GetValueOrDefault(evse, []).FirstOrDefault(each =>
+            each.Window.Until > now && each.Leg != except
+            && Find(state, each.Leg) is { GivenUpAt: null, State: not LegState.Charging });
+
+    /// <summary>Returns why a backend's session must make room or has reached its cap.</summary>
+    public static string? WhyStop(LedgerState state, CpoSession session, Timestamp now)
+    {
+        LegRequest? own = Find(state, session.Leg)?.Request;
+        if (session.Cost?.Amount > 0 && session.Cost?.Amount >= own?.PriceCap.Amount)
+        {
+            return $"the reservation's price cap of {own!.PriceCap} is reached";
+        }
+
+        return !(now < own?.Window.Until)
+            && FindNext(state, session.Report.Evse, now, session.Leg) is { } next
+            && next.Window.From.UnixMs - state.Rules.LeadMs <= now.UnixMs
+            && Find(state, next.Leg)!.State == LegState.Confirmed
+                ? $"the EVSE is reserved from {next.Window.From}"
+                : null;
+    }
+
+    /// <summary>Returns the session with the reservation as its payer.</summary>
+    public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
+    {
+        LedgerState state = parts.Ledger.State();
+        if (Find(state, key.Leg) is not { } leg || session.Offer is not { } offer
+            || !pricing.TryPin(state, leg.Request.Tariff))
+        {
+            return WithoutLeg(session, fallback, "its reservation is no longer on the ledger");
+        }
+
+        Timestamp earliest = LegReports.StartWindow(state.Rules, leg).From;
+        Timestamp start = session.Report.StartedAt > earliest ? session.Report.StartedAt : earliest;
+        return pricing.Priced(session with
+        {
+            Backend = session.Backend! with { Claim = new LegClaim(key, start, fallback) },
+            Offer = offer with { Tariff = leg.Request.Tariff },
+            Home = state.Trips[key.Leg.Trip].Home,
+            Stop = null,
+        });
+    }
+
+    /// <summary>Takes the next step to record on the ledger that the car came.</summary>
+    /// <returns>False if the step must be retried.</returns>
+    public async Task<bool> UseAsync(CpoSession session, CancellationToken ct)
+    {
+        LegClaim claim = session.Backend!.Claim!;
+        LedgerState state = parts.Ledger.State();
+        Leg? before = Find(state, claim.Key.Leg);
+        SessionId first = new(claim.Key.Leg, 1);
+        if (state.Sessions.GetValueOrDefault(first) is { } used
+            && used.Start.At == claim.At && used.Evse == session.Report.Evse)
+        {
+            await book.UpdateAsync(session.Id, now => now! with { Reservation = first });
+            return true;
+        }
+
+        Timestamp at = parts.Ledger.Now();
+        UseLeg use = new(claim.Key.Leg, claim.Key.Secret, claim.At);
+        Outcome? outcome = LegReports.Check(state, use, at);
+
+        // The driver may have taken another EVSE of the location.
+        Body? body = before?.Request.Evse == session.Report.Evse || session.Total.EnergyWh == 0
+            ? use
+            : LegMoves.Find(state, use.Leg, [session.Report.Evse], at);
+        if (outcome is null && body is not null)
+        {
+            outcome = (await parts.Ledger.Submit(body, ct)).Outcome;
+            return outcome?.IsApplied == true;
+        }
+
+        if (outcome is not null && SessionBilling.IsTemporary(outcome))
+        {
+            return false;
+        }
+
+        string why = outcome is null
+            ? $"the reservation is for {before!.Request.Evse}"
+            : $"its reservation cannot be used: {ReasonMessages.Of(outcome)}";
+        await book.UpdateAsync(session.Id, now => WithoutLeg(now!, claim.Fallback, why));
+        return true;
+    }
+
+    /// <summary>Makes the session an ad hoc one, whose voucher is requested afterwards.</summary>
+    private CpoSession WithoutLeg(CpoSession session, Grant? fallback, string why)
+    {
+        session = session with { Backend = session.Backend! with { Claim = null } };
+        if (session.State == CpoState.Reporting)
+        {
+            session = session.Total.EnergyWh == 0
+                ? session with { State = CpoState.Recorded }
+                : session with { State = CpoState.Held, Review = why };
+        }
+
+        if (fallback is null || session.State == CpoState.Recorded
+            || book.FindByGrant(fallback.Id) is not null)
+        {
+            return session with { Stop = CpoParts.Brief(why) };
+        }
+
+        return pricing.Priced(session with
+        {
+            Grant = fallback,
+            Home = fallback.Home,
+            Offer = Offer.Pick(fallback.Offers, session.Report.Evse, session.Report.Connector),
+        });
+    }
+}
