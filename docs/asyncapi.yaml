@@ -3652,9 +3652,13 @@ components:
                                 required: ["amount","currency"]
                               laterMs:
                                 type: "integer"
+                              keeps:
+                                type: ["string","null"]
                             required: ["evse","location","window","energyWh","price","laterMs"]
                         connector:
                           type: ["integer","null"]
+                        keeps:
+                          type: ["string","null"]
                       required: ["evse","location","place","standard","powerType","powerMaxW","window","arrival","arrivalSocPermille","chargeUntil","departure","departureSocPermille","energyWh","price"]
                   drivenWh:
                     type: ["integer","null"]
@@ -4273,9 +4277,13 @@ components:
                                   required: ["amount","currency"]
                                 laterMs:
                                   type: "integer"
+                                keeps:
+                                  type: ["string","null"]
                               required: ["evse","location","window","energyWh","price","laterMs"]
                           connector:
                             type: ["integer","null"]
+                          keeps:
+                            type: ["string","null"]
                         required: ["evse","location","place","standard","powerType","powerMaxW","window","arrival","arrivalSocPermille","chargeUntil","departure","departureSocPermille","energyWh","price"]
                     drivenWh:
                       type: ["integer","null"]
@@ -4441,6 +4449,22 @@ components:
                 type: "string"
               minItems: 1
               maxItems: 16
+            moved:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  connector:
+                    type: ["integer","null"]
+                required: ["leg","evse"]
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
@@ -5025,9 +5049,13 @@ components:
                                   required: ["amount","currency"]
                                 laterMs:
                                   type: "integer"
+                                keeps:
+                                  type: ["string","null"]
                               required: ["evse","location","window","energyWh","price","laterMs"]
                           connector:
                             type: ["integer","null"]
+                          keeps:
+                            type: ["string","null"]
                         required: ["evse","location","place","standard","powerType","powerMaxW","window","arrival","arrivalSocPermille","chargeUntil","departure","departureSocPermille","energyWh","price"]
                     drivenWh:
                       type: ["integer","null"]
@@ -5193,6 +5221,22 @@ components:
                 type: "string"
               minItems: 1
               maxItems: 16
+            moved:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  connector:
+                    type: ["integer","null"]
+                required: ["leg","evse"]
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
@@ -5973,6 +6017,10 @@ components:
                         pattern: "^[A-Z]{3}$"
                         description: "ISO 4217"
                     required: ["amount","currency"]
+                  movedFrom:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
                 required: ["leg","evse","window","energyWh","tariff","priceCap","state"]
               minItems: 0
               maxItems: 16
@@ -6097,6 +6145,22 @@ components:
                     type: "array"
                     items:
                       type: "string"
+                  moved:
+                    type: ["array","null"]
+                    items:
+                      type: "object"
+                      properties:
+                        leg:
+                          type: "string"
+                          pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                          description: "trip/number"
+                        evse:
+                          type: "string"
+                          pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                          description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                        connector:
+                          type: ["integer","null"]
+                      required: ["leg","evse"]
                 required: ["trip","state","legs"]
               minItems: 0
               maxItems: 100
@@ -6555,9 +6619,13 @@ components:
                                   required: ["amount","currency"]
                                 laterMs:
                                   type: "integer"
+                                keeps:
+                                  type: ["string","null"]
                               required: ["evse","location","window","energyWh","price","laterMs"]
                           connector:
                             type: ["integer","null"]
+                          keeps:
+                            type: ["string","null"]
                         required: ["evse","location","place","standard","powerType","powerMaxW","window","arrival","arrivalSocPermille","chargeUntil","departure","departureSocPermille","energyWh","price"]
                     drivenWh:
                       type: ["integer","null"]
@@ -7016,6 +7084,22 @@ components:
                 type: "string"
               minItems: 1
               maxItems: 16
+            moved:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  connector:
+                    type: ["integer","null"]
+                required: ["leg","evse"]
           required: ["trip","state","legs"]
         reason:
           type: ["string","null"]
@@ -7742,6 +7826,22 @@ components:
             type: "string"
           minItems: 1
           maxItems: 16
+        moved:
+          type: ["array","null"]
+          items:
+            type: "object"
+            properties:
+              leg:
+                type: "string"
+                pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                description: "trip/number"
+              evse:
+                type: "string"
+                pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+              connector:
+                type: ["integer","null"]
+            required: ["leg","evse"]
       required: ["trip","state","legs"]
     event-receipt:
       type: "object"

@@ -153,6 +153,12 @@ public static class RoutingLimits
     public static TimeSpan DoubtWorth { get; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
+    /// Time penalty for a stop at an EVSE that only promises its reservations. It breaks ties in
+    /// favor of EVSEs that lock themselves.
+    /// </summary>
+    public static TimeSpan PromisedPenalty { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
     /// Maximum number of parts in which a table of drives between stops is computed. Each part
     /// needs memory for the whole graph.
     /// </summary>

@@ -142,6 +142,69 @@ public sealed class AdHocHistoryTests : IDisposable
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(40)]
+    public void A_moved_leg_shows_each_report_of_its_backend(int daysLater)
+    {
+        (LegId leg, EvseId first, EvseId spare) = ReserveAtBackend();
+        Append(s_cpo, new MoveLeg(leg, spare));
+        Timestamp start = _state.Time;
+        Append(s_cpo, new UseLeg(leg, new byte[32], start));
+        AppliedBlock wrong = ReportLeg(20_000);
+        Append(s_cpo, new RevokeCharge(new SessionId(leg, 1)));
+        AppliedBlock right = ReportLeg(15_000);
+        Append(s_emsp, new AcknowledgeCdr(new SessionId(leg, 2)));
+        Append(s_emsp, new AcceptCdr(new SessionId(leg, 2)));
+        Append(s_cpo, new ClosePeriod(1));
+        Append(s_cpo, new PublishPage(null), daysLater);
+        Assert.Equal(daysLater > 0, _state.Trips.IsEmpty);
+        HistoryView history = History();
+        TripAnswers answers = new(history, null!);
+
+        LegAnswer shown = Assert.Single(answers.Find(leg.Trip)!.Legs);
+        Assert.Equal((spare, first, Brl(3_000)), (shown.Evse, shown.MovedFrom, shown.Cdr!.Total));
+        RetiredTrip trip = history.Trip(leg.Trip)!;
+        Assert.Equal(
+            [(wrong.Transactions[0]!.Id, true), (right.Transactions[0]!.Id, false)],
+            trip.Cdrs.Select(each => answers.Cdr(trip, each))
+                .Select(each => (each.Transaction!.Value, each.RevokedAt is not null)));
+        Assert.Equal(
+            [(DayMeasure.Sessions, 1), (DayMeasure.Revenue, 3_000L)],
+            _blocks.SelectMany(each => DayCounts.Of(BlockView.Of(each)))
+                .Where(each => each.Measure is DayMeasure.Sessions or DayMeasure.Revenue)
+                .GroupBy(each => each.Measure, (key, all) => (key, all.Sum(each => each.Value))));
+
+        AppliedBlock ReportLeg(long energyWh) => Append(s_cpo, LegReports.Report(
+            _state, leg, ReportedPeriods.Of(start, [new(_state.Time, energyWh)]),
+            ChargeWitness.Backend));
+    }
+
+    /// <summary>Publishes two EVSEs without a station key, and reserves the first.</summary>
+    private (LegId Leg, EvseId First, EvseId Spare) ReserveAtBackend()
+    {
+        (LocationId site, TariffId tariff) = (new(s_cpo, "site"), new(s_cpo, "day"));
+        EvseId[] evses = [new(s_cpo, "1"), new(s_cpo, "2")];
+        Append(s_cpo, new PutLocation(site, "Posto", "BR-101", "Salvador", 0, 0, "UTC"));
+        Append(s_cpo, new PutTariff(tariff, s_tariff));
+        foreach (EvseId evse in evses)
+        {
+            Connector connector = new(1, ConnectorStandard.Chademo, PowerType.Dc, 50_000);
+            Append(s_cpo, new PutEvse(evse, site, null, [connector], tariff));
+            Append(s_cpo, new SetEvseAvailability(evse, Availability.Available, At(60)));
+        }
+
+        LegRequest request = new(
+            evses[0], new TimeWindow(At(5), At(30)), 20_000, s_tariff.Hash(), Brl(5_000),
+            LegRequest.HashSecret(new byte[32]));
+        Append(s_emsp, new ProposeTrip(Digest.Zero, PriorityClass.Normal, 30_000, [request]));
+        LegId leg = new(_state.Trips.Keys.Single(), 1);
+        Append(s_cpo, new AnswerLeg(leg, null));
+        return (leg, evses[0], evses[1]);
+
+        static Timestamp At(int minutes) => s_start.Plus(TimeSpan.FromMinutes(minutes));
+    }
+
     private static Money Brl(long amount) => new(amount, Currency.Brl);
 
     private static SignedMember Member(CompanyId company)

@@ -272,14 +272,42 @@ public sealed class RoutePlanningTests : IDisposable
         Assert.False(Ask("here", "there", why.StartSocPermille.Value - 1).Ok);
     }
 
-    private Reply Ask(string from, string to, int socPermille)
+    [Fact]
+    public void A_plan_prefers_a_locked_EVSE_names_a_promised_one_and_never_uses_the_rest()
+    {
+        PutEvse first = _ledger.State.Evses[s_evse].Published;
+        PutEvse second = first with { Evse = EvseId.Parse("br-aaa/dc-2") };
+        Submit(first with { Keeps = ReservationGuarantee.Promised });
+        Submit(second);
+        Submit(new SetEvseAvailability(
+            second.Evse, Availability.Available, _ledger.Now().Plus(TimeSpan.FromDays(10))));
+        Assert.Equal((second.Evse, null), Stop());
+
+        Submit(second with { Keeps = ReservationGuarantee.None });
+        Assert.Equal((s_evse, "PROMISED"), Stop());
+
+        Submit(first with { Keeps = ReservationGuarantee.None });
+        Assert.Equal(NoPlanReason.OutOfRange, Ask("here", "there", 300).NoPlan!.Reason);
+
+        (EvseId, string?) Stop()
+        {
+            PlanWorld world = World();
+            world = world with { Shown = world.Shown.Add(second.Evse, EvseStatus.Available) };
+            Reply reply = Ask("here", "there", 300, world);
+            Assert.True(reply.TryRead(out PlanReply? found, out _), reply.Why);
+            StopBody stop = Assert.Single(found.Plans[0].Stops);
+            return (stop.Evse, stop.Keeps);
+        }
+    }
+
+    private Reply Ask(string from, string to, int socPermille, PlanWorld? world = null)
     {
         using JsonDocument car =
             JsonDocument.Parse(VehicleModel.Codec.EncodeJson(ShortJourney.Vehicle));
         return _planning.Plan(
             new MessageId(Guid.CreateVersion7()),
             new PlanRequest(from, to, socPermille, car.RootElement),
-            World());
+            world ?? World());
     }
 
     private TripPlan? Plan(TripQuery query) =>

@@ -25,6 +25,7 @@ public class CoverageTests
         nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
         nameof(MemberChange.ReplaceKeys), nameof(KeyChange.RecoveryKey),
         nameof(WithdrawPaymentReport),
+        nameof(UseLeg), nameof(ReportLeg), nameof(MoveLeg), nameof(LegMoved),
     ];
 
     private static readonly AppliedBlock[] s_blocks =

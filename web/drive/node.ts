@@ -15,6 +15,8 @@ export interface Evse {
   id: string;
   /** The number printed on it. */
   label?: string | undefined;
+  /** How firmly it holds a reservation. Absent means LOCKED. */
+  keeps?: string | undefined;
   connectors: Connector[];
 }
 
@@ -64,6 +66,7 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: LocationRes
   evses: evses.map((evse) => ({
     id: evse.id,
     label: evse.label,
+    keeps: evse.keeps === 'LOCKED' ? undefined : evse.keeps,
     connectors: evse.connectors.map(({ id: number, standard, maxPowerW, tariff }) =>
       ({ number: Number(number), standard, maxPowerW, tariff })),
   })),

@@ -59,6 +59,7 @@ export const t = texts({
   'reason.TARIFF_CHANGED': priceChanged,
   'reason.WINDOW_TAKEN': taken,
   'reason.EVSE_NOT_OFFERED': notReservable,
+  'reason.EVSE_TAKES_NO_RESERVATIONS': notReservable,
   'reason.OWNER_LEFT': notReservable,
   'reason.WINDOW_BEGAN': [
     'The time of this stop has passed. Plan the trip again.',

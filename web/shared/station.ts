@@ -14,6 +14,16 @@ const statuses = texts({
   CLOSED: ['Closed now', 'Fechado agora'],
 });
 
+const guarantees = texts({
+  LOCKED: ['Locked for reservations', 'Reserva com bloqueio'],
+  PROMISED: ['Reservations without a lock', 'Reserva sem bloqueio'],
+  NONE: ['No reservations', 'Não aceita reservas'],
+});
+
+/** Names how firmly an EVSE holds a reservation. An unknown value is shown as it is. */
+export const keepsName = (keeps: string, language: Language): string =>
+  guarantees.has(keeps) ? guarantees.in(language)(keeps) : visible(keeps).toLowerCase();
+
 const tones = new Map<string, Tone>([
   ['AVAILABLE', 'good'], ['CHARGING', 'wait'], ['RESERVED', 'wait'], ['BLOCKED', 'wait'],
   ['OUTOFORDER', 'bad'],

@@ -37,10 +37,11 @@ public sealed record LocationSummaryAnswer(
 /// <param name="UptimePermille">Its uptime in the last 30 days, in thousandths. Null if it was not
 /// offered in that time.</param>
 /// <param name="HasStation">False if it was imported and has no charging station yet.</param>
+/// <param name="Keeps">How firmly it holds a reservation: LOCKED, PROMISED or NONE.</param>
 public sealed record EvseSummaryAnswer(
     string Id, string Location, string? Label, string[] Connectors, int MaxPowerW, string Status,
     Timestamp? Since, string Offer, Timestamp OfferUntil, int Reservations, int? UptimePermille,
-    bool HasStation);
+    bool HasStation, string Keeps);
 
 /// <summary>One EVSE with its charging station and history.</summary>
 /// <param name="Evse">Its live status.</param>

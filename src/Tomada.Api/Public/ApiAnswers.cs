@@ -21,6 +21,7 @@ namespace Tomada.Api.Public;
         typeof(OpenEnumConverter<EntryType>), typeof(OpenEnumConverter<TariffDimension>),
         typeof(OpenEnumConverter<OutcomeCode>), typeof(OpenEnumConverter<ReasonCode>),
         typeof(OpenEnumConverter<TripState>), typeof(OpenEnumConverter<LegState>),
+        typeof(OpenEnumConverter<ReservationGuarantee>),
         typeof(OpenEnumConverter<SessionState>), typeof(OpenEnumConverter<CdrState>),
         typeof(OpenEnumConverter<DisputeState>),
         typeof(OpenEnumConverter<PeriodState>), typeof(OpenEnumConverter<PaymentState>),

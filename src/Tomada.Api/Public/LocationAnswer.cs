@@ -62,19 +62,21 @@ public sealed record CoordinatesAnswer(string Latitude, string Longitude);
 /// <param name="StatusValidUntil">The ledger time at which the status expires. Display UNKNOWN
 /// after it. Absent if only a new log entry can change the status.</param>
 /// <param name="StationKey">The public key with which the charging station signs sessions.
-/// Absent if the CPO's backend operates the EVSE.</param>
+/// All zeros if the CPO's backend operates the EVSE.</param>
 /// <param name="Connectors">The connectors.</param>
 /// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
 /// <param name="MeterKey">The SHA-256 hash of the meter's public key.</param>
+/// <param name="Keeps">How firmly the EVSE holds a reservation.</param>
 public sealed record EvseAnswer(
     EvseId Id,
     string Status,
     EvseStatusSource StatusSource,
     Timestamp? StatusValidUntil,
-    PublicKey? StationKey,
+    PublicKey StationKey,
     IEnumerable<ConnectorAnswer> Connectors,
     string? Label = null,
-    Digest? MeterKey = null);
+    Digest? MeterKey = null,
+    ReservationGuarantee Keeps = ReservationGuarantee.Locked);
 
 /// <summary>The current status of an EVSE.</summary>
 /// <param name="Id">The EVSE id, in the form company/name.</param>

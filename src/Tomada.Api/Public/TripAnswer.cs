@@ -40,6 +40,7 @@ public sealed record TripAnswer(
 /// <param name="Cdr">The CDR of that session.</param>
 /// <param name="ReplacedBy">The trip that replaced this leg, even if the leg had failed or was
 /// canceled late. Edition 1 does not record it.</param>
+/// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
 public sealed record LegAnswer(
     int Number,
     EvseId Evse,
@@ -53,7 +54,8 @@ public sealed record LegAnswer(
     IEnumerable<TransactionId> Transactions,
     LegSessionAnswer? Session = null,
     LegCdrAnswer? Cdr = null,
-    TripId? ReplacedBy = null);
+    TripId? ReplacedBy = null,
+    EvseId? MovedFrom = null);
 
 /// <summary>A summary of a charging session.</summary>
 /// <param name="Id">The session id, in the form trip/number/attempt.</param>
@@ -62,7 +64,7 @@ public sealed record LegAnswer(
 /// <param name="EndedAt">The end time, by the station's clock. Absent while the session is
 /// active.</param>
 /// <param name="EnergyWh">The energy delivered so far, in Wh.</param>
-/// <param name="Transaction">The StartSession transaction.</param>
+/// <param name="Transaction">The StartSession or UseLeg transaction.</param>
 public record LegSessionAnswer(
     SessionId Id,
     SessionState State,
@@ -126,8 +128,8 @@ public sealed record SessionAnswer : LegSessionAnswer
 /// <param name="Total">The price, including taxes unless the CDR is reverse-charged.</param>
 /// <param name="EnergyWh">The delivered energy, in Wh.</param>
 /// <param name="State">The state of the CDR.</param>
-/// <param name="Transaction">The EndSession or ReportCharge transaction that issued it. Absent if
-/// the rules ended the session.</param>
+/// <param name="Transaction">The EndSession, ReportLeg or ReportCharge transaction that issued it.
+/// Absent if the rules ended the session.</param>
 public record LegCdrAnswer(
     SessionId Id, Money Total, long EnergyWh, CdrState State, TransactionId? Transaction)
 {
@@ -201,9 +203,9 @@ public sealed record CdrAnswer : LegCdrAnswer
     /// <summary>The voucher's cap, which limits the total.</summary>
     public Money? Cap { get; init; }
 
-    /// <summary>The source of an ad hoc session's energy and times.</summary>
+    /// <summary>The source of the energy and the times, if the CPO reported the session.</summary>
     public ChargeWitness? Witness { get; init; }
 
-    /// <summary>The block time at which the CPO revoked the CDR of an ad hoc session.</summary>
+    /// <summary>The block time at which the CPO revoked the CDR.</summary>
     public Timestamp? RevokedAt { get; init; }
 }

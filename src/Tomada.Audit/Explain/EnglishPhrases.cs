@@ -89,7 +89,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             "published", "publish", $"the location {each.Location}, {each.Name} in {each.City}"),
         PutEvse each => new(
             "published", "publish",
-            $"the EVSE {each.Evse} with {Count(each.Connectors.Length, "connector")}"),
+            $"the EVSE {each.Evse} with {Count(each.Connectors.Length, "connector")}"
+                + (each.IsAtBackend ? ", operated by its backend" : null)),
         PutTariff each => new("published", "publish", $"the tariff {each.Id}"),
         PutOcpiTariff each => new("published", "publish", $"the tariff {each.Id}"),
         SetEvseAvailability { Availability: Availability.Available, Reservable: false } each =>

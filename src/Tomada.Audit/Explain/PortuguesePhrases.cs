@@ -92,7 +92,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "publicou", "publicar", $"o local {each.Location}, {each.Name}, em {each.City}"),
         PutEvse each => new(
             "publicou", "publicar",
-            $"o EVSE {each.Evse} com {Count(each.Connectors.Length, "conector", "conectores")}"),
+            $"o EVSE {each.Evse} com {Count(each.Connectors.Length, "conector", "conectores")}"
+                + (each.IsAtBackend ? ", operado pelo sistema próprio" : null)),
         PutTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
         PutOcpiTariff each => new("publicou", "publicar", $"a tarifa {each.Id}"),
         SetEvseAvailability { Availability: Availability.Available, Reservable: false } each =>

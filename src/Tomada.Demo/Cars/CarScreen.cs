@@ -117,7 +117,9 @@ internal sealed class CarScreen(IAnsiConsole console, bool isTerminal) : ICarOut
                 return $"[yellow]{Markup.Escape(each.Why)}[/]";
             case CarEvent.ReservationChanged { Reservation: var each }:
                 return $"Trip {CarText.Short(each.Trip)} is [bold]{CarText.State(each.State)}[/] "
-                    + $"(stops: {Markup.Escape(string.Join(", ", each.Legs))}).";
+                    + $"(stops: {Markup.Escape(string.Join(", ", each.Legs))})."
+                    + string.Concat((each.Moved ?? []).Select(
+                        moved => $" Stop {moved.Leg.Number} was moved to {moved.Evse}."));
             case CarEvent.ReceiptKept each:
                 return $"Saved the receipt for trip {CarText.Short(each.Trip)}";
             default:

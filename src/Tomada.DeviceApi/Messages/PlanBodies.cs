@@ -204,6 +204,8 @@ public sealed record EdgeBody(
 /// <param name="Others">EVSEs that could serve instead while the other stops stay.</param>
 /// <param name="Connector">Number of the plug to reserve, where plugs of the EVSE differ in price.
 /// </param>
+/// <param name="Keeps">PROMISED if the EVSE cannot lock itself for a reservation, so that the CPO
+/// may have to move it. Absent means LOCKED.</param>
 public sealed record StopBody(
     EvseId Evse,
     LocationId Location,
@@ -223,7 +225,8 @@ public sealed record StopBody(
     long? WaitMs = null,
     int? ConfidencePermille = null,
     ImmutableArray<OtherStopBody>? Others = null,
-    int? Connector = null);
+    int? Connector = null,
+    string? Keeps = null);
 
 /// <summary>Another EVSE for a stop.</summary>
 /// <param name="Evse">Where.</param>
@@ -232,10 +235,12 @@ public sealed record StopBody(
 /// <param name="EnergyWh">What is charged.</param>
 /// <param name="Price">The estimate.</param>
 /// <param name="LaterMs">How much later the car is at the next stop; negative: earlier.</param>
+/// <param name="Keeps">As for the stop.</param>
 public sealed record OtherStopBody(
     EvseId Evse,
     LocationId Location,
     TimeWindow Window,
     long EnergyWh,
     Money Price,
-    long LaterMs);
+    long LaterMs,
+    string? Keeps = null);

@@ -137,14 +137,22 @@ public sealed record HistoryReply(ImmutableArray<ReservationBody> Trips) : IDevi
         .Count("trips", x => x.Trips.IsDefault ? 0 : x.Trips.Length, 0, 100);
 }
 
+/// <summary>A leg that its CPO moved within its location. Its code and prices stay valid.</summary>
+/// <param name="Leg">Trip and number.</param>
+/// <param name="Evse">The EVSE that is reserved now.</param>
+/// <param name="Connector">The connector to use, if the leg names one.</param>
+public sealed record MovedLegBody(LegId Leg, EvseId Evse, int? Connector = null);
+
 /// <summary>A reservation changed (dn/event/reservation), or one line of the history.</summary>
 /// <param name="Trip">The trip.</param>
 /// <param name="State">Where it stands.</param>
 /// <param name="Legs">Ledger states of its legs in driving order, as CONFIRMED or
 /// FULFILLED.</param>
+/// <param name="Moved">The legs that their CPO moved to another EVSE. Absent if there is none.
+/// </param>
 public sealed record ReservationBody(
-    TripId Trip, ReservationState State, ImmutableArray<string> Legs)
-    : IDeviceBody<ReservationBody>
+    TripId Trip, ReservationState State, ImmutableArray<string> Legs,
+    ImmutableArray<MovedLegBody>? Moved = null) : IDeviceBody<ReservationBody>
 {
     public static JsonTypeInfo<ReservationBody> Json => DeviceJson.Default.ReservationBody;
 

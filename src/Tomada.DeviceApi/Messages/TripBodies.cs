@@ -53,6 +53,7 @@ public sealed record TripReply(
 /// <param name="Alternatives">Present if the CPO failed to honor the leg or its EVSE is not
 /// working, until the leg is replaced or its window ends. Empty if nothing nearby is free.</param>
 /// <param name="Fee">The fee that was billed for a no-show or a late cancellation.</param>
+/// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
 public sealed record TripLegBody(
     LegId Leg,
     EvseId Evse,
@@ -66,7 +67,8 @@ public sealed record TripLegBody(
     Timestamp? CanceledAt = null,
     LegCostsBody? Costs = null,
     ImmutableArray<AlternativeBody>? Alternatives = null,
-    Money? Fee = null);
+    Money? Fee = null,
+    EvseId? MovedFrom = null);
 
 /// <summary>The object that a client stores with a trip. The node does not interpret it.</summary>
 public static class Itineraries

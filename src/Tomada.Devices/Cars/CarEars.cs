@@ -11,6 +11,7 @@ internal sealed class CarEars(
         switch (topic)
         {
             case DownTopic.ReservationEvent when said.TryRead(out ReservationBody? changed, out _):
+                trips.FollowMoves(changed);
                 progress.Report(new CarEvent.ReservationChanged(car, changed));
                 break;
             case DownTopic.ReceiptEvent when said.TryRead(out ReceiptBody? receipt, out _):

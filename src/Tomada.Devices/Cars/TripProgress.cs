@@ -64,9 +64,29 @@ internal sealed class TripProgress(
         }
     }
 
+    /// <summary>Stores the new EVSE of each leg that its CPO moved.</summary>
+    public void FollowMoves(ReservationBody changed)
+    {
+        lock (_gate)
+        {
+            // The newest file is the current trip, so an unchanged one is not written again.
+            if (changed.Moved is not null && memory.ReadTrip(changed.Trip) is { } trip
+                && trip.Legs.Any(leg => Follow(leg).Evse != leg.Evse))
+            {
+                memory.WriteTrip(trip with { Legs = [.. trip.Legs.Select(Follow)] });
+            }
+        }
+
+        ReservedLegBody Follow(ReservedLegBody leg) => leg with
+        {
+            Evse = changed.Moved?.FirstOrDefault(each => each.Leg == leg.Leg)?.Evse ?? leg.Evse,
+        };
+    }
+
     /// <summary>How the company has the trip; what was reserved stands for what flowed.</summary>
     private void Hear(ReservationBody told)
     {
+        FollowMoves(told);
         if (memory.ReadTrip(told.Trip) is not { } trip)
         {
             return;

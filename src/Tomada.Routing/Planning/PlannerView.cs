@@ -36,6 +36,11 @@ public sealed record PlannerView(BusyWindows Busy, PriceEstimate Price)
     /// <summary>What is known of each EVSE's present state; default: all are good.</summary>
     public Func<EvseId, Outlook> Outlook { get; init; } = _ => Routing.Outlook.Good;
 
+    /// <summary>
+    /// Whether an EVSE rejects other drivers during a reservation. By default all of them do.
+    /// </summary>
+    public Func<EvseId, bool> IsLocked { get; init; } = _ => true;
+
     /// <summary>The price of a stop where plugs of one EVSE differ; default: they do not.</summary>
     public PlugPriceEstimate? PriceAtPlug { get; init; }
 

@@ -13,6 +13,7 @@ namespace Tomada.Routing;
 /// <param name="Connector">The plug that each of them has.</param>
 /// <param name="Curve">What it gives the car.</param>
 /// <param name="Outlook">What is known of all of them.</param>
+/// <param name="IsLocked">Whether they reject other drivers during a reservation.</param>
 /// <param name="IsPreferred">Whether the driver likes their owner, or has no favourites.</param>
 /// <param name="PriceFloorPerWh">No session there costs less per Wh, in minor units.</param>
 internal sealed record StopOption(
@@ -22,15 +23,17 @@ internal sealed record StopOption(
     PlannerConnector Connector,
     ChargingCurve Curve,
     Outlook Outlook,
+    bool IsLocked,
     bool IsPreferred,
     double PriceFloorPerWh)
 {
     /// <summary>
-    /// What a stop here counts as beside its time and price, in ms: little that is known of it, or
-    /// an owner who is not preferred.
+    /// The time penalty of a stop here, in ms: for an uncertain status, a CPO that the driver does
+    /// not prefer, or a reservation that is only promised.
     /// </summary>
     public long AversionMs =>
         (IsPreferred ? 0 : (long)RoutingLimits.PreferenceWorth.TotalMilliseconds)
+        + (IsLocked ? 0 : (long)RoutingLimits.PromisedPenalty.TotalMilliseconds)
         + (Outlook == Outlook.Good ? 0 : (long)RoutingLimits.DoubtWorth.TotalMilliseconds);
 }
 
@@ -68,6 +71,7 @@ internal static class StopOptions
                     plug,
                     curve,
                     alike.Outlook,
+                    alike.IsLocked,
                     query.PreferCompanies.IsEmpty || query.PreferCompanies.Contains(owner),
                     (double)alike.Evses.Min(view.PriceFloorPerKwh) / 1_000));
             }
@@ -90,10 +94,12 @@ internal static class StopOptions
             }
 
             TariffId tariff = plug.Tariff ?? evse.Tariff;
+            bool isLocked = view.IsLocked(evse.Id);
             Alike? alike = null;
             foreach (Alike each in kinds)
             {
-                if (each.Tariff == tariff && each.Plug == plug && each.Outlook == outlook)
+                if (each.Tariff == tariff && each.Plug == plug && each.Outlook == outlook
+                    && each.IsLocked == isLocked)
                 {
                     alike = each;
                     break;
@@ -102,7 +108,7 @@ internal static class StopOptions
 
             if (alike is null)
             {
-                alike = new Alike(tariff, plug, outlook, []);
+                alike = new Alike(tariff, plug, outlook, isLocked, []);
                 kinds.Add(alike);
             }
 
@@ -135,5 +141,5 @@ internal static class StopOptions
 
     /// <summary>EVSEs of one site that are alike.</summary>
     private sealed record Alike(
-        TariffId Tariff, PlannerConnector Plug, Outlook Outlook, List<EvseId> Evses);
+        TariffId Tariff, PlannerConnector Plug, Outlook Outlook, bool IsLocked, List<EvseId> Evses);
 }

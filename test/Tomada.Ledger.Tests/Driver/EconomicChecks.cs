@@ -12,6 +12,9 @@ internal sealed class EconomicChecks
     /// <summary>Each voucher and start that has a CDR which was not revoked.</summary>
     private readonly HashSet<(LegId, Timestamp)> _billed = [];
 
+    /// <summary>Each leg that has a CDR which was not revoked.</summary>
+    private readonly HashSet<LegId> _billedLegs = [];
+
     public void Check(LedgerState before, AppliedBlock block)
     {
         if (!before.Edition.ChecksPriceCaps)
@@ -29,6 +32,7 @@ internal sealed class EconomicChecks
         foreach (Effect effect in effects)
         {
             CheckVoucher(block.After, effect);
+            CheckLeg(before, block.After, effect);
         }
 
         foreach (LegBroken each in effects.OfType<LegBroken>())
@@ -53,7 +57,7 @@ internal sealed class EconomicChecks
 
     private void CheckVoucher(LedgerState state, Effect effect)
     {
-        if (effect is ChargeRevoked revoked)
+        if (effect is ChargeRevoked revoked && !state.Sessions.ContainsKey(revoked.Session))
         {
             _billed.Remove((revoked.Session.Leg, VoucherOf(revoked.Session).Start.From));
         }
@@ -68,6 +72,33 @@ internal sealed class EconomicChecks
         }
 
         Voucher VoucherOf(SessionId id) => state.Of(Tables.Reports)[id].Report.Voucher.Voucher;
+    }
+
+    private void CheckLeg(LedgerState before, LedgerState after, Effect effect)
+    {
+        switch (effect)
+        {
+            case ChargeRevoked revoked:
+                _billedLegs.Remove(revoked.Session.Leg);
+                break;
+            case CdrIssued { Cdr: { Voucher: null } cdr }:
+                Require(_billedLegs.Add(cdr.Session.Leg), "a leg is billed once", cdr);
+                break;
+            case LegMoved moved when before.Trips.TryGetValue(moved.Leg.Trip, out Trip? trip)
+                && trip.State == TripState.Confirmed:
+                Leg old = trip.Legs[moved.Leg.Number - 1];
+                Leg now = after.Trips[trip.Id].Legs[moved.Leg.Number - 1];
+                Require(
+                    now.Request.Tariff == old.Request.Tariff
+                        && now.Price == (old.Price ?? now.Price)
+                        && after.Evses[moved.From].Published.Location
+                            == after.Evses[moved.To].Published.Location,
+                    "a move changes neither the tariff, the penalty nor the location",
+                    moved);
+                break;
+            default:
+                break;
+        }
     }
 
     private void CheckBooking(LedgerState state, Booking booking, bool isEndingTrips)
@@ -112,6 +143,7 @@ internal sealed class EconomicChecks
         LegRequest request = trip.Legs[cdr.Session.Leg.Number - 1].Request;
         if (trip.ProposedAt < _since
             || cdr.EnergyWh > request.EnergyWh
+            || cdr.Period.From < request.Window.From
             || cdr.Period.Until > request.Window.Until)
         {
             return;
@@ -120,8 +152,11 @@ internal sealed class EconomicChecks
         Money price = TariffEngine.Total(cdr.Lines, cdr.Total.Currency);
         if (state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
         {
+            Session session = state.Sessions[cdr.Session];
             SessionPrice priced = OcpiPricing.Price(
-                tariff, state.Of(Tables.Readings)[cdr.Session].Priced(request.Window));
+                tariff,
+                session.Backend?.Priced(session, request.Window, session.LastAt)
+                    ?? state.Of(Tables.Readings)[cdr.Session].Priced(request.Window));
             if (MayBeCut(tariff, priced, cdr.EnergyWh))
             {
                 return;

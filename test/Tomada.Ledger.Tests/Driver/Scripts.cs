@@ -1,3 +1,4 @@
+using static Tomada.Ledger.Tests.Driver.BackendMoves;
 using static Tomada.Ledger.Tests.Driver.ChargingMoves;
 using static Tomada.Ledger.Tests.Driver.ClearingMoves;
 using static Tomada.Ledger.Tests.Driver.CrowdMoves;
@@ -20,7 +21,7 @@ internal static class Scripts
     public static Func<Dice, Move[]>[] All { get; } =
     [
         Charge, Charge, Wait, Replace, Fail, Dispute, Dispute, Settle, Settle, Default,
-        ChangeStation, ChangeMembers, ChangeRules, Govern, Idle, AdHoc, AdHoc,
+        ChangeStation, ChangeMembers, ChangeRules, Govern, Idle, AdHoc, AdHoc, Backend, Backend,
     ];
 
     /// <summary>Moves that may come at any moment, in the same block as a script's move.</summary>
@@ -33,7 +34,8 @@ internal static class Scripts
         Unreport, ConfirmEarly,
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
-        FailAttempt, RecoverKeys,
+        FailAttempt, RecoverKeys, PublishSpare, Relocate, HandToBackend, Use,
+        ReportUsed, RevokeUsed,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -107,6 +109,24 @@ internal static class Scripts
             [OpenDispute, Uphold, JudgeDispute], [ToVoucherEnd]),
         .. Some(dice, Revoke, ReportAgain),
         .. dice.Mostly<Move[]>([], [Revoke, ReportAgain], [Close, ToVoucherEnd, ReportAdHoc]),
+    ];
+
+    /// <summary>A reserved session at a backend, which is reported late, twice or never.</summary>
+    private static Move[] Backend(Dice dice) =>
+    [
+        .. Reserve, .. Some(dice, ToLegBoundary), PublishSpare, Offer,
+        .. Some(dice, Relocate, Relocate), ToWindow,
+        .. dice.Mostly<Move[]>([], [Start, FailAttempt], [ToOwnDeadline]),
+        HandToBackend, Use,
+        .. dice.Of<Move[]>([], [], [Extend], [ToOwnDeadline], [ToOwnDeadline, RemoveEvse, Close]),
+        .. dice.Mostly<Move[]>([ReportUsed], [], [ToReportEnd, ReportUsed]),
+        .. Some(dice, Acknowledge, Approve, dice.Of<Move>(Close, PublishTariff, ReportUsed)),
+        .. dice.Of<Move[]>(
+            [], [], [OpenDispute], [OpenDispute, Credit], [OpenDispute, Uphold, JudgeDispute],
+            [ToReportEnd]),
+        .. Some(dice, RevokeUsed, ReportUsed),
+        .. dice.Mostly<Move[]>([], [RevokeUsed, Close, ReportUsed]),
+        .. Station,
     ];
 
     private static Move[] Settle(Dice dice) =>

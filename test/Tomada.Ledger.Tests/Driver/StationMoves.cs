@@ -52,7 +52,8 @@ internal static class StationMoves
             connectors,
             TariffOf(turn),
             isFull ? dice.Of(null, "1", "Vaga 3") : null,
-            isFull ? dice.Of<Digest?>(null, dice.Digest()) : null));
+            isFull ? dice.Of<Digest?>(null, dice.Digest()) : null,
+            isFull ? dice.Maybe(3, dice.Any<ReservationGuarantee>()) : null));
     }
 
     /// <summary>Renews the offers that have run out, as the nodes of their CPOs would.</summary>
@@ -60,7 +61,7 @@ internal static class StationMoves
     {
         foreach ((EvseId id, Evse evse) in turn.State.Evses)
         {
-            if (!evse.IsWithdrawn && !evse.IsOffered(turn.In(Turn.HourMs))
+            if (!evse.IsWithdrawn && !evse.IsInService(turn.In(Turn.HourMs))
                 && turn.State.Members.ContainsKey(id.Company))
             {
                 turn.Send(id.Company, new SetEvseAvailability(

@@ -92,7 +92,7 @@ internal static class VoucherMoves
         Turn turn, Func<ReportedSession, bool> fits) => turn.PickOfTrip(
         turn.State.Of(Tables.Reports).Values, each => each.Report.Session.Leg, fits);
 
-    private static ReportedPeriods Periods(Turn turn, Timestamp start, long mostMs)
+    public static ReportedPeriods Periods(Turn turn, Timestamp start, long mostMs)
     {
         Dice dice = turn.Dice;
         int count = dice.Mostly(dice.Int(1, 6), 0, 3 * VoucherLimits.PeriodsMax / 2);

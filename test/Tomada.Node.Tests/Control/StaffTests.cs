@@ -174,7 +174,7 @@ public sealed class StaffTests : IAsyncLifetime
             "RotateKey", "Leave", "Ready", "ReportEquivocation", "ReportTwoHeads",
             "ProposeTrip", "AnswerLeg", "CancelTrip", "SnoozeTrip", "BreakLeg", "ExtendLeg",
             "AcceptLegs", "StartSession", "ReportMeter", "EndSession",
-            "ReportCharge", "RevokeCharge",
+            "ReportCharge", "RevokeCharge", "UseLeg", "ReportLeg", "MoveLeg",
         ];
         Assert.Equal(
             nodes.Order(),

@@ -143,6 +143,12 @@ internal static class Bodies
             PeriodTimeZone = "America/Sao_Paulo",
             ReverseCharge = true,
         })),
+        (Sample.B, Evse with { StationKey = null, Keeps = ReservationGuarantee.Promised }),
+        (Sample.B, new MoveLeg(Sample.Leg, EvseId.Parse($"{Sample.B}/spare"), 1)),
+        (Sample.B, new UseLeg(Sample.Leg, Sample.SessionStart.Secret, Sample.SessionStart.At)),
+        (Sample.B, new ReportLeg(
+            Sample.SessionStart.Session, AdHoc.Report.Periods, AdHoc.Report.End,
+            ChargeWitness.Backend, AdHoc.Report.SignedData)),
     ];
 
     private static KeyChange.RecoveryKey NextRecoveryKey()

@@ -218,6 +218,7 @@ internal static class Records
             TimerWork.Of(new DeadlineSubject(DeadlineKind.TripDecision, Sample.Trip.ToString()))),
         new WorkReleased(TimerWork.All(TimerKind.PeriodSchedule)),
         new ChargeRevoked(AdHoc.Report.Session),
+        new LegMoved(Sample.Leg, Sample.Evse, EvseId.Parse($"{Sample.B}/spare")),
     ];
 
     public static IEnumerable<Entry> Entries()

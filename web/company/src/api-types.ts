@@ -1972,6 +1972,186 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/ocpi": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the OCPI connections.
+         * @description Role: `look`.
+         */
+        get: operations["getOcpi"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/listener": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set the address and the public URL of the OCPI listener.
+         * @description Role: `operate`.
+         */
+        post: operations["setOcpiListener"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/connections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a connection to one of the company's backends.
+         * @description Role: `operate`.
+         */
+        post: operations["addOcpiConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/connections/{name}/settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change a connection's parties, origins or settings.
+         * @description Role: `operate`.
+         */
+        post: operations["setOcpiConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/connections/{name}/renewal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Renew a connection's tokens, or register it again.
+         * @description Role: `operate`.
+         */
+        post: operations["renewOcpiConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/connections/{name}/removal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start to remove a connection, and withdraw what its backend published.
+         * @description Role: `operate`.
+         */
+        post: operations["removeOcpiConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/connections/{name}/trace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the latest requests between the node and a backend.
+         * @description Role: `operate`.
+         */
+        get: operations["getOcpiTrace"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/problems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List up to 1,000 problems of the OCPI connections, oldest first.
+         * @description Role: `look`.
+         */
+        get: operations["listOcpiProblems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/ocpi/problems/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Resolve a problem with one of its actions.
+         * @description Role: `operate` or `money`.
+         */
+        post: operations["resolveOcpiProblem"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/rules": {
         parameters: {
             query?: never;
@@ -2787,6 +2967,29 @@ export interface components {
             noMeterKwh: boolean;
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
+        };
+        /** @description Adds a connection. With a URL and a token, the node starts the handshake. */
+        AddOcpiRequest: {
+            /** @description Lower-case letters, digits and hyphens. */
+            name: string;
+            /** @description The parties that the backend may act for, such as BR-ABC. */
+            parties: string[];
+            /** @description The network's party. Default: the country code and TOM. */
+            networkParty?: string;
+            /** @description Whether each member appears as its own party. Default: false. */
+            hub?: boolean;
+            /** @description The only role of the backend: CPO or EMSP. Default: both. */
+            role?: string;
+            /** @description The only OCPI version to offer. Default: all. */
+            version?: string;
+            /** @description Extra origins that the node may call. */
+            origins?: string[];
+            /** @description The settings that differ from their defaults. */
+            settings?: components["schemas"]["OcpiSettingValue"][];
+            /** @description The backend's versions URL. */
+            url?: string;
+            /** @description The backend's token A. */
+            token?: string;
         };
         /** @description A payment in a remittance advice. */
         AdvicePayment: {
@@ -3862,6 +4065,8 @@ export interface components {
             uptimePermille: null | number;
             /** @description False if it was imported and has no charging station yet. */
             hasStation: boolean;
+            /** @description How firmly it holds a reservation: LOCKED, PROMISED or NONE. */
+            keeps: string;
         };
         /** @description An invoice or credit note that another company should send. */
         ExpectedInvoice: {
@@ -4235,6 +4440,19 @@ export interface components {
             /** @description The reason for the rejection. Absent if the CPO accepts. One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
             refused?: string;
         };
+        /** @description The details of a session that began with UseLeg. Its CPO reports it, and no charging station signs it. */
+        LedgerBackendSession: {
+            /** @description The location's time zone when the session started. Text of 1 to 64 UTF-8 bytes without control characters. */
+            timeZone: string;
+            /** @description The reported periods. Empty until the report. A list of 0 to 200 items. */
+            periods: components["schemas"]["LedgerReportedPeriod"][];
+            /** @description The source of the energy and the times. Absent until the report. One of STATION, GATEWAY, BACKEND. */
+            witness?: string;
+            /** @description The block time at which the CPO revoked the CDR. */
+            revokedAt?: components["schemas"]["Time"];
+            /** @description The eMSP's dispute that was unanswered at the revocation. It continues against the next CDR of this leg. */
+            dispute?: components["schemas"]["LedgerDisputeCdr"];
+        };
         /** @description The content of a transaction. Later releases can add kinds. The numbers of the kinds are never reused. */
         LedgerBody: {
             /** @enum {string} */
@@ -4334,6 +4552,10 @@ export interface components {
             body: components["schemas"]["LedgerAcceptLegs"];
         } | {
             /** @enum {string} */
+            kind: "MoveLeg";
+            body: components["schemas"]["LedgerMoveLeg"];
+        } | {
+            /** @enum {string} */
             kind: "StartSession";
             body: components["schemas"]["LedgerStartSession"];
         } | {
@@ -4352,6 +4574,14 @@ export interface components {
             /** @enum {string} */
             kind: "RevokeCharge";
             body: components["schemas"]["LedgerRevokeCharge"];
+        } | {
+            /** @enum {string} */
+            kind: "UseLeg";
+            body: components["schemas"]["LedgerUseLeg"];
+        } | {
+            /** @enum {string} */
+            kind: "ReportLeg";
+            body: components["schemas"]["LedgerReportLeg"];
         } | {
             /** @enum {string} */
             kind: "AcknowledgeCdr";
@@ -4722,6 +4952,15 @@ export interface components {
             /** @description The meter reading, in Wh. It must not decrease. An integer from 0 to 1125899906842624. */
             meterWh: number;
         };
+        /** @description The CPO moves a confirmed leg to an equivalent EVSE at the same location. The window, the tariff and the price cap stay the same, and the CPO owes no penalty. */
+        LedgerMoveLeg: {
+            /** @description A confirmed leg at one of the sender's EVSEs. Trip/number, with a number from 1 to 16. */
+            leg: string;
+            /** @description The new EVSE, which must be offered and free for the window. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            evse: string;
+            /** @description The connector at the new EVSE. If absent, any equivalent one. An integer from 1 to 8. */
+            connector?: number;
+        };
         /** @description An OCPI TariffElement: price components that apply together while its restrictions are met. */
         LedgerOcpiElement: {
             /** @description One to four price components. Components of different types. */
@@ -4932,8 +5171,8 @@ export interface components {
             evse: string;
             /** @description An existing location of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. */
-            stationKey: components["schemas"]["Digest"];
+            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions. */
+            stationKey?: components["schemas"]["Digest"];
             /** @description The connectors, in ascending order of their numbers. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
@@ -4942,6 +5181,8 @@ export interface components {
             label?: string;
             /** @description The SHA-256 hash of the meter's public key, in DER encoding (SubjectPublicKeyInfo). Signed meter values count only if this key signed them. */
             meterKey?: components["schemas"]["Digest"];
+            /** @description How firmly the EVSE holds a reservation. Absent means LOCKED. One of LOCKED, PROMISED, NONE. */
+            keeps?: string;
         };
         /** @description Publishes or updates one of the sender's locations (OCPI Location). */
         LedgerPutLocation: {
@@ -5065,6 +5306,19 @@ export interface components {
         LedgerReportEquivocation: {
             evidence: components["schemas"]["LedgerEvidence"];
         };
+        /** @description The CPO reports a finished session that began with UseLeg. The ledger computes the CDR in the same block, by the leg's pinned tariff and price cap. */
+        LedgerReportLeg: {
+            /** @description The session. After a revocation it has the next attempt number. Trip/number/attempt. */
+            session: string;
+            /** @description The periods, in order of time. The first one starts the session. A list of 1 to 200 items. */
+            periods: components["schemas"]["LedgerReportedPeriod"][];
+            /** @description The end of the session, in ledger time. */
+            end: components["schemas"]["Time"];
+            /** @description The source of the energy and the times. One of STATION, GATEWAY, BACKEND. */
+            witness: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
+        };
         /** @description The CPO reports a meter reading of an active session. */
         LedgerReportMeter: {
             reading: components["schemas"]["LedgerMeterReading"];
@@ -5172,6 +5426,8 @@ export interface components {
             state: string;
             /** @description A salted hash of the values that the meter signed. */
             signedData?: components["schemas"]["Digest"];
+            /** @description Present if the session began with UseLeg. No station signed it, and its meter counts from 0. */
+            backend?: components["schemas"]["LedgerBackendSession"];
         };
         /** @description The end of a session, as signed by the charging station. */
         LedgerSessionEnd: {
@@ -5329,6 +5585,15 @@ export interface components {
             session: string;
             /** @description The SHA-256 hash of the creditor's evidence. */
             answer: components["schemas"]["Digest"];
+        };
+        /** @description The CPO states that the car of a reservation started to charge at an EVSE without a station key. The leg can then no longer be broken, and has no no-show fee. */
+        LedgerUseLeg: {
+            /** @description A confirmed leg at one of the sender's EVSEs. Trip/number, with a number from 1 to 16. */
+            leg: string;
+            /** @description The leg's secret, which the eMSP releases when its driver arrives. 32 bytes. */
+            secret: string;
+            /** @description The start of the session, within the leg's lead time or window. */
+            at: components["schemas"]["Time"];
         };
         /** @description A member that is not a party to a dispute votes on it. Each member's latest vote counts. */
         LedgerVoteDispute: {
@@ -5643,6 +5908,142 @@ export interface components {
         NoShowRequest: {
             /** @description Its ID, with or without the company. */
             evse: string;
+        };
+        /** @description The node's OCPI listener and connections. */
+        Ocpi: {
+            /** @description The listener's address; null if it has never started. */
+            listen: null | string;
+            /** @description The URL that backends use; null if there is no listener. */
+            versionsUrl: null | string;
+            /** @description Why the node cannot listen; null if it can. */
+            listenFailure: null | string;
+            /** @description The connections, by name. */
+            connections: components["schemas"]["OcpiConnection"][];
+        };
+        /** @description A connection to one of the company's backends. It contains no token. */
+        OcpiConnection: {
+            /** @description The connection's name. */
+            name: string;
+            /** @description WAITING for the handshake, ONLINE, OFFLINE or REMOVING. */
+            state: string;
+            /** @description What is wrong with the connection; null if nothing is. */
+            failure: null | string;
+            /** @description The parties that the backend may act for. */
+            parties: string[];
+            /** @description The party under which the network appears. */
+            networkParty: string;
+            /** @description Whether each member appears as its own party. */
+            hub: boolean;
+            /** @description The OCPI version; null before the handshake. */
+            version: null | string;
+            /** @description The name that the backend registered. */
+            businessName: null | string;
+            /** @description The backend's versions URL. */
+            url: null | string;
+            /** @description The registered roles, such as "CPO BR-ABC". */
+            roles: string[];
+            /** @description The backend's interfaces, such as "locations SENDER". */
+            modules: string[];
+            /** @description The extra origins that the node may call. */
+            origins: string[];
+            /** @description Every setting, including those with their default. */
+            settings: components["schemas"]["OcpiSettingValue"][];
+            /** @description The wall time of the backend's last response to a ping. */
+            lastSeen: null | components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The changes that the backend has not confirmed.
+             */
+            unsent: number;
+            /**
+             * Format: int64
+             * @description The problems that are listed for staff.
+             */
+            problems: number;
+        };
+        /** @description The result of adding or renewing a connection. */
+        OcpiHandshake: {
+            /** @description The connection. */
+            connection: components["schemas"]["OcpiConnection"];
+            /** @description The node's versions URL. */
+            versionsUrl: string;
+            /** @description Token A, if the backend must start the handshake. It is shown once. */
+            token: null | string;
+        };
+        /** @description Moves the OCPI listener. What is left out stays as it is. */
+        OcpiListenRequest: {
+            /** @description An IP address and a port. Port 0 takes a free one and keeps it. */
+            listen?: string;
+            /** @description The listener's URL behind a reverse proxy; "" for none. */
+            publicUrl?: string;
+        };
+        /** @description Something about an OCPI connection that staff must look at. */
+        OcpiProblem: {
+            /**
+             * Format: int64
+             * @description The number by which it is resolved.
+             */
+            number: number;
+            /** @description The connection's name. */
+            connection: string;
+            /** @description The kind, which the OCPI reference explains. */
+            kind: string;
+            /** @description The object that it concerns. */
+            key: string;
+            /** @description A cause that it shares with other problems; empty if none. */
+            group: string;
+            /** @description What is wrong, and what to do. */
+            text: string;
+            /** @description The actions that resolve it. */
+            actions: string[];
+            /** @description Whether money is in doubt. */
+            aboutMoney: boolean;
+            /** @description The wall time at which it was first listed. */
+            since: components["schemas"]["Time"];
+        };
+        /** @description One setting of a connection. */
+        OcpiSettingValue: {
+            /** @description The option of tomada ocpi set, without its dashes. */
+            name: string;
+            /** @description Its value. A flag is "true" or "false". */
+            value: string;
+        };
+        /** @description A request between the node and a backend, without tokens and card IDs. */
+        OcpiTrace: {
+            /**
+             * Format: int64
+             * @description It rises until the node restarts.
+             */
+            number: number;
+            /** @description The wall time of the response. */
+            at: components["schemas"]["Time"];
+            /** @description Whether the backend sent the request. */
+            incoming: boolean;
+            /** @description The HTTP method. */
+            method: string;
+            /** @description The module and the path after it. */
+            path: string;
+            /**
+             * Format: int32
+             * @description 0 if there was no response.
+             */
+            httpStatus: number;
+            /**
+             * Format: int32
+             * @description 0 if the response had none.
+             */
+            ocpiStatus: number;
+            /**
+             * Format: int64
+             * @description The time until the response.
+             */
+            durationMs: number;
+            /** @description The reason for a failure. */
+            message: null | string;
+            /** @description The start of the request's body, if it was recorded. */
+            request: null | string;
+            /** @description The start of the response's data, if it was recorded. */
+            response: null | string;
         };
         /** @description The query parameters with which an OpenID Connect provider redirected back. */
         OidcSignInRequest: {
@@ -6171,6 +6572,11 @@ export interface components {
              */
             index: number;
         };
+        /** @description Removes a connection. */
+        RemoveOcpiRequest: {
+            /** @description Whether to remove it although CDRs or sessions would be lost. */
+            force?: boolean;
+        };
         /** @description A location whose power limit is removed. */
         RemovePowerLimitRequest: {
             /** @description The location, as COMPANY/LOCATION. */
@@ -6180,6 +6586,15 @@ export interface components {
         RemovedCharger: {
             /** @description Its identity, as it was spelled when it was added. */
             charger: string;
+        };
+        /** @description Renews a connection's tokens, or registers it again. */
+        RenewOcpiRequest: {
+            /** @description The backend's versions URL. Default: the stored one. */
+            url?: string;
+            /** @description A new token A of the backend. */
+            token?: string;
+            /** @description Revokes all tokens, and creates a token A for the backend. */
+            newToken?: boolean;
         };
         /** @description The result of a renewal. */
         RenewOffers: {
@@ -6218,6 +6633,11 @@ export interface components {
              * @description The report's number.
              */
             number: number;
+        };
+        /** @description Resolves a problem. */
+        ResolveOcpiRequest: {
+            /** @description One of the problem's actions. */
+            action: string;
         };
         /** @description What the latest restore of this node has suspended or lost. */
         Restore: {
@@ -6416,6 +6836,17 @@ export interface components {
              * @description The number of the card that started the session.
              */
             card: null | number;
+        };
+        /** @description Changes a connection. What is left out stays as it is. */
+        SetOcpiRequest: {
+            /** @description Replaces the parties that the backend may act for. */
+            parties?: string[];
+            /** @description Replaces the extra origins. */
+            origins?: string[];
+            /** @description The settings to change. */
+            settings?: components["schemas"]["OcpiSettingValue"][];
+            /** @description The only OCPI version of the next handshake, or "any". */
+            version?: string;
         };
         /** @description Turns push notifications on or off. */
         SetPushRequest: {
@@ -9644,6 +10075,255 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ImportRun"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getOcpi: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ocpi"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setOcpiListener: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OcpiListenRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ocpi"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    addOcpiConnection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiHandshake"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setOcpiConnection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The connection's name. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiConnection"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    renewOcpiConnection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The connection's name. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenewOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiHandshake"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeOcpiConnection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The connection's name. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemoveOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ocpi"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getOcpiTrace: {
+        parameters: {
+            query?: {
+                /** @description The last number that you have. Omit it for the first page. */
+                after?: number;
+                /** @description Also record successful requests' bodies for 15 minutes. */
+                bodies?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description The connection's name. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiTrace"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listOcpiProblems: {
+        parameters: {
+            query?: {
+                /** @description Only the problems of this connection. */
+                connection?: string;
+                /** @description Only the problems of this kind. */
+                kind?: string;
+                /** @description The last number that you have. Omit it for the first page. */
+                after?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiProblem"][];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    resolveOcpiProblem: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The problem's number. */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResolveOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiProblem"];
                 };
             };
             "4XX": components["responses"]["Problem"];

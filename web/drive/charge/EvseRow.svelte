@@ -2,7 +2,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { language } from '../../shared/reader';
   import { link } from '../../shared/router';
-  import { evseLabel } from '../../shared/station';
+  import { evseLabel, keepsName } from '../../shared/station';
   import type { Evse } from '../node';
   import { describeConnectors } from './describe';
   import Status from './Status.svelte';
@@ -16,6 +16,7 @@
       <strong>{evseLabel(evse)}</strong>
       {#if place}<span class="small">{place}</span>{/if}
       <span class="soft small">{describeConnectors([evse], $language)}</span>
+      {#if evse.keeps}<span class="soft small">{keepsName(evse.keeps, $language)}</span>{/if}
     </span>
     <Status statuses={[status]} />
     <ChevronRight aria-hidden="true" />

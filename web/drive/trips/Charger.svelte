@@ -18,6 +18,7 @@
 </script>
 
 <span class="soft small">{parts.join(' · ')}</span>
+{#if found?.keeps === 'PROMISED'}<span class="soft small">{$t('promised')}</span>{/if}
 
 <style>
   span {

@@ -8,6 +8,7 @@
   import StartButton from '../charge/StartButton.svelte';
   import { driver } from '../driver.svelte';
   import { Limits } from '../limits';
+  import { network } from '../network.svelte';
   import CancelDialog from './CancelDialog.svelte';
   import Charger from './Charger.svelte';
   import ExtendDialog from './ExtendDialog.svelte';
@@ -100,6 +101,12 @@
           >
         {/if}
       </div>
+    {/each}
+
+    {#each reserved.filter((each) => each.movedFrom) as stop (stop.leg)}
+      <p class="note" role="status">
+        {$t('moved', { place: spotOf(stop).name, label: visible(network.labelOf(stop.evse)) })}
+      </p>
     {/each}
 
     {#if trip.state === 'WAITING'}<Waiting {trip} {isBusy} />{/if}

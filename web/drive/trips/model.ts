@@ -15,6 +15,8 @@ export interface Stop {
   state: string;
   tariff?: string;
   connector?: number;
+  /** The EVSE that was reserved first, if the operator moved the stop. */
+  movedFrom?: string;
   plugCode?: string;
   canceledAt?: string;
   costs?: LegCosts;

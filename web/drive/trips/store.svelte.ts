@@ -3,6 +3,7 @@ import { request } from '../../shared/http';
 import type { Journey, Leg, Reply, Reservation, ReserveReply } from '../contract';
 import { driver, type Order } from '../driver.svelte';
 import { Limits } from '../limits';
+import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
   isListed, isLive, journeysOf, merge, tripOf, withRecord,
@@ -84,6 +85,10 @@ class Trips {
     const hasEnded = body.legs.length === 0;
     const trip = merge(this.stored.get(id), body);
     this.stored.put(trip);
+    // The driver needs the printed number of a charger that is newer than the stored catalog.
+    if (isLive(trip) && trip.legs.some((each) => each.movedFrom && !network.evse(each.evse))) {
+      void network.read();
+    }
     if (isListed(trip.state) && (hasEnded || lacksRecord(trip))) {
       await this.readRecord(id, hasEnded);
     }

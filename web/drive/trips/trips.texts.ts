@@ -34,6 +34,16 @@ export const t = texts({
   ],
   stops: ['Stops', 'Paradas'],
   charger: ['Charger {label}', 'Carregador {label}'],
+  promised: [
+    'Not locked for you. If it is taken, the operator moves you to another charger here or cancels.',
+    'Sem bloqueio. Se estiver ocupado, a operadora indica outro carregador no local ou cancela.',
+  ],
+  moved: [
+    'The operator moved your reservation at {place} to charger {label}. The time and price are '
+      + 'the same.',
+    'A operadora transferiu sua reserva em {place} para o carregador {label}. O horário e o preço '
+      + 'são os mesmos.',
+  ],
   window: ['Reserved for', 'Reservado para'],
   target: ['Charge to', 'Carregar até'],
   limit: ['Energy limit', 'Limite de energia'],

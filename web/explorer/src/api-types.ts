@@ -1036,9 +1036,9 @@ export interface components {
             voucher?: components["schemas"]["Digest"];
             /** @description The voucher's cap, which limits the total. */
             cap?: components["schemas"]["Money"];
-            /** @description The source of an ad hoc session's energy and times. One of STATION, GATEWAY, BACKEND, or what later rules add. */
+            /** @description The source of the energy and the times, if the CPO reported the session. One of STATION, GATEWAY, BACKEND, or what later rules add. */
             witness?: string;
-            /** @description The block time at which the CPO revoked the CDR of an ad hoc session. */
+            /** @description The block time at which the CPO revoked the CDR. */
             revokedAt?: components["schemas"]["Time"];
             /** @description The id of its session. */
             id: string;
@@ -1051,7 +1051,7 @@ export interface components {
             energyWh: number;
             /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
+            /** @description The EndSession, ReportLeg or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
             /** @description Present under reverse charge: the tax that was left out of the total. */
             reverseChargedTax?: components["schemas"]["Money"];
@@ -1451,7 +1451,7 @@ export interface components {
             statusSource: "NOBODY" | "STATION" | "OFFLINE" | "SILENCE" | "EXPIRED" | "OWNER" | "BOOKING" | "SESSION";
             /** @description The ledger time at which the status expires. Display UNKNOWN after it. Absent if only a new log entry can change the status. */
             statusValidUntil?: components["schemas"]["Time"];
-            /** @description The public key with which the charging station signs sessions. */
+            /** @description The public key with which the charging station signs sessions. All zeros if the CPO's backend operates the EVSE. */
             stationKey: components["schemas"]["Digest"];
             /** @description The connectors. */
             connectors: components["schemas"]["Connector"][];
@@ -1459,6 +1459,8 @@ export interface components {
             label?: string;
             /** @description The SHA-256 hash of the meter's public key. */
             meterKey?: components["schemas"]["Digest"];
+            /** @description How firmly the EVSE holds a reservation. One of LOCKED, PROMISED, NONE, or what later rules add. */
+            keeps: string;
         };
         /** @description The current status of an EVSE. */
         EvseStatus: {
@@ -1823,9 +1825,9 @@ export interface components {
         };
         /** @description A change that a log entry caused, beyond what its transaction states. Nodes and auditors follow the log through these effects. The numbers of the kinds are never reused. */
         LedgerEffect: {
-            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, AttemptFailed, SessionStarted, CdrIssued, CdrPriced, ChargeRevoked, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
+            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, AttemptFailed, LegMoved, SessionStarted, CdrIssued, CdrPriced, ChargeRevoked, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerAttemptFailed"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerChargeRevoked"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerAttemptFailed"] | components["schemas"]["LedgerLegMoved"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerChargeRevoked"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
         };
         /** @description The CPO reports the end of a session. The ledger computes the CDR in the same block. */
         LedgerEndSession: {
@@ -1967,6 +1969,15 @@ export interface components {
             /** @description Trip/number, with a number from 1 to 16. */
             leg: string;
         };
+        /** @description The CPO moved a leg to another EVSE at the same location. */
+        LedgerLegMoved: {
+            /** @description The leg, which remains confirmed. Trip/number, with a number from 1 to 16. */
+            leg: string;
+            /** @description The EVSE before the move. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            from: string;
+            /** @description The EVSE after the move. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            to: string;
+        };
         /** @description A leg in AcceptLegs was skipped because it already had a response, its trip had ended, or its deadline had passed. The other legs are not affected. */
         LedgerLegPassedOver: {
             /** @description Trip/number, with a number from 1 to 16. */
@@ -2047,6 +2058,15 @@ export interface components {
             at: components["schemas"]["Time"];
             /** @description The meter reading, in Wh. It must not decrease. An integer from 0 to 1125899906842624. */
             meterWh: number;
+        };
+        /** @description The CPO moves a confirmed leg to an equivalent EVSE at the same location. The window, the tariff and the price cap stay the same, and the CPO owes no penalty. */
+        LedgerMoveLeg: {
+            /** @description A confirmed leg at one of the sender's EVSEs. Trip/number, with a number from 1 to 16. */
+            leg: string;
+            /** @description The new EVSE, which must be offered and free for the window. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
+            evse: string;
+            /** @description The connector at the new EVSE. If absent, any equivalent one. An integer from 1 to 8. */
+            connector?: number;
         };
         /** @description An OCPI TariffElement: price components that apply together while its restrictions are met. */
         LedgerOcpiElement: {
@@ -2307,8 +2327,8 @@ export interface components {
             evse: string;
             /** @description An existing location of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. */
-            stationKey: components["schemas"]["Digest"];
+            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions. */
+            stationKey?: components["schemas"]["Digest"];
             /** @description The connectors, in ascending order of their numbers. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
@@ -2317,6 +2337,8 @@ export interface components {
             label?: string;
             /** @description The SHA-256 hash of the meter's public key, in DER encoding (SubjectPublicKeyInfo). Signed meter values count only if this key signed them. */
             meterKey?: components["schemas"]["Digest"];
+            /** @description How firmly the EVSE holds a reservation. Absent means LOCKED. One of LOCKED, PROMISED, NONE. */
+            keeps?: string;
         };
         /** @description Publishes or updates one of the sender's locations (OCPI Location). */
         LedgerPutLocation: {
@@ -2439,6 +2461,19 @@ export interface components {
         /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
             evidence: components["schemas"]["LedgerEvidence"];
+        };
+        /** @description The CPO reports a finished session that began with UseLeg. The ledger computes the CDR in the same block, by the leg's pinned tariff and price cap. */
+        LedgerReportLeg: {
+            /** @description The session. After a revocation it has the next attempt number. Trip/number/attempt. */
+            session: string;
+            /** @description The periods, in order of time. The first one starts the session. A list of 1 to 200 items. */
+            periods: components["schemas"]["LedgerReportedPeriod"][];
+            /** @description The end of the session, in ledger time. */
+            end: components["schemas"]["Time"];
+            /** @description The source of the energy and the times. One of STATION, GATEWAY, BACKEND. */
+            witness: string;
+            /** @description A salted hash of the values that the meter signed. */
+            signedData?: components["schemas"]["Digest"];
         };
         /** @description The CPO reports a meter reading of an active session. */
         LedgerReportMeter: {
@@ -2773,6 +2808,15 @@ export interface components {
             /** @description The SHA-256 hash of the creditor's evidence. */
             answer: components["schemas"]["Digest"];
         };
+        /** @description The CPO states that the car of a reservation started to charge at an EVSE without a station key. The leg can then no longer be broken, and has no no-show fee. */
+        LedgerUseLeg: {
+            /** @description A confirmed leg at one of the sender's EVSEs. Trip/number, with a number from 1 to 16. */
+            leg: string;
+            /** @description The leg's secret, which the eMSP releases when its driver arrives. 32 bytes. */
+            secret: string;
+            /** @description The start of the session, within the leg's lead time or window. */
+            at: components["schemas"]["Time"];
+        };
         /** @description A member that is not a party to a dispute votes on it. Each member's latest vote counts. */
         LedgerVoteDispute: {
             /** @description The disputed charge. Trip/number/attempt of a session, or trip/number of a leg. */
@@ -2915,6 +2959,8 @@ export interface components {
             cdr?: components["schemas"]["LegCdr"];
             /** @description The trip that replaced this leg, even if the leg had failed or was canceled late. Edition 1 does not record it. */
             replacedBy?: components["schemas"]["Digest"];
+            /** @description The EVSE that was reserved first, if the CPO moved the leg. */
+            movedFrom?: string;
         };
         /** @description A summary of a charge detail record (CDR). */
         LegCdr: {
@@ -2929,7 +2975,7 @@ export interface components {
             energyWh: number;
             /** @description The state of the CDR. One of ISSUED, ACKNOWLEDGED, ACCEPTED, SETTLED, DISPUTED, CREDITED, or what later rules add. */
             state: string;
-            /** @description The EndSession or ReportCharge transaction that issued it. Absent if the rules ended the session. */
+            /** @description The EndSession, ReportLeg or ReportCharge transaction that issued it. Absent if the rules ended the session. */
             transaction?: components["schemas"]["Digest"];
             /** @description Present under reverse charge: the tax that was left out of the total. */
             reverseChargedTax?: components["schemas"]["Money"];
@@ -2951,7 +2997,7 @@ export interface components {
              * @description The energy delivered so far, in Wh.
              */
             energyWh: number;
-            /** @description The StartSession transaction. */
+            /** @description The StartSession or UseLeg transaction. */
             transaction?: components["schemas"]["Digest"];
         };
         /** @description A location, with the public fields of an OCPI Location. */
@@ -3153,7 +3199,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, EVSE_TAKES_NO_RESERVATIONS, SESSION_OF_STATION, USED_TOO_LATE, LEG_NOT_USED, LEG_REPORTED_BEFORE, LEG_REPORT_TOO_LATE, LEG_NOT_MOVABLE, MOVED_TOO_LATE, MOVED_TOO_OFTEN, EVSE_NOT_EQUIVALENT, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -3365,7 +3411,7 @@ export interface components {
              * @description The energy delivered so far, in Wh.
              */
             energyWh: number;
-            /** @description The StartSession transaction. */
+            /** @description The StartSession or UseLeg transaction. */
             transaction?: components["schemas"]["Digest"];
         };
         /** @description A settlement period and the amounts that companies owe for it. */
@@ -3596,7 +3642,7 @@ export interface components {
             /** @description The time of its block. */
             time: components["schemas"]["Time"];
             /** @description The content, which depends on `kind`. */
-            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerMoveLeg"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerUseLeg"] | components["schemas"]["LedgerReportLeg"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
             /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
         };

@@ -86,6 +86,7 @@ const leg = part<Contract['Leg']>()({
   number: integer, evse: text, owner: or(text, ''), location: maybe(text), window,
   energyWh: maybe(integer), priceCap: maybe(money),
   state: or(text, ''), transactions: or(list(text), []), session: maybe(session), cdr: maybe(cdr),
+  movedFrom: maybe(text),
 });
 
 export const readTrip = part<Contract['Trip']>()({
@@ -117,7 +118,7 @@ const connector = part<Contract['Connector']>()({
 
 const evse = part<Contract['Evse']>()({
   id: text, status: maybe(text), statusSource: or(text, ''), statusValidUntil: maybe(text),
-  label: maybe(text), connectors: or(list(connector), []),
+  label: maybe(text), keeps: or(text, 'LOCKED'), connectors: or(list(connector), []),
 });
 
 export const readLocation = part<Contract['Location']>()({

@@ -14,7 +14,10 @@ type CdrRow = Contract['LedgerCdr'];
 
 interface TripRow {
   id: string; home: string; state: string; proposedAt: string; decideBy: string;
-  legs: { number: number; state: string; attempt: number; request: Contract['LedgerLegRequest'] }[];
+  legs: {
+    number: number; state: string; attempt: number; movedFrom?: string;
+    request: Contract['LedgerLegRequest'];
+  }[];
 }
 
 interface SessionRow {
@@ -70,9 +73,9 @@ export const tripClaim = (id: string): Claim<Trip> => ({
     const trip = await rows('trip', id) as TripRow | null;
     return trip && {
       id, home: trip.home, state: trip.state, proposedAt: trip.proposedAt, decideBy: trip.decideBy,
-      legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, request }) => ({
+      legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, movedFrom, request }) => ({
         number, state, evse: request.evse, owner: ownerOf(request.evse), window: request.window,
-        energyWh: request.energyWh, priceCap: request.priceCap,
+        energyWh: request.energyWh, priceCap: request.priceCap, movedFrom,
         ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`, shown)),
       }))),
     };

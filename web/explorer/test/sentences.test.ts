@@ -40,6 +40,8 @@ describe('A transaction is a sentence', () => {
     expect(said('AcceptCdr', { session }, accepted)).toBe(
       'Axé Recarga accepted the CDR for session ab12cd/2/1.',
     );
+    expect(said('MoveLeg', { ...answer, evse: 'br-mar/evse-1' }))
+      .toBe('Axé Recarga moved stop 2 of trip ab12cd to another charge point at Rio Real.');
     expect(said('ReportCharge', { evse: 'br-mar/evse-1' }))
       .toBe('Axé Recarga reported a session without a reservation at Rio Real.');
     expect(said('AnswerLeg', { ...answer, refused: 'OCCUPIED' }, {}, portuguese)).toBe(

@@ -80,7 +80,8 @@ internal sealed class EvseSnapshot(
             evse.AvailableUntil,
             Reservations.CountPending(state, published.Evse, now),
             uptimePermille,
-            HasStation(evse));
+            HasStation(evse),
+            published.Guarantee.ToString().ToUpperInvariant());
     }
 
     private string OfferOf(Evse evse) => evse switch

@@ -20,7 +20,7 @@ internal sealed class SessionDescriber(SessionSources sources)
     /// <summary>Returns a trip's sessions, and its fees that have an amount.</summary>
     public IEnumerable<SessionRowAnswer> Describe(RetiredTrip trip) =>
     [
-        .. trip.Cdrs.Select(each => Describe(each, DisputeOf(trip, each.Session))),
+        .. trip.Cdrs.Select(each => Describe(each, trip)),
         .. trip.Sessions.Where(each => each.State == SessionState.Active).Select(Describe),
         .. trip.Broken.Where(each => each.Penalty.Amount > 0).Select(each => Describe(each, trip)),
     ];
@@ -120,6 +120,21 @@ internal sealed class SessionDescriber(SessionSources sources)
         CpoState.Revoking or CpoState.WrittenOff => "WRITTEN_OFF",
         _ => "ENDED",
     };
+
+    /// <summary>A CDR that moves no money is revoked without a credit.</summary>
+    private SessionRowAnswer Describe(Cdr cdr, RetiredTrip trip)
+    {
+        Dispute? dispute = DisputeOf(trip, cdr.Session);
+        SessionRowAnswer row = Describe(cdr, dispute);
+        bool isRevoked = trip.Sessions.Any(
+            each => each.Id == cdr.Session && each.Backend?.RevokedAt is not null);
+        return dispute is not null || !isRevoked ? row : row with
+        {
+            State = "CREDITED",
+            Amount = Money.Zero(cdr.Total.Currency),
+            OriginalAmount = row.Amount,
+        };
+    }
 
     private SessionRowAnswer Describe(Session running) => Name(
         new SessionRowAnswer(

@@ -42,7 +42,7 @@ internal sealed class SessionDetails(
         _ => null,
     };
 
-    private static ReadingAnswer[] ReadingsOf(ReportCharge report)
+    private static ReadingAnswer[] ReadingsOf(ReportedPeriods report)
     {
         List<ReadingAnswer> readings = [];
         long energyWh = 0;
@@ -103,8 +103,10 @@ internal sealed class SessionDetails(
         CpoSession? local = cdr.Owner == sources.Self && cdr.Voucher is { } grant
             ? sources.Cpo?.FindByGrant(grant)
             : null;
+        ReportCharge charge = report.Reported.Report;
         return new SessionDetailAnswer(
-            _describer.Describe(cdr, report.Dispute), ReadingsOf(report.Reported.Report))
+            _describer.Describe(cdr, report.Dispute),
+            ReadingsOf(new ReportedPeriods(charge.Periods, charge.End)))
         {
             Cdr = cdr,
             Price = report.Price,
@@ -164,6 +166,11 @@ internal sealed class SessionDetails(
     /// </summary>
     private ReadingAnswer[] ReadingsOf(Trip trip, Session session)
     {
+        if (session.Backend is { } backend)
+        {
+            return ReadingsOf(new ReportedPeriods(backend.Periods, session.LastAt));
+        }
+
         SortedDictionary<int, (Timestamp At, long MeterWh)> found = new()
         {
             [session.LastSequence] = (session.LastAt, session.LastMeterWh),

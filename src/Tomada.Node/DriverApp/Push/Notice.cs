@@ -14,6 +14,16 @@ internal sealed record Notice(string Driver, AppNotification English, AppNotific
             $"Sua reserva em {place} não poderá ser atendida. Toque para escolher outro "
                 + "carregador."));
 
+    public static Notice Moved(
+        string driver, string trip, string move, string place, string charger) => Of(
+        driver, $"moved/{move}", $"#/trips/{trip}",
+        ("Your charger has changed",
+            $"Your reservation at {place} is now at charger {charger}. The time and price are the "
+                + "same."),
+        ("Seu carregador mudou",
+            $"Sua reserva em {place} passou para o carregador {charger}. O horário e o preço são "
+                + "os mesmos."));
+
     public static Notice Served(string driver, string trip, string place) => Of(
         driver, $"served/{trip}", $"#/trips/{trip}",
         ("You got a spot", $"Your reservation at {place} is confirmed. Tap to see the times."),

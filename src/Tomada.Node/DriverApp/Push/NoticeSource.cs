@@ -69,6 +69,11 @@ internal sealed class NoticeSource(
                 SendStop(state, leg, (driver, place) =>
                     Notice.LostStop(driver, $"{leg.Trip}", $"{leg}", place));
                 break;
+            case LegMoved { Leg: var leg, To: var evse }:
+                SendStop(state, leg, (driver, place) => Notice.Moved(
+                    driver, $"{leg.Trip}", $"{leg}/{state.Height}", place,
+                    Place.Of(state, evse).Label ?? evse.Name));
+                break;
 
             // A CPO on an earlier version sends no progress, so the CDR is the only sign.
             case CdrIssued { Cdr: { Voucher: null } cdr }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Primitives;
 using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
@@ -20,12 +21,14 @@ public static class PlanBodies
     /// <param name="plugOf">The number of a stop's plug, where that must be named; default: none
     /// must.</param>
     /// <param name="roads">The graph for the drives' paths. Default: the drives have none.</param>
+    /// <param name="isLocked">Whether an EVSE locks itself for a reservation. Default: all do.
+    /// </param>
     public static PlanReply Fit(
         ImmutableArray<TripPlan> plans, Func<PlanStop, int?>? plugOf = null,
-        RoadGraph? roads = null)
+        RoadGraph? roads = null, Func<EvseId, bool>? isLocked = null)
     {
         ImmutableArray<PlanBody> bodies =
-            [.. plans.Select(plan => WithPaths(Of(plan, plugOf), plan, roads))];
+            [.. plans.Select(plan => WithPaths(Of(plan, plugOf, isLocked), plan, roads))];
         if (!Fits(bodies))
         {
             bodies = [.. bodies.Select(Joined)];
@@ -37,20 +40,22 @@ public static class PlanBodies
         }
 
         // The plan matters more than its picture.
-        return new PlanReply(Fits(bodies) ? bodies : [Joined(Of(plans[0], plugOf))]);
+        return new PlanReply(Fits(bodies) ? bodies : [Joined(Of(plans[0], plugOf, isLocked))]);
     }
 
     /// <summary>One plan with every edge of its roads.</summary>
-    public static PlanBody Of(TripPlan plan) => Of(plan, null);
+    public static PlanBody Of(TripPlan plan) => Of(plan, null, null);
 
-    private static PlanBody Of(TripPlan plan, Func<PlanStop, int?>? plugOf) => new(
+    private static PlanBody Of(
+        TripPlan plan, Func<PlanStop, int?>? plugOf, Func<EvseId, bool>? isLocked) => new(
         plan.Departure,
         plan.Arrival,
         plan.ArrivalSocPermille,
         plan.Price,
         [.. plan.Legs.Select(leg => new DriveBody(leg.From.Value, leg.To.Value,
             [.. leg.Edges.Select(Of)]))],
-        [.. plan.Stops.Select(stop => Of(stop) with { Connector = plugOf?.Invoke(stop) })],
+        [.. plan.Stops.Select(stop =>
+            Of(stop, isLocked) with { Connector = plugOf?.Invoke(stop) })],
         plan.DrivenWh,
         plan.ConfidencePermille,
         plan.Vias.IsEmpty
@@ -92,7 +97,7 @@ public static class PlanBodies
 
     private static int? AboveZero(int metres) => metres > 0 ? metres : null;
 
-    private static StopBody Of(PlanStop stop) => new(
+    private static StopBody Of(PlanStop stop, Func<EvseId, bool>? isLocked) => new(
         stop.Evse,
         stop.Location,
         stop.Place.Value,
@@ -116,7 +121,12 @@ public static class PlanBodies
             other.Window,
             other.EnergyWh,
             other.Price,
-            (long)other.Later.TotalMilliseconds))]);
+            (long)other.Later.TotalMilliseconds,
+            KeepsOf(other.Evse, isLocked)))],
+        Keeps: KeepsOf(stop.Evse, isLocked));
+
+    private static string? KeepsOf(EvseId evse, Func<EvseId, bool>? isLocked) =>
+        isLocked?.Invoke(evse) == false ? "PROMISED" : null;
 
     private static bool Fits(ImmutableArray<PlanBody> bodies) =>
         JsonSerializer.SerializeToUtf8Bytes(new PlanReply(bodies), PlanReply.Json).Length

@@ -41,11 +41,16 @@ public sealed record PlanWorld(
         return new PlannerView(evse => Busy(evse, closed), Price)
         {
             Outlook = OutlookOf,
+            IsLocked = IsLocked,
             PriceAtPlug = (evse, plug, energyWh, charging) => TariffBook.Estimate(
                 State, evse, charging, energyWh, PlannedPlug.Of(State, evse, plug).Tariff),
             PriceFloorPerKwh = PriceFloorPerKwh,
         };
     }
+
+    /// <summary>Returns whether an EVSE rejects other drivers during a reservation.</summary>
+    public bool IsLocked(EvseId evse) =>
+        State.Evses[evse].Published.Guarantee == ReservationGuarantee.Locked;
 
     /// <summary>What the published price lists charge in, the most common first.</summary>
     public IReadOnlyList<Currency> Currencies() =>

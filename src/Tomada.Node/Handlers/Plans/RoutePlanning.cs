@@ -59,8 +59,8 @@ public sealed class RoutePlanning
             return Reject(re, result) with { NoPlan = NoPlanBodies.Of(result, _roads) };
         }
 
-        PlanReply plans =
-            PlanBodies.Fit(found.Plans, stop => PlannedPlug.NumberOf(world.State, stop), _roads);
+        PlanReply plans = PlanBodies.Fit(
+            found.Plans, stop => PlannedPlug.NumberOf(world.State, stop), _roads, world.IsLocked);
         return Reply.Done(
             re, positions.Snapped.IsEmpty ? plans : plans with { Snapped = positions.Snapped });
     }

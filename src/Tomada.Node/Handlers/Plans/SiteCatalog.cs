@@ -8,6 +8,7 @@ namespace Tomada.Node.Handlers.Plans;
 /// <summary>
 /// The ledger's locations and EVSEs as the planner's sites, made again when either changed. Every
 /// EVSE is in it, offered or not, so that an offer that ends changes no drive between sites.
+/// EVSEs that never take reservations are left out, or they would use up the planner's limits.
 /// </summary>
 /// <param name="roads">The company's road graph.</param>
 /// <param name="snap">Finds the graph's nearest place.</param>
@@ -44,10 +45,14 @@ internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap)
 
     private ImmutableArray<ChargingSite> SitesOf(LedgerState state)
     {
-        ILookup<LocationId, Evse> byLocation =
-            state.Evses.Values.ToLookup(evse => evse.Published.Location);
+        ILookup<LocationId, Evse> byLocation = state.Evses.Values
+            .Where(evse => evse.Published.Guarantee != ReservationGuarantee.None)
+            .ToLookup(evse => evse.Published.Location);
         List<ChargingSite> sites = [];
-        foreach (PutLocation location in state.Locations.Values.Take(RoutingLimits.SitesMax))
+        foreach (PutLocation location in state.Locations.Values
+            .Where(each => byLocation.Contains(each.Location)
+                || !state.Of(Tables.SiteEvses).ContainsKey(each.Location))
+            .Take(RoutingLimits.SitesMax))
         {
             GeoPoint at = new(location.LatitudeE6, location.LongitudeE6);
             if (snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is { } place)

@@ -87,16 +87,21 @@ internal sealed class LegBook(TimeProvider wall)
     {
         for (int number = 1; number <= LegId.NumberMax; number++)
         {
-            LegId id = new(trip, number);
-            if (_legs.Remove(id, out LegWork? work))
+            Remove(new LegId(trip, number));
+        }
+    }
+
+    /// <summary>Forgets a leg, with the command that waits for its acknowledgement.</summary>
+    public void Remove(LegId id)
+    {
+        if (_legs.Remove(id, out LegWork? work))
+        {
+            Drop(work);
+            SortedSet<LegId> there = _byEvse[work.Evse];
+            there.Remove(id);
+            if (there.Count == 0)
             {
-                Drop(work);
-                SortedSet<LegId> there = _byEvse[work.Evse];
-                there.Remove(id);
-                if (there.Count == 0)
-                {
-                    _byEvse.Remove(work.Evse);
-                }
+                _byEvse.Remove(work.Evse);
             }
         }
     }

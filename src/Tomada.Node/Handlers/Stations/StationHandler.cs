@@ -244,6 +244,14 @@ internal sealed class StationHandler(
     {
         LegId id = new(trip.Id, leg.Number);
         LegWork work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
+        if (work.Evse != leg.Request.Evse)
+        {
+            // The leg was moved. The new station must not wait for the old one, which may be down.
+            Tell(id, work, CommandOp.Release, new ReleaseCommand(id, work.Evse, "MOVED"));
+            _legs.Remove(id);
+            work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
+        }
+
         switch (leg.State)
         {
             case LegState.Held:

@@ -216,8 +216,18 @@ internal static class ReservationMaking
     public static LegBody Body(LegRequest leg) =>
         new(leg.Evse, leg.Window, leg.EnergyWh, leg.Connector);
 
-    public static ReservationBody Body(Trip trip) =>
-        Body(trip.Id, trip.State, trip.Legs.Select(leg => leg.State));
+    public static ReservationBody Body(Trip trip)
+    {
+        ImmutableArray<MovedLegBody> moved =
+        [
+            .. from leg in trip.Legs
+               where leg.MovedFrom is not null
+               select new MovedLegBody(
+                   new LegId(trip.Id, leg.Number), leg.Request.Evse, leg.Request.Connector),
+        ];
+        ReservationBody body = Body(trip.Id, trip.State, trip.Legs.Select(leg => leg.State));
+        return moved.IsEmpty ? body : body with { Moved = moved };
+    }
 
     public static ReservationBody Body(
         TripId trip, TripState state, IEnumerable<LegState> legs) => new(

@@ -31,6 +31,7 @@ internal sealed class TripFold(TripId trip, int legs)
         TripEnded each => each.Trip,
         LegEnded each => each.Leg.Trip,
         LegExtended each => each.Leg.Trip,
+        LegMoved each => each.Leg.Trip,
         LegGivenUp each => each.Leg.Trip,
         SessionStarted each => each.Session.Leg.Trip,
         AttemptFailed each => each.Session.Leg.Trip,
@@ -66,7 +67,7 @@ internal sealed class TripFold(TripId trip, int legs)
             case LegEnded ended:
                 _legs[ended.Leg.Number - 1] = ended.End;
                 break;
-            case LegExtended or LegGivenUp:
+            case LegExtended or LegMoved or LegGivenUp:
                 break;
             case TripEnded ended:
                 End(ended.End);

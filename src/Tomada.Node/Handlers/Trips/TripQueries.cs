@@ -91,7 +91,8 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
             leg.GivenUpAt,
             TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg) : null,
             NeedsAlternative(state, leg, now) ? Offers.Of(state, id, now) : null,
-            ended is { Reason: BreakReason.NotUsed } ? ended.DriverTotal : null);
+            ended is { Reason: BreakReason.NotUsed } ? ended.DriverTotal : null,
+            leg.MovedFrom);
     }
 
     private static bool NeedsAlternative(LedgerState state, Leg leg, Timestamp now) =>

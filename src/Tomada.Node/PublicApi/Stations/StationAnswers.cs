@@ -90,7 +90,7 @@ internal static class StationAnswers
             status.Status,
             status.Source,
             status.ValidUntil,
-            published.StationKey,
+            published.StationKey ?? new PublicKey(Digest.Zero),
             published.Connectors.Select(each => new ConnectorAnswer(
                 each.Number.ToString(CultureInfo.InvariantCulture),
                 ConnectorStandards.OcpiName(each.Standard),
@@ -98,7 +98,8 @@ internal static class StationAnswers
                 each.MaxPowerW,
                 each.Tariff ?? published.Tariff)),
             published.Label,
-            published.MeterKey);
+            published.MeterKey,
+            published.Guarantee);
     }
 
     /// <summary>Of millionths of a degree.</summary>

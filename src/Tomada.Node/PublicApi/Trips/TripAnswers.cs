@@ -100,13 +100,17 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         };
     }
 
-    public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr) => Cdr(
-        cdr,
-        whole.Prices.FirstOrDefault(each => each.Session == cdr.Session),
-        Short(whole, cdr, history.Steps(whole.Trip)).Transaction) with
+    public CdrAnswer Cdr(RetiredTrip whole, Cdr cdr)
     {
-        Dispute = DisputeOf(whole, cdr),
-    };
+        BackendSession? backend = whole.Sessions.First(each => each.Id == cdr.Session).Backend;
+        CdrPrice? price = whole.Prices.FirstOrDefault(each => each.Session == cdr.Session);
+        return Cdr(cdr, price, Short(whole, cdr, history.Steps(whole.Trip)).Transaction) with
+        {
+            Witness = backend?.Witness,
+            RevokedAt = backend?.RevokedAt,
+            Dispute = DisputeOf(whole, cdr),
+        };
+    }
 
     private static DisputeState? DisputeOf(RetiredTrip whole, Cdr cdr) =>
         (whole.Disputes ?? []).FirstOrDefault(each => each.Session == (ChargeId)cdr.Session)?.State;
@@ -165,6 +169,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Session = session is null ? null : Short(session, steps),
             Cdr = cdr is null ? null : Short(whole, cdr, steps),
             ReplacedBy = leg.ReplacedBy,
+            MovedFrom = leg.MovedFrom,
         };
     }
 
@@ -196,7 +201,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         cdr.Total,
         cdr.EnergyWh,
         cdr.State,
-        steps.Newest(cdr.Session.Leg.Number, StepKind.Ends))
+        steps.EndOf(whole.Trip.Legs[cdr.Session.Leg.Number - 1], cdr.Session.Attempt))
     {
         ReverseChargedTax = cdr.ReverseChargedTax,
         Dispute = DisputeOf(whole, cdr),

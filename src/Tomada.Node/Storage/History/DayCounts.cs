@@ -50,7 +50,8 @@ internal static class DayCounts
             }
         }
 
-        foreach (DaySum each in EffectsOf(entry).SelectMany(effect => Of(effect, content?.Company)))
+        foreach (DaySum each in CorrectionOf(entry)
+            ?? EffectsOf(entry).SelectMany(effect => Of(effect, content?.Company)))
         {
             yield return each;
         }
@@ -60,6 +61,17 @@ internal static class DayCounts
             yield return each;
         }
     }
+
+    /// <summary>
+    /// Returns the revenue of a reserved session that was reported again, or null for any other
+    /// entry. A CDR at the eMSP's own EVSE is revoked without a credit, so its first price stays.
+    /// </summary>
+    private static IEnumerable<DaySum>? CorrectionOf(EntryView entry) =>
+        entry.Transaction?.Content.Body is ReportLeg { Session.Attempt: > 1 }
+        && !EffectsOf(entry).Any(effect => effect is LegEnded)
+            ? EffectsOf(entry).OfType<CdrIssued>().Where(each => each.Cdr.Home != each.Cdr.Owner)
+                .SelectMany(each => Of(each.Cdr)).Where(each => each.Unit.Length > 0)
+            : null;
 
     /// <summary>
     /// Lowers the revenue on the day on which a CDR is credited. The first posting after the end of

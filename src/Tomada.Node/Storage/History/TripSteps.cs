@@ -57,6 +57,10 @@ internal readonly record struct TripStep(long Index, int Leg, StepKind Kind, Tra
             AnswerLeg answer => OfAccepted(answer.Leg, effects),
             StartSession start => (start.Start.Session.Leg, StepKind.Starts),
             EndSession end => (end.End.Session.Leg, StepKind.Ends),
+            MoveLeg move => (move.Leg, StepKind.Other),
+            UseLeg use => (use.Leg, StepKind.Starts),
+            ReportLeg report => (report.Session.Leg, StepKind.Ends),
+            RevokeCharge revoked => (revoked.Session.Leg, StepKind.Other),
             AcknowledgeCdr known => (known.Session.Leg, StepKind.Other),
             AcceptCdr accepted => (accepted.Session.Leg, StepKind.Other),
             DisputeCdr disputed => (disputed.Session.Leg, StepKind.Other),
@@ -89,6 +93,15 @@ internal sealed record TripSteps(ImmutableArray<TripStep> All)
     /// a session.</summary>
     public TransactionId? Newest(int leg, StepKind kind) =>
         Last(each => each.Leg == leg && each.Kind == kind)?.Id;
+
+    /// <summary>
+    /// Returns the transaction that issued a leg's CDR. A backend's session can be reported several
+    /// times, and its reports are the leg's last ends.
+    /// </summary>
+    public TransactionId? EndOf(Leg leg, int attempt) => All
+        .Where(each => each.Leg == leg.Number && each.Kind == StepKind.Ends)
+        .SkipLast(leg.Attempt - attempt)
+        .Select(each => (TransactionId?)each.Id).LastOrDefault();
 
     private static string NameOf(RefusalReason reason) => EnumNames.UpperSnake(reason.ToString());
 

@@ -4,10 +4,11 @@
   import QrCode from '@lucide/svelte/icons/qr-code';
   import { visible } from '../../../shared/format';
   import { link } from '../../../shared/router';
+  import { keepsName } from '../../../shared/station';
   import Copy from '../../../shared/ui/Copy.svelte';
   import EditChargePoint from '../setup/EditChargePoint.svelte';
   import NewPassword from '../setup/NewPassword.svelte';
-  import { may, when } from '../world';
+  import { language, may, when } from '../world';
   import type { EvseDetail } from './api';
   import { t } from './charger.texts';
   import { shortId } from './status';
@@ -17,6 +18,7 @@
 
   const { evse, charger, station, published } = $derived(detail);
   const body = $derived(published.kind === 'PutEvse' ? published.body : null);
+  const isAtBackend = $derived(body !== null && body.stationKey === undefined);
   const errors = $derived((charger?.connectors ?? [])
     .flatMap((each) => (each.error && (each.evse === evse.id || each.connector === 0) ? [each.error] : [])));
 
@@ -37,8 +39,10 @@
       <dt>{$t('tariff')}</dt>
       <dd><a href={link(['tariffs', body.tariff])}>{shortId(body.tariff)}</a></dd>
     {/if}
+    <dt>{$common('reservations')}</dt>
+    <dd>{keepsName(evse.keeps, $language)}</dd>
     <dt>{$t('station')}</dt>
-    <dd>{visible(charger?.charger ?? station ?? $t('station.none'))}</dd>
+    <dd>{visible(charger?.charger ?? station ?? $t(isAtBackend ? 'station.backend' : 'station.none'))}</dd>
     {#if charger}
       {#if charger.heardAt}
         <dt>{$t('model')}</dt>

@@ -27,7 +27,7 @@
   import RemoteActions from './RemoteActions.svelte';
   import Reservations from './Reservations.svelte';
   import ServiceActions from './ServiceActions.svelte';
-  import { addressOf, evseLink, locationLink, nameOf, percent, toneOf } from './status';
+  import { addressOf, evseLink, locationLink, nameOf, offerOf, percent, toneOf } from './status';
   import { statusText } from './status.texts';
   import { t as common } from './texts';
 
@@ -93,7 +93,7 @@
           <Stat
             label={$common('reservations')}
             icon={CalendarClock}
-            value={$statusText(evse.offer)}
+            value={$statusText(offerOf(evse))}
             detail={evse.offer === 'OPEN' || evse.offer === 'PAUSED'
               ? $t('offerUntil', { time: $when(evse.offerUntil, 'date') })
               : undefined}

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { relative, visible } from '../../../shared/format';
   import { address } from '../../../shared/router';
+  import { keepsName } from '../../../shared/station';
   import type { Column } from '../../../shared/table';
   import Table from '../../../shared/ui/Table.svelte';
   import { language, ledgerMs } from '../world';
   import type { Evse, EvseList } from './api';
   import {
-    connectorsOf, evseLink, locationLink, nameOf, passes, percent, problems, rankOf,
+    connectorsOf, evseLink, locationLink, nameOf, offerOf, passes, percent, problems, rankOf,
   } from './status';
   import Status from './Status.svelte';
   import { statusText } from './status.texts';
@@ -45,7 +46,10 @@
       {/if}
     {:else if key === 'power'}{connectorsOf(row, $language)}
     {:else if key === 'offer'}
-      {row.offer === 'CLOSED' ? '—' : $statusText(row.offer)}
+      {row.offer === 'CLOSED' ? '—' : $statusText(offerOf(row))}
+      {#if row.keeps === 'PROMISED'}
+        <div class="soft small">{keepsName(row.keeps, $language)}</div>
+      {/if}
       {#if row.reservations > 0}
         <div class="soft small">{$t('upcoming', { n: row.reservations })}</div>
       {/if}

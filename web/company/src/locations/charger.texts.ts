@@ -48,6 +48,7 @@ export const t = texts({
   tariff: ['Tariff', 'Tarifa'],
   id: ['EVSE ID', 'ID do EVSE'],
   station: ['Charging station', 'Estação de recarga'],
+  'station.backend': ['Operated by your backend (OCPI)', 'Operada pelo seu sistema (OCPI)'],
   'station.none': ['Not connected yet', 'Ainda não conectada'],
   model: ['Model', 'Modelo'],
   firmware: ['Firmware', 'Firmware'],

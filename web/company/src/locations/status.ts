@@ -40,9 +40,13 @@ export const locationLink = (id: string, ...rest: string[]): string =>
   link(['locations', id, ...rest]);
 export const evseLink = (id: string, ...rest: string[]): string => link(['chargers', id, ...rest]);
 
+/** Returns the state of an offer. A charge point that keeps no reservations never takes any. */
+export const offerOf = (evse: Evse): string =>
+  (evse.keeps === 'NONE' && evse.offer === 'OPEN' ? 'CLOSED' : evse.offer);
+
 /** Whether a charge point passes a filter: a status, an offer state, PROBLEM, NO_STATION or ''. */
 export const passes = (evse: Evse, filter: string): boolean =>
-  filter === '' || evse.status === filter || evse.offer === filter
+  filter === '' || evse.status === filter || offerOf(evse) === filter
   || (filter === 'NO_STATION' && !evse.hasStation)
   || (filter === 'PROBLEM' && problems.includes(evse.status));
 

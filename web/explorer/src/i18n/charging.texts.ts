@@ -124,6 +124,7 @@ export const t = texts({
   'trip.decideBy': ['Confirmation deadline', 'Prazo de confirmação'],
   'trip.window': ['Time', 'Horário'],
   'trip.timeline': ['Timeline', 'Linha do tempo'],
+  'trip.movedFrom': ['Moved from', 'Transferida do ponto'],
   'trip.evse': ['Charge point', 'Ponto de recarga'],
   'trip.energy': ['Energy', 'Energia'],
   'trip.cap': ['Maximum cost', 'Custo máximo'],

@@ -158,6 +158,10 @@ export const t = texts({
     '{who} [extended|tried to extend] {stop} until {time}',
     '{who} [estendeu|tentou estender] a {stop} até {time}',
   ],
+  moveLeg: [
+    '{who} [moved|tried to move] {stop} to another charge point at {place}',
+    '{who} [transferiu|tentou transferir] a {stop} para outro ponto de recarga em {place}',
+  ],
   freeLeg: [
     '{who} [reported|tried to report] a no-show for {stop} at {place}',
     '{who} [registrou|tentou registrar] não comparecimento à {stop}, em {place}',
@@ -177,6 +181,10 @@ export const t = texts({
   endSession: [
     '{who} [reported|tried to report] the end of the session for {stop}',
     '{who} [registrou|tentou registrar] o fim da recarga na {stop}',
+  ],
+  useLeg: [
+    '{who} [reported|tried to report] the start of charging for {stop}',
+    '{who} [registrou|tentou registrar] o início da recarga na {stop}',
   ],
   reportCharge: [
     '{who} [reported|tried to report] a session without a reservation at {place}',

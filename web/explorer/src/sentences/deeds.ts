@@ -167,6 +167,10 @@ export const deeds: Record<string, Deed> = {
     part<Contract['LedgerExtendLeg']>()({ leg: text, until: text }),
     (body, tell) => ['extend', { stop: tell.stop(body.leg), time: tell.time(body.until) }],
   ),
+  MoveLeg: deed(
+    part<Contract['LedgerMoveLeg']>()({ leg: text, evse: text }),
+    (body, tell) => ['moveLeg', { stop: tell.stop(body.leg), place: tell.name(body.evse) }],
+  ),
   BreakLeg: deed(
     part<Contract['LedgerBreakLeg']>()({
       break: part<Contract['LedgerLegBreak']>()({ leg: text, evse: text, reason: text }),
@@ -197,6 +201,11 @@ export const deeds: Record<string, Deed> = {
     }),
     (body, tell) => ['endSession', { stop: tell.stop(body.end.session) }],
   ),
+  UseLeg: deed(
+    part<Contract['LedgerUseLeg']>()({ leg: text }),
+    (body, tell) => ['useLeg', { stop: tell.stop(body.leg) }],
+  ),
+  ReportLeg: deed(session, (body, tell) => ['endSession', { stop: tell.stop(body.session) }]),
   ReportCharge: deed(
     part<Contract['LedgerReportCharge']>()({ evse: text }),
     (body, tell) => ['reportCharge', { place: tell.name(body.evse) }],

@@ -51,6 +51,7 @@ export const t = texts({
   tripCanceled: ['The trip is canceled', 'A viagem foi cancelada'],
   tripPartial: ['The trip is partly completed', 'A viagem foi concluída em parte'],
   legUnused: ['The driver did not show up for {stop}', 'O motorista não compareceu à {stop}'],
+  legMoved: ['The time and prices stay the same', 'O horário e os preços continuam os mesmos'],
   legGivenUp: [
     'The driver will not use {stop}, so the operator may release it',
     'O motorista não vai usar a {stop}, e a operadora pode liberá-la',

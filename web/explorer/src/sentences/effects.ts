@@ -61,6 +61,7 @@ export const effects: Record<string, Consequence> = {
       ? tell.say('legUnused', { stop: tell.stop(body.leg) })
       : null,
   ),
+  LegMoved: always('legMoved'),
   AttemptFailed: always('attemptFailed'),
   LegGivenUp: effect(part<Contract['LedgerLegGivenUp']>()({ leg: text }), (body, tell) =>
     tell.say('legGivenUp', { stop: tell.stop(body.leg) })),

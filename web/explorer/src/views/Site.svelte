@@ -2,7 +2,7 @@
   import Navigation from '@lucide/svelte/icons/navigation';
   import { power, visible } from '../../../shared/format';
   import { navigateUrl } from '../../../shared/map/geo';
-  import { evseLabel, plugName, statusName, statusTone } from '../../../shared/station';
+  import { evseLabel, keepsName, plugName, statusName, statusTone } from '../../../shared/station';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Empty from '../../../shared/ui/Empty.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
@@ -93,6 +93,7 @@
                       : $t('site.upTo', { plug, power: power(maxPowerW, $language) })}
                   </p>
                 {/each}
+                <p class="soft small">{keepsName(point.keeps, $language)}</p>
                 {#if why}<p class="soft small">{$t(why)}</p>{/if}
               </li>
             {/each}

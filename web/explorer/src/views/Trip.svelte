@@ -142,6 +142,10 @@
             <dl class="facts">
               <dt>{$t('trip.evse')}</dt>
               <dd>{labelOf(leg)}</dd>
+              {#if leg.movedFrom}
+                <dt>{$t('trip.movedFrom')}</dt>
+                <dd>{labelOf({ ...leg, evse: leg.movedFrom })}</dd>
+              {/if}
               <dt>{$t('bill.payee')}</dt>
               <dd><Company id={leg.owner} linked /></dd>
               <dt>{$t('trip.window')}</dt>
