@@ -96,7 +96,8 @@ internal sealed class OcpiWorld : IAsyncDisposable
 
     /// <summary>Lets the node start the handshake, and waits until the backend is online.</summary>
     public static async Task ConnectAsync(
-        WorldNode node, SimulatedBackend backend, Func<AddOcpiRequest, AddOcpiRequest>? change = null)
+        WorldNode node, SimulatedBackend backend,
+        Func<AddOcpiRequest, AddOcpiRequest>? change = null)
     {
         BackendRoles roles = backend.Options.Roles;
         AddOcpiRequest request = new(

@@ -30,7 +30,8 @@ public sealed class BundleTests : IAsyncDisposable
         Assert.Equal(
             [
                 "endpoints.json", "files.txt", "health.json", "network.json", "node.log",
-                "rules.json", "settings.json", "status.json", "system.json", "tomada.json",
+                "ocpi.json", "rules.json", "settings.json", "status.json", "system.json",
+                "tomada.json",
             ],
             parts.Keys);
         Assert.Equal("RUNNING", (string?)JsonNode.Parse(parts["status.json"])!["phase"]);

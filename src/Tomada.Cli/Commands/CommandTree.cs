@@ -40,6 +40,7 @@ internal static class CommandTree
         RebuildCommand.Create(),
         StationCommand.Create(),
         OcppCommand.Create(),
+        Ocpi.OcpiCommand.Create(),
         MeterCommand.Create(),
         CarCommand.Create(),
         CarsCommand.Create(),

@@ -54,6 +54,7 @@ internal sealed class DiagnosticsBundle(string directory)
         await AddAsync("status.json", (node, late) => node.StatusAsync(late), stop);
         await AddAsync("network.json", (node, late) => node.NetworkAsync(late), stop);
         await AddAsync("rules.json", (node, late) => node.RulesAsync(late), stop);
+        await AddAsync("ocpi.json", (node, late) => node.OcpiAsync(late), stop);
         LearnToken();
         if (_errors.Count > 0)
         {

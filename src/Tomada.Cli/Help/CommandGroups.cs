@@ -19,7 +19,7 @@ internal static class CommandGroups
             ("Operate a node",
                 "init node network keys doctor backup restore staff token rebuild broker "
                 + "completion"),
-            ("Run a charging business", "company ocpp device card meter session import price"),
+            ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Drive and simulate", "car cars plan station fleet"),
             ("Inspect the ledger", "trip audit"),
             ("Develop (needs the source)", "sim bench"),

@@ -32,6 +32,7 @@ public static class HealthCodes
     public const string NoPeers = "no-peers";
     public const string CheckFailed = "check-failed";
     public const string OcpiBackendOffline = "ocpi-backend-offline";
+    public const string OcpiReviewNeeded = "ocpi-review-needed";
 
     /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
     public static ImmutableArray<HealthCheck> All { get; } =
@@ -63,6 +64,7 @@ public static class HealthCodes
         new(PeerMismatch, HealthSeverity.Warning),
         new(NoPeers, HealthSeverity.Warning),
         new(OcpiBackendOffline, HealthSeverity.Warning),
+        new(OcpiReviewNeeded, HealthSeverity.Warning),
     ];
 }
 

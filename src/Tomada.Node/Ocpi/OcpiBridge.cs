@@ -7,7 +7,7 @@ namespace Tomada.Node.Ocpi;
 /// <summary>The running bridge: its modules, its listener and the work for each backend.</summary>
 internal sealed class OcpiBridge : IAsyncDisposable
 {
-    private static readonly TimeSpan s_trimEvery = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_reviewEvery = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_unregisterTimeout = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _stopping = new();
@@ -80,7 +80,8 @@ internal sealed class OcpiBridge : IAsyncDisposable
         await using CancellationTokenRegistration stop = ct.Register(_stopping.Cancel);
         List<Task> work =
         [
-            KeepAsync("The listener", Listener.RunAsync, ct), KeepAsync("Trimming", TrimAsync, ct),
+            KeepAsync("The listener", Listener.RunAsync, ct),
+            KeepAsync("Counting problems", ReviewAsync, ct),
             .. _modules.Select(each => KeepAsync(each.GetType().Name, each.RunAsync, ct)),
         ];
         Dictionary<OcpiPartner, Task> served = [];
@@ -203,13 +204,25 @@ internal sealed class OcpiBridge : IAsyncDisposable
         Context.Logger.ConnectionChanged(partner.Name, "The connection was removed.");
     }
 
-    private async Task TrimAsync(CancellationToken ct)
+    /// <summary>Health checks and metrics read only memory, so this counts for them.</summary>
+    private async Task ReviewAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(s_trimEvery, Context.Clock);
-        while (await timer.WaitForNextTickAsync(ct))
+        using PeriodicTimer timer = new(s_reviewEvery, Context.Clock);
+        do
         {
-            await Context.Problems.TrimAsync();
+            foreach (OcpiPartner partner in Context.Partners.All)
+            {
+                partner.Backlog = new OcpiBacklog(
+                    Context.Outbox.Count(partner.Name), Context.Problems.Count(partner.Name),
+                    Context.Problems.Count(partner.Name, onlyMoney: true));
+            }
+
+            if (Context.Partners.All.Any(x => x.Backlog.Problems > OcpiLimits.ProblemsPerKindMax))
+            {
+                await Context.Problems.TrimAsync();
+            }
         }
+        while (await timer.WaitForNextTickAsync(ct));
     }
 
     /// <summary>Runs work until it returns. Nothing that a backend causes stops the node.</summary>

@@ -72,6 +72,14 @@ internal sealed class OcpiService : IAsyncDisposable
                     HealthCodes.OcpiBackendOffline, partner.Name,
                     $"The OCPI backend {partner.Name} is offline. {failure}");
             }
+
+            if (partner.Backlog.MoneyProblems is > 0 and var count)
+            {
+                yield return new(
+                    HealthCodes.OcpiReviewNeeded, partner.Name,
+                    $"The OCPI connection {partner.Name} has {count} problem(s) about money. See "
+                    + "'tomada ocpi problems'.");
+            }
         }
     }
 

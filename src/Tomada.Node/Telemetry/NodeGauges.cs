@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
+using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -34,6 +35,7 @@ internal sealed class NodeGauges(
         PublishHealth();
         PublishLedger();
         PublishMembers();
+        PublishOcpi();
     }
 
     public void Dispose() => _meter.Dispose();
@@ -61,6 +63,35 @@ internal sealed class NodeGauges(
         _meter.CreateObservableGauge(
             "tomada.disk.sync", () => disk.LatestSync.TotalSeconds, "s",
             "Duration of the latest test write. It keeps growing while the disk hangs.");
+    }
+
+    private void PublishOcpi()
+    {
+        _meter.CreateObservableGauge(
+            "tomada.ocpi.online", () => Each(partner => partner.IsReachable ? 1 : 0),
+            description: "1 while an OCPI backend responds, otherwise 0.");
+        _meter.CreateObservableGauge(
+            "tomada.ocpi.unsent", () => Each(partner => partner.Backlog.Unsent),
+            description: "Changes that an OCPI backend has not confirmed.");
+        _meter.CreateObservableGauge(
+            "tomada.ocpi.problems", () => Each(partner => partner.Backlog.Problems),
+            description: "Problems of an OCPI connection that are listed for staff.");
+        _meter.CreateObservableCounter(
+            "tomada.ocpi.requests",
+            () =>
+                from partner in Partners()
+                from isIncoming in (bool[])[true, false]
+                from isSuccess in (bool[])[true, false]
+                select new Measurement<long>(
+                    partner.Trace.Count(isIncoming, isSuccess), Tag("connection", partner.Name),
+                    Tag("direction", isIncoming ? "in" : "out"),
+                    Tag("result", isSuccess ? "success" : "failure")),
+            "{request}", "Requests between the node and an OCPI backend.");
+
+        IEnumerable<OcpiPartner> Partners() => status.Ocpi?.Bridge?.Context.Partners.All ?? [];
+
+        IEnumerable<Measurement<long>> Each(Func<OcpiPartner, long> read) => Partners()
+            .Select(each => new Measurement<long>(read(each), Tag("connection", each.Name)));
     }
 
     private void PublishLedger()

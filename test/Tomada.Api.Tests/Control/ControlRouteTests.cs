@@ -77,6 +77,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
         await _node.CallAsync("POST /sign-in", $$"""{"code":"{{code}}"}""", 204);
         await _node.CallAsync("DELETE /sign-in", null, 204);
+        await UseOcpiAsync();
         await UseBankAsync();
         await ManageStaffAsync();
         await ChangeMembershipAsync();
@@ -230,6 +231,22 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync(
             "POST /driver-app/support", """{"phone":"0800 123","email":null,"url":null}""");
         await _node.CallAsync("GET /driver-app");
+    }
+
+    private async Task UseOcpiAsync()
+    {
+        const string Main = "/ocpi/connections/main";
+        await _node.CallAsync("GET /ocpi");
+        await _node.CallAsync("POST /ocpi/listener", """{"listen":"127.0.0.1:0"}""");
+        await _node.CallAsync("POST /ocpi/connections", """{"name":"a","parties":[null]}""", 400);
+        await _node.CallAsync("POST /ocpi/connections", """{"name":"main","parties":["BR-AAA"]}""");
+        await _node.CallAsync(
+            $"POST {Main}/settings", """{"settings":[{"name":"send-nulls","value":"true"}]}""");
+        await _node.CallAsync($"POST {Main}/renewal", "{}");
+        await _node.CallAsync($"GET {Main}/trace?bodies=true");
+        await _node.CallAsync("GET /ocpi/problems?connection=main");
+        await _node.CallAsync("POST /ocpi/problems/1", """{"action":"dismiss"}""", 404);
+        await _node.CallAsync($"POST {Main}/removal", "{}");
     }
 
     private async Task UseBankAsync()

@@ -12,11 +12,17 @@ public sealed class OperatorTests
     [Fact]
     public async Task A_connection_is_added_renewed_restarted_and_removed()
     {
-        await using OcpiWorld world = await StartAsync();
+        await using OcpiWorld world = await StartAsync(companies: 1);
         WorldNode node = world.A;
         string database = Path.Combine(node.DataDirectory, OcpiDatabase.FileName);
         Assert.Empty((await node.Control.OcpiAsync(Stop)).Connections);
         Assert.False(File.Exists(database));
+
+        SimulatedBackend other = await world.StartBackendAsync(new() { Party = "BR-AAA" });
+        UserException wrong = await Assert.ThrowsAsync<UserException>(
+            () => ConnectAsync(node, other, request => request with { Token = "not-its-token" }));
+        Assert.Contains("HTTP 401", wrong.Message, StringComparison.Ordinal);
+        Assert.Empty(node.Context.Partners.All);
 
         SimulatedBackend backend = await world.ConnectAsync(node, BackendRoles.Both);
         OcpiConnectionAnswer listed = (await node.Control.OcpiAsync(Stop)).Connections.Single();
@@ -32,6 +38,14 @@ public sealed class OperatorTests
         await node.RestartAsync();
         await UntilAsync(() => node.Partner().IsReachable);
         await backend.RenewAsync();
+
+        await node.Context.Problems.RaiseAsync(
+            new(Connection, "test", "1", "A CDR is in doubt.") { IsAboutMoney = true });
+        UserException kept = await Assert.ThrowsAsync<UserException>(
+            () => node.Control.RemoveOcpiAsync(Connection, force: false, Stop));
+        Assert.Contains("1 problem(s) about money", kept.Message, StringComparison.Ordinal);
+        long number = (await node.Control.OcpiProblemsAsync(null, "test", 0, Stop)).Single().Number;
+        await node.Control.ResolveOcpiProblemAsync(number, "dismiss", Stop);
 
         await node.Control.RemoveOcpiAsync(Connection, force: false, Stop);
         await UntilAsync(() => node.Context.Partners.All.IsEmpty);

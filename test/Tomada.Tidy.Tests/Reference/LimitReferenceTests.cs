@@ -34,6 +34,7 @@ public partial class LimitReferenceTests
         ("Metering", "Ocpp", "MeterLimits"),
         ("Locations and tariffs sent by OCPI", "Node", "FeedLimits"),
         ("OCPI bookings", "Node", "BookingLimits"),
+        ("OCPI connections", "Node", "OcpiLimits"),
         ("OCPI simulator", "OcpiSimulator", "SimulatorLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),

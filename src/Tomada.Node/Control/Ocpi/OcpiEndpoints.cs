@@ -75,7 +75,7 @@ internal sealed class OcpiEndpoints(NodeStatus status)
         if (await bridge.Listener.StartAsync(listen, url, ct) is { } why)
         {
             throw Conflict(
-                why, "O nó não pode usar esse endereço para OCPI. Libere a porta ou escolha outra.");
+                why, "O nó não pode usar esse endereço. Libere a porta ou escolha outra.");
         }
     }
 

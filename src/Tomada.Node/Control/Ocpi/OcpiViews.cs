@@ -119,7 +119,8 @@ internal static class OcpiViews
         OcpiProblem problem = problems?.Find(number) ?? throw ControlProblem.NotFound(
             $"There is no OCPI problem {number}. It may have been resolved already.",
             $"O problema OCPI {number} não existe. Talvez ele já tenha sido resolvido.");
-        StaffGuard.RequireRole(context, problem.IsAboutMoney ? StaffRole.Money : StaffRole.Operate);
+        StaffGuard.RequireRole(
+            context, problem.IsAboutMoney ? StaffRole.Money : StaffRole.Operate);
         return await problems.ResolveAsync(problem, action, context.RequestAborted) is { } why
             ? throw ControlProblem.Unprocessable(why)
             : Of(problem);

@@ -28,18 +28,15 @@ internal static class BackendDiscovery
         OcpiClient client, OcpiConnection connection, ImmutableArray<OcpiVersion> wanted,
         CancellationToken ct)
     {
-        (OcpiResponse versions, bool isPlain) = await client.GetVersionsAsync(connection, ct);
+        (OcpiResponse versions, bool isPlain) =
+            await client.ProbeAsync(connection, connection.VersionsUrl!, ct);
         Require(versions, "versions");
         (OcpiVersion version, string url) = Choose(versions.Data, wanted);
         RequireSafe(connection, url, "version details");
-        connection = connection with
-        {
-            Version = version,
-            Tokens = connection.Tokens with { IsPlain = isPlain },
-        };
-        OcpiResponse details = await client.SendAsync(
-            connection with { Origins = [url, .. connection.Origins] }, url,
-            OcpiClient.Setup(HttpMethod.Get), ct);
+        connection = connection.WithPlainToken(isPlain) with { Version = version };
+        // Some backends check no token on their versions, so the encoding may still be wrong.
+        (OcpiResponse details, isPlain) = await client.ProbeAsync(
+            connection with { Origins = [url, .. connection.Origins] }, url, ct);
         Require(details, "version details");
         ImmutableArray<BackendEndpoint> endpoints =
         [
@@ -52,7 +49,7 @@ internal static class BackendDiscovery
         }
 
         return endpoints.Any(each => each.Module == ModuleIds.Credentials)
-            ? connection with { Endpoints = endpoints }
+            ? connection.WithPlainToken(isPlain) with { Endpoints = endpoints }
             : throw new HandshakeException(
                 OcpiStatus.NoMatchingEndpoints,
                 "The backend's version details have no credentials endpoint.");

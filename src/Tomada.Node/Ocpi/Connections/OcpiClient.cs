@@ -33,31 +33,29 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
     public async Task<OcpiResponse> PingAsync(CancellationToken ct)
     {
         OcpiConnection connection = partner.Connection;
-        (OcpiResponse response, bool isPlain) = await GetVersionsAsync(connection, ct);
+        (OcpiResponse response, bool isPlain) =
+            await ProbeAsync(connection, connection.VersionsUrl!, ct);
         if (isPlain != connection.Tokens.IsPlain)
         {
-            await partners.UpdateAsync(
-                partner, each => each with { Tokens = each.Tokens with { IsPlain = isPlain } });
+            await partners.UpdateAsync(partner, each => each.WithPlainToken(isPlain));
         }
 
         return response;
     }
 
-    /// <summary>Tries the other encoding of the token if the backend rejects the first.</summary>
-    public async Task<(OcpiResponse Response, bool IsPlain)> GetVersionsAsync(
-        OcpiConnection connection, CancellationToken ct)
+    /// <summary>Sends a GET, and tries the token's other encoding after a rejection.</summary>
+    public async Task<(OcpiResponse Response, bool IsPlain)> ProbeAsync(
+        OcpiConnection connection, string url, CancellationToken ct)
     {
         bool isPlain = connection.Tokens.IsPlain;
         OcpiCall call = Setup(HttpMethod.Get);
-        OcpiResponse first = await SendAsync(connection, connection.VersionsUrl!, call, ct);
+        OcpiResponse first = await SendAsync(connection, url, call, ct);
         if (first.IsSuccess || first.HttpStatus is 0 or 429 or > 500)
         {
             return (first, isPlain);
         }
 
-        OcpiResponse second = await SendAsync(
-            connection with { Tokens = connection.Tokens with { IsPlain = !isPlain } },
-            connection.VersionsUrl!, call, ct);
+        OcpiResponse second = await SendAsync(connection.WithPlainToken(!isPlain), url, call, ct);
         return second.IsSuccess ? (second, !isPlain) : (first, isPlain);
     }
 

@@ -82,6 +82,9 @@ internal sealed record OcpiConnection(
             + $"{string.Join(", ", AllowedParties)}. Allow its party with 'tomada ocpi set {Name} "
             + "--party'.";
 
+    public OcpiConnection WithPlainToken(bool isPlain) =>
+        this with { Tokens = Tokens with { IsPlain = isPlain } };
+
     /// <summary>Keeps the claimed roles that the operator allows.</summary>
     public OcpiConnection WithAllowedRoles() => this with
     {

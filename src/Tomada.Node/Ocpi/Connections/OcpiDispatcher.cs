@@ -118,11 +118,13 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
         path = translator.ReadPath(connection, module, side, path);
         List<(OcpiRoute Route, OcpiHandler Handler)> found =
             [.. routes.Match(connection, module, side, path)];
-        exchange.ShownPath = found.Count > 0 ? OcpiMask.Path(module, side, path) : exchange.ShownPath;
+        exchange.ShownPath =
+            found.Count > 0 ? OcpiMask.Path(module, side, path) : exchange.ShownPath;
         if (exchange.Caller.Use == TokenUse.Registration || !partner.IsRegistered)
         {
-            return Unauthorized(
-                "This token allows only the handshake. Use the token that the handshake returned.");
+            return Unauthorized(exchange.Caller.Use == TokenUse.Registration
+                ? "Token A allows only the handshake. Use token C, which the handshake returns."
+                : "The handshake has not finished. Repeat it.");
         }
 
         (OcpiRoute? route, OcpiHandler handler) =

@@ -75,7 +75,7 @@ internal sealed class OcpiHandshake(OcpiPartners partners, OcpiRoutes routes)
     public OcpiReply ListVersions(OcpiConnection connection) => OcpiReply.Ok(new JsonArray(
     [
         .. connection.OfferedVersions
-            .SelectMany(each => each == OcpiVersion.V221 ? ["2.2.1", "2.2"] : new[] { each.Number() })
+            .SelectMany(x => x == OcpiVersion.V221 ? ["2.2.1", "2.2"] : new[] { x.Number() })
             .Select(number => new JsonObject
             {
                 ["version"] = number,

@@ -14,7 +14,7 @@ namespace Tomada.Node.Ocpi.Connections;
 internal sealed class OcpiListener : IAsyncDisposable
 {
     /// <summary>Without a choice, the node takes the first free loopback port from here.</summary>
-    public const int FirstPort = 8480;
+    private const int FirstPort = 8480;
 
     private const int PortsTried = 20;
 
@@ -124,9 +124,9 @@ internal sealed class OcpiListener : IAsyncDisposable
         bool closesFirst = _server is not null && wanted?.Port == Listen?.Port;
         await StopAsync(closesFirst ? Interlocked.Exchange(ref _server, null) : null);
         string? why = null;
-        foreach (IPEndPoint each in wanted is not null
-            ? [wanted]
-            : Enumerable.Range(FirstPort, PortsTried).Select(x => new IPEndPoint(IPAddress.Loopback, x)))
+        IEnumerable<IPEndPoint> defaults = Enumerable.Range(FirstPort, PortsTried)
+            .Select(port => new IPEndPoint(IPAddress.Loopback, port));
+        foreach (IPEndPoint each in wanted is null ? defaults : [wanted])
         {
             why = await BindAsync(each, ct);
             if (why is null)

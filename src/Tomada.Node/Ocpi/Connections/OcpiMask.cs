@@ -18,7 +18,7 @@ internal static partial class OcpiMask
     /// into any field of its own.
     /// </summary>
     private static readonly FrozenSet<string> s_shown = """
-        country_code party_id id location_id evse_uid evse_uids evse_id connector_id session_id
+        country_code party_id location_id evse_uid evse_uids evse_id connector_id session_id
         tariff_id tariff_ids reservation_id request_id credit_reference_id status type result
         allowed whitelist auth_method currency last_updated start_date_time end_date_time
         expiry_date start_time end_time start_date end_date day_of_week standard format power_type
@@ -41,8 +41,7 @@ internal static partial class OcpiMask
             OcpiJson.ToBytes(Copy(body, kind == ObjectKind.Evse ? "evses" : "", "", ref budget)!));
         return text.Length <= OcpiLimits.TraceBodyMax
             ? text
-            : text[..OcpiLimits.TraceBodyMax].TrimEnd(char.IsHighSurrogate(
-                text[OcpiLimits.TraceBodyMax - 1]) ? text[OcpiLimits.TraceBodyMax - 1] : ' ') + "…";
+            : string.Concat(text.EnumerateRunes().Take(OcpiLimits.TraceBodyMax)) + "…";
     }
 
     /// <summary>Returns a path without card IDs and without the secrets of response URLs.</summary>
@@ -82,8 +81,9 @@ internal static partial class OcpiMask
             : word.Value;
 
     private static bool IsShown(string parent, string name) =>
-        !parent.Contains("token", StringComparison.Ordinal) && name == "id"
-        || (name != "id" && s_shown.Contains(name)) || (parent, name) is ("evses", "uid");
+        name == "id"
+            ? !parent.Contains("token", StringComparison.Ordinal)
+            : s_shown.Contains(name) || (parent, name) is ("evses", "uid");
 
     private static IEnumerable<string> SecretsOf(JsonNode? node, string parent, string name) =>
         node switch
@@ -105,7 +105,8 @@ internal static partial class OcpiMask
             for (int at = 0; at < fields.Count && budget > 0; at++)
             {
                 (string key, JsonNode? value) = fields.GetAt(at);
-                copy[PossibleId().Replace(key, HideIfNumbered)] = Copy(value, key, name, ref budget);
+                string shown = PossibleId().Replace(key, HideIfNumbered);
+                copy[shown] = Copy(value, key, name, ref budget);
             }
 
             return copy;

@@ -214,7 +214,7 @@ internal sealed class OcpiOutbox
                 connection, mark.Kind, mark.Key, Now);
         }
 
-        if (mark.Rejections >= OcpiLimits.RejectionsUntilListed)
+        if (mark.Failures >= OcpiLimits.RejectionsUntilListed)
         {
             OcpiProblems.Clear(db, connection, RejectedProblem, $"{mark.Kind} {mark.Key}");
         }
@@ -230,7 +230,8 @@ internal sealed class OcpiOutbox
             + "due = iif(serial = ?5, ?6, ?7)" + Row,
             connection, mark.Kind, mark.Key, rejections, mark.Serial,
             Now + (long)OcpiLimits.RetryAfter(mark.Failures + 1).TotalMilliseconds, Now);
-        if (isRejected && rejections >= OcpiLimits.RejectionsUntilListed)
+        if (rejections >= OcpiLimits.RejectionsUntilListed
+            || mark.Failures + 1 >= OcpiLimits.FailuresUntilListed)
         {
             _problems.Raise(db, new OcpiProblem(
                 connection, RejectedProblem, $"{mark.Kind} {mark.Key}",

@@ -6,6 +6,9 @@ using Tomada.Node.Ocpi.Protocol.Versions;
 
 namespace Tomada.Node.Ocpi.Connections;
 
+/// <summary>What waits for a backend or for staff.</summary>
+internal sealed record OcpiBacklog(long Unsent, long Problems, long MoneyProblems);
+
 /// <summary>
 /// One backend: its connection, whether it responds, and requests to it. A failed request returns
 /// a response, and only cancellation throws. Thread-safe.
@@ -35,7 +38,7 @@ internal sealed class OcpiPartner
         Client = new OcpiClient(partners, this);
     }
 
-    /// <summary>Raised when <see cref="IsResponding"/> becomes true.</summary>
+    /// <summary>Raised after each successful ping.</summary>
     public event Action? Recovered;
 
     public string Name => _connection.Name;
@@ -59,7 +62,7 @@ internal sealed class OcpiPartner
     /// <summary>Whether the last ping succeeded, and no request has failed since.</summary>
     public bool IsResponding => _isResponding;
 
-    /// <summary>How often <see cref="Recovered"/> has been raised.</summary>
+    /// <summary>How often a ping has succeeded after a start, a handshake or an outage.</summary>
     public long Recoveries => Interlocked.Read(ref _recoveries);
 
     /// <summary>The wall time of the last successful ping since the node started.</summary>
@@ -67,6 +70,9 @@ internal sealed class OcpiPartner
 
     /// <summary>Why the last ping or handshake failed; null after a success.</summary>
     public string? LastFailure { get; set; }
+
+    /// <summary>The counts of at most a minute ago.</summary>
+    public OcpiBacklog Backlog { get; set; } = new(0, 0, 0);
 
     public OcpiTrace Trace { get; }
 
@@ -209,6 +215,7 @@ internal sealed class OcpiPartner
         using ITimer offline = clock.CreateTimer(
             _ => NoteOffline(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         int failures = 0;
+        bool wasUp = false;
         _isResponding = false;
         while (true)
         {
@@ -218,13 +225,14 @@ internal sealed class OcpiPartner
             if (response.IsSuccess)
             {
                 offline.Change(OcpiLimits.OfflineAfter, Timeout.InfiniteTimeSpan);
-                NoteOnline();
+                NoteOnline(wasUp);
             }
             else
             {
                 (_isResponding, LastFailure) = (false, response.Why);
             }
 
+            wasUp = response.IsSuccess;
             await _ping.WaitAsync(
                 failures == 0 || OcpiLimits.RetryAfter(failures) > OcpiLimits.PingEvery
                     ? OcpiLimits.PingEvery
@@ -238,7 +246,8 @@ internal sealed class OcpiPartner
         }
     }
 
-    private void NoteOnline()
+    /// <summary>One failed request between two successful pings is not an outage.</summary>
+    private void NoteOnline(bool wasUp)
     {
         (LastSeen, LastFailure) = (_partners.Clock.GetUtcNow(), null);
         Interlocked.Exchange(ref _respondedAt, _partners.Clock.GetTimestamp());
@@ -247,11 +256,12 @@ internal sealed class OcpiPartner
             _partners.Logger.ConnectionChanged(Name, "The backend is online.");
         }
 
-        if (!_isResponding || !_isReachable)
+        bool isRecovery = !wasUp || !_isReachable;
+        Interlocked.Add(ref _recoveries, isRecovery ? 1 : 0);
+        (_isReachable, _isResponding) = (true, true);
+        Recovered?.Invoke();
+        if (isRecovery)
         {
-            Interlocked.Increment(ref _recoveries);
-            (_isReachable, _isResponding) = (true, true);
-            Recovered?.Invoke();
             _partners.Announce(this, PartnerChange.Online);
         }
     }

@@ -116,14 +116,12 @@ internal sealed class OcpiPulls(
         TimeSpan rest = last switch
         {
             { Failures: > 0 } => OcpiLimits.RetryAfter(last.Failures),
-            _ when last.Recoveries != partner.Recoveries => TimeSpan.Zero,
             _ when partner.HasPushed(pull.Module, OcpiLimits.PullEvery) => OcpiLimits.PullEvery,
             _ => TimeSpan.FromTicks(Math.Clamp(
                 RestFactor * last.Duration.Ticks, OcpiLimits.PollEvery.Ticks,
                 OcpiLimits.PullEvery.Ticks)),
         };
-        // A list that broke the connection must not be retried at once, but an outage's must.
-        return last.Recoveries != partner.Recoveries && last.Failures <= 1
+        return last.Recoveries != partner.Recoveries
             ? TimeSpan.Zero
             : rest - clock.GetElapsedTime(last.EndedAt);
     }

@@ -34,6 +34,12 @@ internal sealed class OcpiServer(
 
         OcpiExchange exchange = new(http.Request, caller, PathOf(http));
         OcpiReply reply = await RespondAsync(exchange);
+        if (reply.HttpStatus == 401 && _warnings.TryTake())
+        {
+            partners.Logger.ConnectionFailed(
+                caller.Partner.Name, $"The backend sent the wrong token. {reply.Message}");
+        }
+
         try
         {
             Prepare(exchange, reply, http.Response);
@@ -135,7 +141,7 @@ internal sealed class OcpiServer(
     private string[] PathOf(HttpContext http)
     {
         string raw = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        string path = (raw.StartsWith('/') ? raw.Split('?')[0] : http.Request.Path.ToString()) + "/";
+        string path = $"{(raw is ['/', ..] ? raw.Split('?')[0] : $"{http.Request.Path}")}/";
         string prefix = Array.Find(
             [new Uri(partners.PublicUrl + "/").AbsolutePath, "/ocpi/"],
             each => each != "/" && path.StartsWith(each, StringComparison.Ordinal)) ?? "";
@@ -177,10 +183,10 @@ internal sealed class OcpiServer(
         if (reply.NextCursor is { } cursor)
         {
             // The offset is for backends that copy it from the link, and drop the cursor.
-            long offset = long.Parse(request.QueryValue("offset") ?? "0", CultureInfo.InvariantCulture)
-                + reply.Data!.AsArray().Count;
+            long offset = reply.Data!.AsArray().Count
+                + long.Parse(request.QueryValue("offset") ?? "0", CultureInfo.InvariantCulture);
             QueryString query = QueryString
-                .Create(request.Query.Where(each => each.Key is not ("offset" or "limit" or "cursor")))
+                .Create(request.Query.Where(x => x.Key is not ("offset" or "limit" or "cursor")))
                 .Add("offset", offset.ToString(CultureInfo.InvariantCulture))
                 .Add("limit", headers["X-Limit"]!).Add("cursor", cursor);
             string path = string.Join('/', exchange.Path.Select(Uri.EscapeDataString));

@@ -51,6 +51,9 @@ internal static class OcpiLimits
     /// <summary>Rejections of one object before it is listed as a problem.</summary>
     public const int RejectionsUntilListed = 3;
 
+    /// <summary>Failed attempts of any kind to send one object before it is listed.</summary>
+    public const int FailuresUntilListed = 10;
+
     /// <summary>Writes that share one sync of <c>ocpi.db</c>.</summary>
     public const int WritesPerSyncMax = 512;
 

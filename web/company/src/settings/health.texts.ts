@@ -49,6 +49,8 @@ export const t = texts({
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],
+  'check.ocpi-backend-offline': ['Connection to OCPI backends', 'Conexão com os backends OCPI'],
+  'check.ocpi-review-needed': ['OCPI billing problems', 'Pendências de cobrança do OCPI'],
 });
 
 export const label = labelsOf(t);
