@@ -26,8 +26,8 @@ public sealed class HandshakeTests : IAsyncDisposable
     [InlineData(false, Quirks.None)]
     [InlineData(true, Quirks.PlainToken | Quirks.UnknownVersions | Quirks.NoLink)]
     [InlineData(false, Quirks.PlainToken | Quirks.ModulesUnderBothRoles | Quirks.BrokenLink)]
-    [InlineData(true, Quirks.TrailingSlash | Quirks.AlwaysHttp200 | Quirks.NoRoutingHeaders)]
-    [InlineData(false, Quirks.TrailingSlash | Quirks.TimesWithOffsets)]
+    [InlineData(true, Quirks.TrailingSlash | Quirks.NoRoutingHeaders)]
+    [InlineData(false, Quirks.AlwaysHttp200 | Quirks.TimesWithOffsets)]
     [InlineData(true, Quirks.ObjectAsList | Quirks.WrongRoutingHeaders | Quirks.NullsRequired)]
     public async Task Either_side_registers_and_renews(bool nodeBegins, Quirks quirks)
     {

@@ -22,7 +22,7 @@ internal sealed class OcpiFeature(
     TimeProvider clock,
     ILogger<OcpiService> logger) : NodeFeature
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken cancellationToken)
     {
         // Other members' backends need this company's statuses, even while its OCPI is off.
         OcpiParts parts = CreateParts();
@@ -31,7 +31,11 @@ internal sealed class OcpiFeature(
         status.Ocpi = service;
         health.Add(service.CheckHealth);
         tasks.Add(service.RunAsync);
-        return Task.CompletedTask;
+        if (service.Bridge?.Listener is { Listen: not null } listener)
+        {
+            // The bridge reports a failure and keeps trying, so that the node still starts.
+            await listener.StartAsync(null, null, cancellationToken);
+        }
     }
 
     private OcpiParts CreateParts() => new(settings.DataDirectory, clock, logger)

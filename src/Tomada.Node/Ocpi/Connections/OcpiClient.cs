@@ -172,6 +172,9 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
         };
     }
 
+    private static bool MayBeUnrouted(OcpiResponse response) =>
+        response is { HttpStatus: 404 or 405, StatusCode: 0 or OcpiStatus.ClientError };
+
     private static long? Number(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number)
             ? number
@@ -231,7 +234,7 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
         }
     }
 
-    /// <summary>A 404 or 405 without an OCPI status means that no handler has run.</summary>
+    /// <summary>Tries the other form of the path until one form has succeeded.</summary>
     private async Task<OcpiResponse> SendWithSlashAsync(
         OcpiConnection connection, Uri endpoint, OcpiCall call, JsonObject? body,
         CancellationToken ct)
@@ -243,9 +246,10 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
         bool isKnown = isEndpoint && _needsSlash.TryGetValue(shape, out toggles);
         OcpiResponse response =
             await FollowAsync(connection, Compose(endpoint, call, toggles), call, body, ct);
-        if (!isKnown && response is { HttpStatus: 404 or 405, StatusCode: 0 }
+        if (isEndpoint && !isKnown && MayBeUnrouted(response)
             && await FollowAsync(connection, Compose(endpoint, call, true), call, body, ct)
-                is { StatusCode: > 0 } other)
+                is { StatusCode: > 0 } other
+            && !MayBeUnrouted(other))
         {
             (response, toggles) = (other, true);
         }
