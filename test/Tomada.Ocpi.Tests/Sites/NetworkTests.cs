@@ -1,0 +1,58 @@
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Hosting.Features;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.OcpiSimulator;
+using Tomada.Primitives;
+using Tomada.Replication;
+using static Tomada.Ocpi.Tests.OcpiWorld;
+
+namespace Tomada.Ocpi.Tests.Sites;
+
+public sealed class NetworkTests
+{
+    [Fact]
+    public async Task A_backends_evses_reach_the_network_with_their_statuses()
+    {
+        int locations = Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 3 : 2_500;
+        await using OcpiWorld world = await StartAsync();
+        SimulatedBackend backend = await world.StartBackendAsync(new BackendOptions
+        {
+            Party = "BR-AAA",
+            Roles = BackendRoles.Cpo,
+            Locations = locations,
+            EvsesPerLocation = 4,
+            PageSize = 500,
+            Quirks = Quirks.ChangingLastUpdated | Quirks.TimesWithOffsets,
+        });
+        Stopwatch watch = Stopwatch.StartNew();
+        await ConnectAsync(world.A, backend);
+        await UntilAsync(() => world.B.State.Evses is var all && all.Count == 4 * locations
+            && all.Values.All(each => each.Availability == Availability.Available));
+        TestContext.Current.TestOutputHelper!.WriteLine($"Published in {watch.Elapsed}");
+
+        EvseId evse = new(world.A.Company, "loc1-1");
+        await backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", "OUTOFORDER");
+        StationAnswer station = Assert.Single(await world.A.Control.StationsAsync(Stop));
+        Assert.Equal("ocpi:backend", station.Id);
+        Assert.Equal("OUTOFORDER", station.Evses.Single(each => each.Evse == evse.Name).Status);
+        await UntilAsync(() => world.B.Services.GetRequiredService<LedgerFeature>().Loop.Outlooks
+            .View.Of(evse).Condition == EvseCondition.Unusable);
+
+        long submitted = Submitted();
+        await world.A.RestartAsync();
+        Assert.Null(await world.A.Context.Pulls.PullAsync(world.A.Partner(), null, true, Stop));
+        Assert.True(await world.A.Bridge.Module<SitesModule>().Publisher.PublishAsync(Stop));
+        Assert.Equal(submitted, Submitted());
+
+        await backend.Cpo.RemoveEvseAsync("LOC1", "LOC1-1");
+        await UntilAsync(() => world.B.State.Evses.GetValueOrDefault(evse)?.IsWithdrawn != false);
+        await world.A.Control.RemoveOcpiAsync(Connection, false, Stop);
+        await UntilAsync(() => world.B.State.Evses.Values.All(each => each.IsWithdrawn));
+        Assert.Empty(backend.Violations);
+
+        long Submitted() => world.A.State.Lanes[new LaneId(world.A.Company, 0)].Highest;
+    }
+}
