@@ -37,7 +37,7 @@ public sealed class LocationTests
     public async Task Clashing_ids_get_suffixes_that_survive_the_loss_of_the_database()
     {
         using SiteRig rig = await StartAsync();
-        rig.Ledger.Offer(Id("e1"), new(Digest.Of([9])), rig.Ledger.Now().Plus(TimeSpan.FromDays(1)));
+        rig.Ledger.Offer(Id("e1"), new(Digest.Of([9])), Tomorrow(rig));
         Evse native = rig.Published("e1")!;
         rig.Tariffs.Add(rig.Tariff("DAY", 5));
         rig.Locations.Add(rig.Location("SITE", "E1", "CP_1*1", "CP-1_1"));
@@ -66,7 +66,7 @@ public sealed class LocationTests
     public async Task An_imported_evse_is_taken_over_only_when_the_backend_goes_live()
     {
         using SiteRig rig = await StartAsync();
-        rig.Ledger.Offer(Id("e1"), SiteNames.NoStation, rig.Ledger.Now().Plus(TimeSpan.FromDays(1)));
+        rig.Ledger.Offer(Id("e1"), SiteNames.NoStation, Tomorrow(rig));
         int blocks = rig.Ledger.Blocks.Count;
         await rig.SetAsync(SiteSettings.Publish, "false");
         JsonObject location = rig.Location("SITE", "E1", "E2");
@@ -267,8 +267,8 @@ public sealed class LocationTests
             foreach (string value in (string[])["1e40", "\"\\u0000\"", "[{}, null]", "{\"a\":[]}"])
             {
                 JsonObject location = rig.Location($"L{rig.Locations.Count}", "E1");
-                path[..^1].Aggregate((JsonNode)location, (node, list) => node[list]![0]!)[path[^1]] =
-                    JsonNode.Parse(value);
+                JsonNode parent = path[..^1].Aggregate((JsonNode)location, (x, l) => x[l]![0]!);
+                parent[path[^1]] = JsonNode.Parse(value);
                 rig.Locations.Add(location);
             }
         }
@@ -302,8 +302,8 @@ public sealed class LocationTests
         using SiteRig rig = await StartAsync();
         JsonObject location = rig.Location("L1", "E1", "E2", "E3");
         location["evses"]![0]!["capabilities"] = new JsonArray("RESERVABLE");
-        location["evses"]![2]!["status_schedule"] =
-            new JsonArray(Json($$"""{ "period_begin": "{{rig.Time(90)}}", "status": "REMOVED" }"""));
+        location["evses"]![2]!["status_schedule"] = new JsonArray(
+            Json($$"""{ "period_begin": "{{rig.Time(90)}}", "status": "REMOVED" }"""));
         rig.Locations.Add(location);
         await rig.AddAsync(rig.Location("L2", "E4"));
         Assert.Equal("None None None None", Guarantees());
@@ -374,4 +374,6 @@ public sealed class LocationTests
         await rig.RestartAsync();
         Assert.Equal(0, rig.Module.Evses.Count);
     }
+
+    private static Timestamp Tomorrow(SiteRig rig) => rig.Ledger.Now().Plus(TimeSpan.FromDays(1));
 }

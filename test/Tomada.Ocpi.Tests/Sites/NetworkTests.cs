@@ -16,7 +16,7 @@ public sealed class NetworkTests
     [Fact]
     public async Task A_backends_evses_reach_the_network_with_their_statuses()
     {
-        int locations = Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 3 : 2_500;
+        int locations = Environment.GetEnvironmentVariable("TOMADA_LONG") == "1" ? 2_500 : 3;
         await using OcpiWorld world = await StartAsync();
         SimulatedBackend backend = await world.StartBackendAsync(new BackendOptions
         {
@@ -37,7 +37,7 @@ public sealed class NetworkTests
         await backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", "OUTOFORDER");
         StationAnswer station = Assert.Single(await world.A.Control.StationsAsync(Stop));
         Assert.Equal("ocpi:backend", station.Id);
-        Assert.Equal("OUTOFORDER", station.Evses.Single(each => each.Evse == evse.Name).Status);
+        Assert.Equal("OUTOFORDER", station.Evses.Single(each => each.Uid == evse.Name).Status);
         await UntilAsync(() => world.B.Services.GetRequiredService<LedgerFeature>().Loop.Outlooks
             .View.Of(evse).Condition == EvseCondition.Unusable);
 

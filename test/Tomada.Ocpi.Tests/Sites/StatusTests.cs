@@ -73,8 +73,7 @@ public sealed class StatusTests
         Assert.Equal(BackendStatus.Unknown, rig.Module.Evses.StatusOf(Id("e1")));
         Assert.Equal(StatusSource.Silence, rig.Module.Evses.Describe([])[0].Evses[0].Shown.Source);
         await stop.CancelAsync();
-        await watch.ConfigureAwait(
-            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
     }
 
     [Fact]

@@ -29,6 +29,7 @@ public partial class LimitReferenceTests
         ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),
         ("Cards", "Node", "CardLimits"),
         ("Sessions of your drivers", "Node", "EmspLimits"),
+        ("OCPI: locations and tariffs of your backend", "Node", "SiteLimits"),
         ("Driver app", "Node", "DriverAppLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),
