@@ -51,7 +51,8 @@ public sealed class LocationTests
         Assert.StartsWith(
             "day-", rig.Module.Evses.FindTariff(Name, null, "day")!.Value.Name,
             StringComparison.Ordinal);
-        Assert.Equal(Id("cp-1-1"), rig.Module.Evses.Find(Name, Party, "site", "cp_1*1")!.Id);
+        Assert.Equal(
+            Id("cp-1-1"), rig.Module.Evses.Find(Name, SiteRig.Party, "site", "cp_1*1")!.Id);
 
         rig.Locations.Reverse();
         await rig.RestartAsync(losesData: true);
@@ -279,7 +280,7 @@ public sealed class LocationTests
 
         Assert.All(rig.Locations.Select(each => each.IdOf("id")), id => Assert.True(
             rig.Ledger.State.Locations.ContainsKey(new(Company, id.ToLowerInvariant()))
-                || rig.Problems().Exists(problem => problem.Key == $"{Party}/{id}"),
+                || rig.Problems().Exists(problem => problem.Key == $"{SiteRig.Party}/{id}"),
             id));
     }
 

@@ -28,10 +28,21 @@ public sealed class NetworkTests
             Quirks = Quirks.ChangingLastUpdated | Quirks.TimesWithOffsets,
         });
         Stopwatch watch = Stopwatch.StartNew();
-        await ConnectAsync(world.A, backend);
+        await ConnectAsync(
+            world.A, backend, request => request with { Settings = [new("keeps", "promised")] });
         await UntilAsync(() => world.B.State.Evses is var all && all.Count == 4 * locations
             && all.Values.All(each => each.Availability == Availability.Available));
         TestContext.Current.TestOutputHelper!.WriteLine($"Published in {watch.Elapsed}");
+
+        watch.Restart();
+        await Parallel.ForAsync(
+            1, locations + 1, new ParallelOptions { MaxDegreeOfParallelism = 32 },
+            async (n, _) => await backend.Cpo.SetStatusAsync($"LOC{n}", $"LOC{n}-2", "CHARGING"));
+        TestContext.Current.TestOutputHelper.WriteLine($"{locations} statuses in {watch.Elapsed}");
+        Assert.Equal(
+            locations,
+            world.A.Services.GetRequiredService<DeviceFeature>().Handlers.Statuses.ForPlans()
+                .Count(each => each.Value == DeviceApi.EvseStatus.Charging));
 
         EvseId evse = new(world.A.Company, "loc1-1");
         await backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", "OUTOFORDER");

@@ -66,15 +66,18 @@ internal sealed class SiteNames(HandlerLedger ledger, BackendEvses evses)
         return new(ledger.Self, Choose(
             db, "site_locations", key.Id, $"{key.Connection}/{key}",
             name => state.Locations.ContainsKey(new(ledger.Self, name)),
-            (name, hasSuffix) => hasSuffix || uids.Any(uid =>
-                CanTakeOver(state, StationList.NameOf(uid)!, new(ledger.Self, name)))));
+            (name, hasSuffix) => hasSuffix || uids.Any(uid => Has(new(ledger.Self, name), uid))));
+
+        bool Has(LocationId location, string uid) =>
+            CanTakeOver(state, StationList.NameOf(uid)!, location)
+            || CanTakeOver(state, AddSuffix(uid, SeedOf(location, uid), 0), location);
     }
 
     public EvseId ForEvse(SqliteConnection db, LocationRow location, string uid)
     {
         LedgerState state = ledger.State();
         return new(ledger.Self, Choose(
-            db, "site_evses", uid, $"{location.Id}/{uid.ToUpperInvariant()}",
+            db, "site_evses", uid, SeedOf(location.Id, uid),
             name => state.Evses.ContainsKey(new(ledger.Self, name)),
             (name, _) => CanTakeOver(state, name, location.Id)));
     }
@@ -85,6 +88,13 @@ internal sealed class SiteNames(HandlerLedger ledger, BackendEvses evses)
         db, "site_tariffs", key.Id, $"{key.Connection}/{key}",
         name => ledger.State().TariffHashes.ContainsKey(new(ledger.Self, name)),
         (_, hasSuffix) => hasSuffix));
+
+    private static string SeedOf(LocationId location, string uid) =>
+        $"{location}/{uid.ToUpperInvariant()}";
+
+    private static string AddSuffix(string id, string seed, int attempt) =>
+        string.Concat(StationList.NameOf(id)!.Take(IdRules.NameMax - SuffixLength - 1)) + "-"
+        + Digest.Of(Encoding.UTF8.GetBytes($"{seed}/{attempt}")).ToString()[..SuffixLength];
 
     private bool CanTakeOver(LedgerState state, string evse, LocationId location) =>
         state.Evses.GetValueOrDefault(new(ledger.Self, evse))?.Published is { } published
@@ -101,7 +111,6 @@ internal sealed class SiteNames(HandlerLedger ledger, BackendEvses evses)
         }
 
         string plain = StationList.NameOf(id)!;
-        string stem = plain[..Math.Min(plain.Length, IdRules.NameMax - SuffixLength - 1)];
         return IsFree(plain) && !(isPublished(WithSuffix(0)) && IsFree(WithSuffix(0)))
             ? plain
             : Enumerable.Range(0, int.MaxValue).Select(WithSuffix).First(IsFree);
@@ -109,7 +118,6 @@ internal sealed class SiteNames(HandlerLedger ledger, BackendEvses evses)
         bool IsFree(string name) => !SiteRows.Has(db, table, name)
             && (!isPublished(name) || canTakeOver(name, name != plain));
 
-        string WithSuffix(int attempt) => $"{stem}-"
-            + Digest.Of(Encoding.UTF8.GetBytes($"{seed}/{attempt}")).ToString()[..SuffixLength];
+        string WithSuffix(int attempt) => AddSuffix(id, seed, attempt);
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
 using Tomada.Import.Ocpi;
 using Tomada.Import.Publishing;
 using Tomada.Ledger;
@@ -45,8 +46,7 @@ internal sealed class SitePlan
         {
             Convert(json);
         }
-        catch (Exception failure) when (failure is FormatException or OverflowException
-            or ArgumentException or InvalidOperationException or InvariantBrokenException)
+        catch (Exception failure) when (failure is not (SqliteException or OutOfMemoryException))
         {
             // One odd location must not stop the others.
             (First, Evses, Details) = ([], [], null);
