@@ -162,6 +162,10 @@ internal sealed record UnlockCall(EvseId Evse, int? Connector)
 /// <param name="Next">The leg of that reservation.</param>
 internal sealed record OrderResult(ReplyCode Code, string? Why, Timestamp? LeaveBy, LegId? Next)
 {
+    /// <summary>True if the CPO did not reply, so the command may have run. It is not sent.
+    /// </summary>
+    public bool IsUnanswered { get; init; }
+
     public static Codec<OrderResult> Codec { get; } = RecordCodec<OrderResult>.Versioned(1)
         .Field(1, "code", x => x.Code, Codecs.Enum<ReplyCode>())
         .Optional(2, "why", x => x.Why, RoamingCalls.Text)

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Emsp;
@@ -30,6 +31,10 @@ internal sealed record CommandReply(
     Func<CancellationToken, Task<CommandResult>>? Run = null)
 {
     public int StatusCode { get; init; } = OcpiStatus.Success;
+
+    /// <summary>Whether a duplicate is also ignored for a while after the command succeeded.
+    /// </summary>
+    public bool IsRemembered { get; init; }
 
     public static CommandReply Accepted(Func<CancellationToken, Task<CommandResult>> run) =>
         new("ACCEPTED", Run: run);
@@ -61,6 +66,7 @@ internal sealed class BackendCommands
         string, Func<OcpiRequest, CancellationToken, Task<CommandReply>>> _handlers = [];
 
     private readonly ConcurrentDictionary<string, Task<CommandReply>> _open = [];
+    private readonly Queue<(string Key, long At)> _remembered = [];
     private readonly OcpiContext _context;
 
     public BackendCommands(OcpiContext context)
@@ -111,6 +117,7 @@ internal sealed class BackendCommands
             return OcpiReply.Invalid("response_url", why);
         }
 
+        Forget();
         if (_open.Count >= EmspModuleLimits.OpenCommandsMax)
         {
             return Respond(CommandReply.Rejected("Too many commands are in progress. Try again."));
@@ -140,14 +147,52 @@ internal sealed class BackendCommands
 
         return Respond(reply) with
         {
-            Afterwards = reply.Run is not { } run
+            Afterwards = reply.Run is null
                 ? null
-                : async stop => await PostAsync(request, url, await RunAsync(key, run, stop), stop),
+                : stop => FinishAsync(request, url, key, reply, stop),
         };
     }
 
+    private async Task FinishAsync(
+        OcpiRequest request, string url, string key, CommandReply reply, CancellationToken ct)
+    {
+        CommandResult? result = null;
+        try
+        {
+            result = await RunAsync(reply.Run!, ct);
+        }
+        finally
+        {
+            if (reply.IsRemembered && result?.Result == "ACCEPTED")
+            {
+                lock (_remembered)
+                {
+                    _remembered.Enqueue((key, _context.Clock.GetTimestamp()));
+                }
+            }
+            else
+            {
+                _open.TryRemove(key, out _);
+            }
+        }
+
+        await PostAsync(request, url, result, ct);
+    }
+
+    private void Forget()
+    {
+        lock (_remembered)
+        {
+            while (_remembered.TryPeek(out var oldest)
+                && _context.Clock.GetElapsedTime(oldest.At) >= EmspLimits.DuplicateWithin)
+            {
+                _open.TryRemove(_remembered.Dequeue().Key, out _);
+            }
+        }
+    }
+
     private async Task<CommandResult> RunAsync(
-        string key, Func<CancellationToken, Task<CommandResult>> run, CancellationToken ct)
+        Func<CancellationToken, Task<CommandResult>> run, CancellationToken ct)
     {
         try
         {
@@ -161,10 +206,6 @@ internal sealed class BackendCommands
         {
             _context.Logger.WorkFailed("A command", failure);
             return new CommandResult("FAILED");
-        }
-        finally
-        {
-            _open.TryRemove(key, out _);
         }
     }
 

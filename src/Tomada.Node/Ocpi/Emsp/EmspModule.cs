@@ -1,30 +1,63 @@
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
-/// <summary>Lets the cards and the app of an eMSP backend charge at every member.</summary>
+/// <summary>Lets the cards and the app of an eMSP backend charge at every member, and returns
+/// their sessions and CDRs to it.</summary>
 internal sealed class EmspModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
     private readonly BackendTokens _tokens;
 
-    public EmspModule(OcpiContext context)
+    public EmspModule(OcpiContext context, FeedDirectory directory)
     {
         _context = context;
         _tokens = new BackendTokens(context);
         _ = new TokenPulls(context, _tokens);
+        _ = new SessionSender(context);
+        Follower = new SessionFollower(context, directory);
         Commands = new BackendCommands(context);
+        new SessionCommands(context, directory).AddTo(Commands);
+        context.Parts.Emsp?.Backends.Ask = new TokenAuthorizer(context).AskAsync;
     }
 
     public BackendCommands Commands { get; }
 
-    public override Task RemoveAsync(OcpiPartner partner, CancellationToken ct) =>
-        CardDatabase.RunLongAsync(() =>
+    public SessionFollower Follower { get; }
+
+    public override Task RunAsync(CancellationToken ct) =>
+        _context.Parts.Emsp is null ? Task.CompletedTask : Follower.RunAsync(ct);
+
+    public override string? WhyNotRemove(OcpiPartner partner)
+    {
+        long open = _context.Database.Read(db => db.Number(
+            """
+            SELECT count(*) FROM emsp_sessions s WHERE connection = ?1 AND body IS NOT NULL
+                AND updated_at > ?2 AND NOT EXISTS (SELECT 1 FROM emsp_cdrs WHERE leg = s.leg)
+            """,
+            partner.Name,
+            (_context.Clock.GetUtcNow() - EmspModuleLimits.RecheckEvery).ToUnixTimeMilliseconds()));
+        return open > 0 ? $"{open} recent session(s) of its drivers have no CDR yet." : null;
+    }
+
+    public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        await CardDatabase.RunLongAsync(() =>
         {
-            _context.Parts.Cards.Backend.Erase(partner.Name);
+            _context.Parts.Cards?.Backend.Erase(partner.Name);
             return true;
         });
+        await _context.Database.WriteAsync(db =>
+            db.Execute("DELETE FROM emsp_cdrs WHERE connection = ?1", partner.Name)
+            + db.Execute("DELETE FROM emsp_sessions WHERE connection = ?1", partner.Name));
+    }
 
-    public void Dispose() => _tokens.Dispose();
+    public void Dispose()
+    {
+        _context.Parts.Emsp?.Backends.Ask = null;
+        _tokens.Dispose();
+    }
 }

@@ -10,8 +10,9 @@ internal static class EmspModuleLimits
     /// also more than a tenth of all tokens.</summary>
     public const int MissingTokensMax = 10;
 
-    /// <summary>Commands of all backends that are in progress. Further ones are rejected.</summary>
-    public const int OpenCommandsMax = 1_000;
+    /// <summary>Commands of all backends that are in progress, or that started a session in the
+    /// last minute. Further ones are rejected.</summary>
+    public const int OpenCommandsMax = 10_000;
 
     /// <summary>Attempts to post the result of a command.</summary>
     public const int ResultAttemptsMax = 3;

@@ -193,6 +193,12 @@ internal sealed partial class EmspService : IAsyncDisposable
         CompanyId owner, LegId leg, string why, CancellationToken ct) =>
         CallStopAsync(owner, new StopCall(null, leg, why), ct);
 
+    /// <summary>Asks the CPO to release the cable of the company's latest session there.</summary>
+    public async Task<OrderResult> UnlockAsync(UnlockCall call, CancellationToken ct) =>
+        await _parts.Calls.CallAsync(
+            call.Evse.Company, RoamingCalls.Unlock, call, EmspLimits.OrderTimeout, ct)
+            .ConfigureAwait(false) ?? Unreachable(call.Evse.Company, "unlock the connector");
+
     /// <summary>Copies the newest state of the company's CDRs into their sessions.</summary>
     public Task NoteCdrsAsync(SessionId[] sessions, CancellationToken ct) =>
         _store.WriteAsync(rows => sessions.Count(each => Note(rows, each)), ct);
@@ -208,7 +214,8 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     private static OrderResult Unreachable(CompanyId owner, string action) => Failed(
         ReplyCode.Unavailable,
-        $"{owner} did not reply to the request to {action}; check the station, then try again");
+        $"{owner} did not reply to the request to {action}; check the station, then try again")
+        with { IsUnanswered = true };
 
     private DriverLeg? FindLeg(LegId leg) =>
         _legSources.Select(source => source(leg)).FirstOrDefault(found => found is not null);

@@ -1,0 +1,136 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Emsp;
+
+/// <summary>Passes a backend's start, stop and unlock commands to the EVSE's CPO.</summary>
+internal sealed class SessionCommands(OcpiContext context, FeedDirectory directory)
+{
+    private const string StoppedByBackend = "the driver's provider stopped it";
+
+    private static readonly CommandReply s_unknown =
+        CommandReply.UnknownLocation("The location, EVSE or connector is unknown.");
+
+    private EmspService Emsp => context.Parts.Emsp;
+
+    public void AddTo(BackendCommands commands)
+    {
+        commands.Handle("START_SESSION", (request, _) => Task.FromResult(Start(request)));
+        commands.Handle("STOP_SESSION", (request, _) => Task.FromResult(Stop(request)));
+        commands.Handle("UNLOCK_CONNECTOR", (request, _) => Task.FromResult(Unlock(request)));
+    }
+
+    private static CommandResult ResultOf(OrderResult order) => new(
+        order switch
+        {
+            { Code: ReplyCode.Ok } => "ACCEPTED",
+            { IsUnanswered: true } => "TIMEOUT",
+            { Code: ReplyCode.Occupied } => "EVSE_OCCUPIED",
+            { Code: ReplyCode.Invalid } => "NOT_SUPPORTED",
+            { Code: ReplyCode.Unavailable or ReplyCode.Internal } => "FAILED",
+            _ => "REJECTED",
+        },
+        order.Why);
+
+    private static bool Has(Evse evse, string? connector) => connector is null
+        || evse.Published.Connectors.Any(x => x.Number == OutgoingIds.FindConnector(connector));
+
+    private CommandReply Start(OcpiRequest request)
+    {
+        OcpiFields body = request.Fields;
+        string? connector = body.OptionalId("connector_id");
+        BackendUse use = BackendTokens.UseOf(
+            request.Partner, body.Object("token"), body.OptionalId("authorization_reference"));
+        use = use with { Connector = OutgoingIds.FindConnector(connector) };
+        Evse[] evses = Find(request, body.OptionalId("evse_uid"), connector);
+        if (evses.Length == 0)
+        {
+            return s_unknown;
+        }
+
+        LegSecret? leg = evses.Select(each => Emsp.FindDueLeg(use.Driver, each.Published.Evse))
+            .FirstOrDefault(due => due is not null);
+        if (leg is null && evses.Length > 1)
+        {
+            return CommandReply.Rejected("The location has several EVSEs. Name one in evse_uid.");
+        }
+
+        if (leg is null && evses[0].Availability != Availability.Available)
+        {
+            return CommandReply.Accepted(_ => Task.FromResult(
+                new CommandResult("EVSE_INOPERATIVE", "the charging point is out of service")));
+        }
+
+        RemoteStart start = new(
+            use.Driver, BackendCommands.KeyOf(request), leg?.Evse ?? evses[0].Published.Evse,
+            use.Connector, leg, IsUntilFull: false, Backend: use);
+        CommandReply reply =
+            CommandReply.Accepted(async ct => ResultOf((await Emsp.StartAsync(start, ct)).Result));
+        return reply with { IsRemembered = true };
+    }
+
+    private CommandReply Stop(OcpiRequest request)
+    {
+        string id = request.Fields.Id("session_id");
+        if (context.Database.Read(db => SessionTables.FindLeg(db, request.Partner.Name, id))
+            is not { } leg || Emsp.Find(leg) is not { } session)
+        {
+            return new CommandReply("UNKNOWN_SESSION");
+        }
+
+        return CommandReply.Accepted(async ct => session.HasEnded
+            ? new CommandResult("ACCEPTED", "the session has already ended")
+            : ResultOf(await Emsp.StopAsync(session, StoppedByBackend, ct)));
+    }
+
+    private CommandReply Unlock(OcpiRequest request)
+    {
+        string connector = request.Fields.Id("connector_id");
+        if (Find(request, request.Fields.Id("evse_uid"), connector) is not [{ } found])
+        {
+            return s_unknown;
+        }
+
+        // The CPO checks that no other company's driver has charged there since.
+        EvseId evse = found.Published.Evse;
+        if (!context.Database.Read(db => SessionTables.IsLatestAt(db, request.Partner.Name, evse)))
+        {
+            return CommandReply.Rejected("The latest session at this EVSE is not this backend's.");
+        }
+
+        UnlockCall call = new(evse, OutgoingIds.FindConnector(connector));
+        return CommandReply.Accepted(async ct => ResultOf(await Emsp.UnlockAsync(call, ct)));
+    }
+
+    /// <summary>Returns the EVSE that a command names, or else all at its location.</summary>
+    private Evse[] Find(OcpiRequest request, string? uid, string? connector)
+    {
+        if (directory.FindLocation(request.Fields.Id("location_id")) is not { } location
+            || request.Partner.Connection.LeavesOut(location.Company))
+        {
+            return [];
+        }
+
+        IEnumerable<string> uids = uid is not null
+            ? [uid]
+            : new OcpiFields(directory.Location(location) ?? []).Objects("evses")
+                .Select(each => each.Text("uid"));
+        LedgerState state = context.Ledger.State();
+        return
+        [
+            .. from each in uids
+               let id = directory.FindEvse(each)
+               let evse = id is null ? null : state.Evses.GetValueOrDefault(id.Value)
+               where evse?.Published.Location == location && Has(evse, connector)
+               where uid is not null || !evse.IsWithdrawn
+               where location.Company != context.Ledger.Self || !evse.Published.IsAtBackend
+               select evse,
+        ];
+    }
+}

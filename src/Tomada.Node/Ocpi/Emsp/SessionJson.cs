@@ -1,0 +1,219 @@
+using System.Text.Json.Nodes;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Emsp;
+
+/// <summary>Writes the Session object and the CDR objects of one session.</summary>
+/// <param name="directory">The locations, as the backend knows them.</param>
+/// <param name="state">The ledger.</param>
+/// <param name="connection">The backend.</param>
+/// <param name="session">The session, with its token.</param>
+/// <param name="now">The wall time.</param>
+internal sealed class SessionJson(
+    FeedDirectory directory, LedgerState state, OcpiConnection connection, DriverSession session,
+    DateTimeOffset now)
+{
+    private BackendUse Use => session.Backend!;
+
+    private OcpiParty Party => connection.PartyOf(session.Owner);
+
+    public static string IdOf(DriverSession session) =>
+        OutgoingIds.Of(session.Owner, $"session/{session.Leg}");
+
+    /// <summary>Returns a credit CDR, which has the data of the original.</summary>
+    public JsonObject Credit(IssuedCdr original)
+    {
+        JsonObject credit = (JsonObject)original.Body.DeepClone();
+        OcpiFields cost = new OcpiFields(original.Body).Object("total_cost");
+        credit["id"] = original.Id + "-C";
+        credit["credit"] = true;
+        credit["credit_reference_id"] = original.Id;
+        credit["total_cost"] = new JsonObject
+        {
+            ["excl_vat"] = 0 - cost.Number("excl_vat"),
+            ["incl_vat"] = 0 - cost.Number("incl_vat"),
+        };
+        credit["last_updated"] = OcpiJson.Time(now);
+        return credit;
+    }
+
+    /// <summary>Returns the Session object, without last_updated.</summary>
+    public JsonObject Session(OwedCharge charge, string status)
+    {
+        JsonObject json = Common(IdOf(session), charge, charge.Admitted ?? charge.Cdr.Total);
+        JsonObject location = LocationOf(charge);
+        json["charging_periods"] = Periods(charge, null);
+        json["status"] = status;
+        json["kwh"] = charge.Cdr.EnergyWh / 1_000m;
+        json["location_id"] = (string?)location["id"];
+        json["evse_uid"] = (string?)location["evse_uid"];
+        json["connector_id"] = (string?)location["connector_id"];
+        if (status == "ACTIVE")
+        {
+            json.Remove("end_date_time");
+            AddLive(json["charging_periods"]![0]!["dimensions"]!.AsArray());
+        }
+
+        return json;
+    }
+
+    /// <summary>Returns a CDR object.</summary>
+    /// <param name="charge">The charge.</param>
+    /// <param name="revision">How many CDRs of this charge came before.</param>
+    /// <param name="owed">The amount.</param>
+    /// <param name="signed">The values that the meter signed, if any.</param>
+    public JsonObject Cdr(OwedCharge charge, int revision, Money owed, SignedBundle? signed)
+    {
+        JsonObject json = Common(
+            OutgoingIds.Of(session.Owner, $"cdr/{charge.Key}/{revision}"), charge, owed);
+        json["session_id"] = charge.IsNoShow ? null : IdOf(session);
+        json["cdr_location"] = LocationOf(charge);
+        json["tariffs"] = charge.Tariff is { } tariff
+            ? new JsonArray(OutgoingTariff.Write(
+                tariff, TariffIdOf(charge), Party.CountryCode, Party.PartyId, now))
+            : null;
+        json["charging_periods"] =
+            Periods(charge, charge.Tariff is null ? null : TariffIdOf(charge));
+        json["total_energy"] = charge.Cdr.EnergyWh / 1_000m;
+        json["total_time"] = Hours(charge.Cdr.Period.Length);
+        json["total_parking_time"] = charge.Periods.Any(each => each.Activity == Activity.Parking)
+            ? Hours(charge.Periods.Where(each => each.Activity == Activity.Parking)
+                .Aggregate(TimeSpan.Zero, (sum, each) => sum + each.Window.Length))
+            : null;
+        json["total_reservation_cost"] = charge.IsNoShow ? Price(charge, owed) : null;
+        json["signed_data"] = signed is null ? null : SignedData(signed);
+        json["remark"] = RemarkOf(charge, owed);
+        json["last_updated"] = OcpiJson.Time(now);
+        return json;
+    }
+
+    private static decimal Amount(Money money) =>
+        money.Amount * new decimal(1, 0, 0, false, (byte)money.Currency.Exponent);
+
+    private static JsonObject Price(OwedCharge charge, Money owed) => new()
+    {
+        ["excl_vat"] = Amount(charge.BeforeTax(owed)),
+        ["incl_vat"] = Amount(owed),
+    };
+
+    private static JsonObject Dimension(string type, decimal volume) =>
+        new() { ["type"] = type, ["volume"] = volume };
+
+    private static string? RemarkOf(OwedCharge charge, Money owed)
+    {
+        string?[] remarks =
+        [
+            charge.IsNoShow ? "Fee for a reservation that was not used." : null,
+            owed == charge.Cdr.Total ? null : "The amount was reduced after a dispute.",
+            charge.Cdr.ReverseChargedTax is null ? null : "Reverse charge: no tax is included.",
+        ];
+        return string.Join(' ', remarks.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+
+    private static JsonObject SignedData(SignedBundle signed) => new()
+    {
+        ["encoding_method"] = string.Concat(
+            signed.Values[0].Format.Where(each => each is >= ' ' and <= '~').Take(36)),
+        ["public_key"] = SignedValueCheck.KeysOf(signed.Values).FirstOrDefault() is { } key
+            ? Convert.ToBase64String(Convert.FromHexString(key.ToString()))
+            : null,
+        ["signed_values"] = new JsonArray(
+        [
+            .. signed.Values.Select((each, at) => new JsonObject
+            {
+                ["nature"] = at switch
+                {
+                    _ when at == signed.Values.Length - 1 => "End",
+                    0 => "Start",
+                    _ => "Intermediate",
+                },
+                ["plain_data"] = "",
+                ["signed_data"] = each.Data,
+            }),
+        ]),
+    };
+
+    private JsonObject Common(string id, OwedCharge charge, Money owed) => new()
+    {
+        ["country_code"] = Party.CountryCode,
+        ["party_id"] = Party.PartyId,
+        ["id"] = id,
+        ["start_date_time"] = Time(charge.Cdr.Period.From),
+        ["end_date_time"] = Time(charge.Cdr.Period.Until),
+        ["cdr_token"] = TokenJson.Write(Use),
+        ["auth_method"] = Use.Method,
+        ["authorization_reference"] = Use.Reference,
+        ["booking_id"] = connection.Version >= OcpiVersion.V230 ? Use.Booking : null,
+        ["currency"] = owed.Currency.Code,
+        ["total_cost"] = Price(charge, owed),
+    };
+
+    /// <summary>Periods that start in the same second become one, because backends identify a
+    /// period by its start.</summary>
+    private JsonArray Periods(OwedCharge charge, string? tariffId)
+    {
+        IReadOnlyList<ChargingPeriod> periods = charge.Periods.Count > 0
+            ? charge.Periods
+            : [new(charge.Cdr.Period, Activity.Charging, charge.Cdr.EnergyWh)];
+        return new JsonArray(
+        [
+            .. periods.GroupBy(each => Time(each.Window.From)).Select(same => new JsonObject
+            {
+                ["start_date_time"] = same.Key,
+                ["dimensions"] = new JsonArray(
+                    [.. same.GroupBy(each => each.Activity).SelectMany(Dimensions)]),
+                ["tariff_id"] = tariffId,
+            }),
+        ]);
+    }
+
+    private JsonObject[] Dimensions(IGrouping<Activity, ChargingPeriod> periods)
+    {
+        decimal hours =
+            Hours(periods.Aggregate(TimeSpan.Zero, (sum, each) => sum + each.Window.Length));
+        decimal kwh = periods.Sum(each => each.EnergyWh) / 1_000m;
+        return periods.Key switch
+        {
+            Activity.Reserved => [Dimension("RESERVATION_TIME", hours)],
+            Activity.Parking => [Dimension("PARKING_TIME", hours)],
+            _ => [Dimension("ENERGY", kwh), Dimension("TIME", hours)],
+        };
+    }
+
+    private void AddLive(JsonArray dimensions)
+    {
+        if (session.Progress?.PowerW is { } powerW)
+        {
+            dimensions.Add((JsonNode)Dimension("POWER", powerW / 1_000m));
+        }
+
+        if (session.Progress?.SocPermille is { } permille)
+        {
+            dimensions.Add((JsonNode)Dimension("STATE_OF_CHARGE", permille / 10m));
+        }
+    }
+
+    /// <summary>The ledger records no connector, so the tariff may have to identify it.</summary>
+    private JsonObject LocationOf(OwedCharge charge)
+    {
+        EvseId evse = charge.Cdr.Evse;
+        int? byTariff = state.Evses.GetValueOrDefault(evse)?.Published.Connectors
+            .FirstOrDefault(x => Vouchers.TariffOf(state, evse, x.Number) == charge.Cdr.Tariff)
+            ?.Number;
+        return directory.CdrLocation(evse, Use.Connector ?? charge.Connector ?? byTariff);
+    }
+
+    private string TariffIdOf(OwedCharge charge) =>
+        OutgoingIds.Of(session.Owner, $"tariff/{charge.Cdr.Tariff}");
+
+    private string Time(Timestamp at) => OcpiJson.Time(state.Clock.ToWall(at).ToDateTimeOffset());
+
+    private decimal Hours(TimeSpan span) =>
+        Math.Round((decimal)span.Ticks / TimeSpan.TicksPerHour / state.Clock.Factor, 4);
+}

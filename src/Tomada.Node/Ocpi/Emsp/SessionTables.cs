@@ -1,0 +1,121 @@
+using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Emsp;
+
+/// <summary>An authorization or a reservation of a backend's driver.</summary>
+/// <param name="Use">The token.</param>
+/// <param name="Body">The Session object that the backend gets; null before the start.</param>
+/// <param name="UpdatedAt">When the object last changed, or when the row was added.</param>
+internal sealed record FollowedSession(BackendUse Use, JsonObject? Body, DateTimeOffset UpdatedAt);
+
+/// <summary>A CDR for a backend. It never changes.</summary>
+/// <param name="Charge">Names the charge. Its CDRs and credit CDRs alternate.</param>
+/// <param name="Body">The CDR object.</param>
+internal sealed record IssuedCdr(string Charge, JsonObject Body)
+{
+    public string Id => (string)Body["id"]!;
+
+    public bool IsCredit => Body.ContainsKey("credit");
+}
+
+/// <summary>The sessions and CDRs in <c>ocpi.db</c>. Times are wall times in Unix ms.</summary>
+internal static class SessionTables
+{
+    public static StoreExtension Tables { get; } = new("emsp", [
+        """
+        -- The last change in drivers.db that the rows below reflect.
+        CREATE TABLE emsp_cursor (only INTEGER PRIMARY KEY, change INTEGER NOT NULL) STRICT;
+        INSERT INTO emsp_cursor VALUES (1, 0);
+
+        -- due is when the session is next compared with the ledger.
+        CREATE TABLE emsp_sessions (
+            number INTEGER PRIMARY KEY AUTOINCREMENT, leg TEXT NOT NULL UNIQUE,
+            connection TEXT NOT NULL, cpo TEXT NOT NULL, id TEXT NOT NULL UNIQUE COLLATE NOCASE,
+            use BLOB NOT NULL, evse TEXT NOT NULL, started_at INTEGER, body BLOB,
+            updated_at INTEGER NOT NULL, due INTEGER NOT NULL) STRICT;
+        CREATE INDEX emsp_sessions_due ON emsp_sessions (due);
+        CREATE INDEX emsp_sessions_evse ON emsp_sessions (evse, started_at);
+        CREATE INDEX emsp_sessions_updated ON emsp_sessions (connection, updated_at, cpo)
+            WHERE body IS NOT NULL;
+
+        CREATE TABLE emsp_cdrs (
+            number INTEGER PRIMARY KEY AUTOINCREMENT, leg TEXT NOT NULL, connection TEXT NOT NULL,
+            cpo TEXT NOT NULL, id TEXT NOT NULL UNIQUE, charge TEXT NOT NULL,
+            is_credit INTEGER NOT NULL, is_sent INTEGER NOT NULL, updated_at INTEGER NOT NULL,
+            body BLOB NOT NULL) STRICT;
+        CREATE INDEX emsp_cdrs_leg ON emsp_cdrs (leg);
+        CREATE INDEX emsp_cdrs_updated ON emsp_cdrs (connection, updated_at, cpo, is_credit);
+        """,
+    ]);
+
+    public static JsonObject Parse(byte[] body) => OcpiJson.Parse(body)!.AsObject();
+
+    public static FollowedSession? Find(SqliteConnection db, LegId leg) => db.Select(
+        "SELECT use, body, updated_at FROM emsp_sessions WHERE leg = ?1",
+        row => new FollowedSession(
+            BackendUse.Codec.Decode(row.Blob(0)), row.IsDBNull(1) ? null : Parse(row.Blob(1)),
+            row.TimeOrNull(2)!.Value),
+        leg.ToString()).SingleOrDefault();
+
+    /// <summary>Finds a backend's session by its OCPI ID.</summary>
+    public static LegId? FindLeg(SqliteConnection db, string connection, string id) => db.Select(
+        "SELECT leg FROM emsp_sessions WHERE id = ?1 AND connection = ?2",
+        row => (LegId?)LegId.Parse(row.GetString(0)), id, connection).SingleOrDefault();
+
+    /// <summary>Returns whether no other backend's session has started at the EVSE since one of
+    /// this backend's.</summary>
+    public static bool IsLatestAt(SqliteConnection db, string connection, EvseId evse) => db.Select(
+        "SELECT connection FROM emsp_sessions WHERE evse = ?1 AND started_at IS NOT NULL "
+            + "ORDER BY started_at DESC LIMIT 1",
+        row => row.GetString(0), evse.ToString()).SingleOrDefault() == connection;
+
+    /// <summary>Returns a session's CDRs in the order in which they must be sent.</summary>
+    public static List<IssuedCdr> CdrsOf(SqliteConnection db, LegId leg, bool onlyUnsent = false) =>
+        db.Select(
+            "SELECT charge, body FROM emsp_cdrs WHERE leg = ?1 AND NOT (?2 AND is_sent) "
+                + "ORDER BY number",
+            row => new IssuedCdr(row.GetString(0), Parse(row.Blob(1))), leg.ToString(), onlyUnsent);
+
+    public static void MarkSent(SqliteConnection db, string cdr) =>
+        db.Execute("UPDATE emsp_cdrs SET is_sent = 1 WHERE id = ?1", cdr);
+
+    public static void Put(
+        SqliteConnection db, DriverSession session, FollowedSession row, DateTimeOffset due)
+    {
+        EvseId evse = session.Describe()?.Evse ?? session.Evses[0];
+        db.Execute(
+            """
+            INSERT INTO emsp_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)
+            ON CONFLICT (leg) DO UPDATE SET (use, evse, started_at, body, updated_at, due) =
+                (?5, ?6, ?7, ?8, ?9, ?10)
+            """,
+            session.Leg.ToString(), row.Use.Connection, session.Owner.Value,
+            SessionJson.IdOf(session), BackendUse.Codec.Encode(row.Use), evse.ToString(),
+            CardTables.OrNull(session.Describe()?.StartedAt.UnixMs),
+            CardTables.OrNull(row.Body is null ? null : OcpiJson.ToBytes(row.Body)),
+            row.UpdatedAt.ToUnixTimeMilliseconds(), due.ToUnixTimeMilliseconds());
+    }
+
+    public static void Add(
+        SqliteConnection db, DriverSession session, IssuedCdr cdr, DateTimeOffset now) =>
+        db.Execute(
+            "INSERT INTO emsp_cdrs VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8)",
+            session.Leg.ToString(), session.Backend!.Connection, session.Owner.Value, cdr.Id,
+            cdr.Charge, cdr.IsCredit, now.ToUnixTimeMilliseconds(), OcpiJson.ToBytes(cdr.Body));
+
+    public static void Postpone(SqliteConnection db, LegId leg, DateTimeOffset due) => db.Execute(
+        "UPDATE emsp_sessions SET due = ?2 WHERE leg = ?1",
+        leg.ToString(), due.ToUnixTimeMilliseconds());
+
+    public static void Delete(SqliteConnection db, LegId leg)
+    {
+        db.Execute("DELETE FROM emsp_cdrs WHERE leg = ?1", leg.ToString());
+        db.Execute("DELETE FROM emsp_sessions WHERE leg = ?1", leg.ToString());
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text.Json.Nodes;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Emsp;
+
+/// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
+internal sealed class TokenAuthorizer(OcpiContext context)
+{
+    private const string NotHere = "the card's provider does not allow it at this charging point";
+
+    /// <inheritdoc cref="AskBackend"/>
+    public async Task<BackendVerdict> AskAsync(
+        long token, IReadOnlyList<EvseId>? evses, CancellationToken ct)
+    {
+        if (context.Parts.Cards.Backend.Find(token) is not { } stored
+            || context.Partners.Find(stored.Connection) is not { } partner)
+        {
+            return new BackendVerdict(null);
+        }
+
+        BackendUse listed = TokenJson.UseOf(stored);
+        if (evses is null)
+        {
+            return new BackendVerdict(listed);
+        }
+
+        if (!stored.IsValid)
+        {
+            return new BackendVerdict(listed, VoucherIssuer.CardInvalid);
+        }
+
+        if (stored.Whitelist == TokenWhitelist.Always)
+        {
+            return new BackendVerdict(listed);
+        }
+
+        OcpiResponse response = await partner.SendAsync(CallOf(partner, listed, evses), ct);
+        if (Read(response, listed, evses) is { } verdict)
+        {
+            return verdict;
+        }
+
+        return stored.Whitelist == TokenWhitelist.Never
+            ? new BackendVerdict(
+                listed, "the card's provider did not respond; try again later", IsTemporary: true)
+            : new BackendVerdict(listed);
+    }
+
+    /// <summary>Returns null if the response has no decision.</summary>
+    private static BackendVerdict? Read(
+        OcpiResponse response, BackendUse listed, IReadOnlyList<EvseId> evses)
+    {
+        // Some backends send a rejection with an HTTP error, so the body is read first.
+        string? allowed = OcpiJson.TextOf(response.Object, "allowed")?.ToUpperInvariant();
+        if (allowed is null || (allowed == "ALLOWED" && !response.IsSuccess))
+        {
+            return response.HttpStatus == 403 || response.IsNotFound
+                ? new BackendVerdict(listed, "the card's provider does not accept it")
+                : null;
+        }
+
+        if (allowed != "ALLOWED")
+        {
+            return new BackendVerdict(listed, allowed switch
+            {
+                "BLOCKED" or "EXPIRED" => VoucherIssuer.CardInvalid,
+                "NO_CREDIT" => "the card's account has no credit",
+                _ => NotHere,
+            });
+        }
+
+        try
+        {
+            OcpiFields info = new(response.Object!);
+            List<string> uids = info.OptionalObject("location")?.Texts("evse_uids") ?? [];
+            bool isHere = uids.Count == 0 || uids.Intersect(
+                evses.Select(OutgoingIds.Of), StringComparer.OrdinalIgnoreCase).Any();
+            BackendUse use = listed with
+            {
+                Method = BackendUse.AuthRequest,
+                Reference = info.OptionalId("authorization_reference"),
+            };
+            return new BackendVerdict(use, isHere ? null : NotHere);
+        }
+        catch (OcpiFieldException)
+        {
+            return null;
+        }
+    }
+
+    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, IReadOnlyList<EvseId> evses) =>
+        new(HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, use.Uid, "authorize")
+        {
+            Body = context.Ledger.State().Evses.GetValueOrDefault(evses[0]) is { } evse
+                ? new JsonObject
+                {
+                    ["location_id"] = OutgoingIds.Of(evse.Published.Location),
+                    ["evse_uids"] =
+                        new JsonArray([.. evses.Select(each => (JsonNode)OutgoingIds.Of(each))]),
+                }
+                : null,
+            BodyKind = ObjectKind.LocationReferences,
+            DataKind = ObjectKind.AuthorizationInfo,
+            Query = [("type", use.Type)],
+            From = partner.Connection.PartyOf(evses[0].Company),
+            To = OcpiParty.Parse(use.Party),
+            Timeout = EmspModuleLimits.AuthorizeTimeout,
+        };
+}
