@@ -23,6 +23,7 @@ internal static class OcpiModules
         Cpo.ChargingTables.Extension,
 
         // Cards and commands of an eMSP backend.
+        SessionTables.Tables,
 
         // Bookings of an eMSP backend.
         ReservationRows.Tables, BookingLocations.Tables,
@@ -47,7 +48,7 @@ internal static class OcpiModules
         modules.Add(charging);
 
         // Cards and commands of an eMSP backend.
-        EmspModule emsp = new(context);
+        EmspModule emsp = new(context, feed.Directory);
         modules.Add(emsp);
 
         // Bookings of an eMSP backend.

@@ -17,7 +17,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         _context = context;
         _tokens = new BackendTokens(context);
         _ = new TokenPulls(context, _tokens);
-        _ = new SessionSender(context);
+        Sender = new SessionSender(context);
         Follower = new SessionFollower(context, directory);
         Commands = new BackendCommands(context);
         new SessionCommands(context, directory).AddTo(Commands);
@@ -27,6 +27,8 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     public BackendCommands Commands { get; }
 
     public SessionFollower Follower { get; }
+
+    public SessionSender Sender { get; }
 
     public override Task RunAsync(CancellationToken ct) =>
         _context.Parts.Emsp is null ? Task.CompletedTask : Follower.RunAsync(ct);

@@ -112,25 +112,18 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
     private Evse[] Find(OcpiRequest request, string? uid, string? connector)
     {
         if (directory.FindLocation(request.Fields.Id("location_id")) is not { } location
-            || request.Partner.Connection.LeavesOut(location.Company))
+            || !directory.IsSentTo(request.Partner.Connection, location))
         {
             return [];
         }
 
-        IEnumerable<string> uids = uid is not null
-            ? [uid]
-            : new OcpiFields(directory.Location(location) ?? []).Objects("evses")
-                .Select(each => each.Text("uid"));
+        // The ledger has no index by location, but a command without an EVSE is rare.
         LedgerState state = context.Ledger.State();
-        return
-        [
-            .. from each in uids
-               let id = directory.FindEvse(each)
-               let evse = id is null ? null : state.Evses.GetValueOrDefault(id.Value)
-               where evse?.Published.Location == location && Has(evse, connector)
-               where uid is not null || !evse.IsWithdrawn
-               where location.Company != context.Ledger.Self || !evse.Published.IsAtBackend
-               select evse,
-        ];
+        IEnumerable<Evse> evses = uid is null
+            ? state.Evses.Values.Where(each => !each.IsWithdrawn)
+            : directory.FindEvse(uid) is { } id && state.Evses.TryGetValue(id, out Evse? evse)
+                ? [evse]
+                : [];
+        return [.. evses.Where(x => x.Published.Location == location && Has(x, connector))];
     }
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
@@ -19,6 +20,8 @@ internal sealed class SessionJson(
     FeedDirectory directory, LedgerState state, OcpiConnection connection, DriverSession session,
     DateTimeOffset now)
 {
+    private const int PlainDataCharsMax = 5_000;
+
     private BackendUse Use => session.Backend!;
 
     private OcpiParty Party => connection.PartyOf(session.Owner);
@@ -133,8 +136,8 @@ internal sealed class SessionJson(
                     0 => "Start",
                     _ => "Intermediate",
                 },
-                ["plain_data"] = "",
-                ["signed_data"] = each.Data,
+                ["plain_data"] = each.Data.Length <= PlainDataCharsMax ? each.Data : "",
+                ["signed_data"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(each.Data)),
             }),
         ]),
     };

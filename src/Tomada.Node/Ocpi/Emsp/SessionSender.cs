@@ -46,6 +46,40 @@ internal sealed class SessionSender
             (_, _) => Task.FromResult(OcpiReply.Ok("NOT_POSSIBLE")));
     }
 
+    /// <summary>Sends a session's CDRs in order, so that a credit never precedes its CDR.</summary>
+    public async Task<OcpiResponse?> SendCdrsAsync(OutboxItem item, CancellationToken ct)
+    {
+        OcpiPartner partner = item.Partner;
+        foreach (IssuedCdr cdr in _context.Database.Read(db => Unsent(db, partner.Name, item.Key)))
+        {
+            bool isListed = cdr.IsCredit && !partner.Connection.HasCreditCdrs;
+            bool isPulled =
+                partner.IsRegistered && !partner.Offers(ModuleIds.Cdrs, OcpiSide.Receiver);
+            OcpiResponse? response = isListed || isPulled
+                ? null
+                : await partner.SendAsync(
+                    CallOf(HttpMethod.Post, ModuleIds.Cdrs, ObjectKind.Cdr, cdr.Body), ct);
+
+            // A conflict means that an earlier attempt arrived, and only its response was lost.
+            if (response is { IsSuccess: false, HttpStatus: not 409 })
+            {
+                return await FailAsync(item, cdr, response);
+            }
+
+            await _context.Database.WriteAsync(db =>
+            {
+                SessionTables.MarkSent(db, cdr.Id);
+                OcpiProblems.Clear(db, partner.Name, RejectedProblem, item.Key);
+                if (isListed)
+                {
+                    ListCredit(db, partner.Name, cdr);
+                }
+            });
+        }
+
+        return null;
+    }
+
     private static OcpiCall CallOf(
         HttpMethod method, string module, ObjectKind kind, JsonObject body, params string[] path) =>
         new(method, module, OcpiSide.Receiver, [.. path])
@@ -108,40 +142,6 @@ internal sealed class SessionSender
                 HttpMethod.Put, ModuleIds.Sessions, ObjectKind.Session, body, party.CountryCode,
                 party.PartyId, item.Key),
             ct);
-    }
-
-    /// <summary>Sends a session's CDRs in order, so that a credit never precedes its CDR.</summary>
-    private async Task<OcpiResponse?> SendCdrsAsync(OutboxItem item, CancellationToken ct)
-    {
-        OcpiPartner partner = item.Partner;
-        foreach (IssuedCdr cdr in _context.Database.Read(db => Unsent(db, partner.Name, item.Key)))
-        {
-            bool isListed = cdr.IsCredit && !partner.Connection.HasCreditCdrs;
-            bool isPulled =
-                partner.IsRegistered && !partner.Offers(ModuleIds.Cdrs, OcpiSide.Receiver);
-            OcpiResponse? response = isListed || isPulled
-                ? null
-                : await partner.SendAsync(
-                    CallOf(HttpMethod.Post, ModuleIds.Cdrs, ObjectKind.Cdr, cdr.Body), ct);
-
-            // A conflict means that an earlier attempt arrived, and only its response was lost.
-            if (response is { IsSuccess: false, HttpStatus: not 409 })
-            {
-                return await FailAsync(item, cdr, response);
-            }
-
-            await _context.Database.WriteAsync(db =>
-            {
-                SessionTables.MarkSent(db, cdr.Id);
-                OcpiProblems.Clear(db, partner.Name, RejectedProblem, item.Key);
-                if (isListed)
-                {
-                    ListCredit(db, partner.Name, cdr);
-                }
-            });
-        }
-
-        return null;
     }
 
     private async Task<OcpiResponse> FailAsync(OutboxItem item, IssuedCdr cdr, OcpiResponse failed)
