@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.OcpiWorld;
@@ -20,7 +19,7 @@ public sealed class GatewayRoamingTests
     {
         IPEndPoint gateway = FreeAddress();
         await using OcpiWorld world = await StartAsync(configure: config =>
-            config.Company == EmspNode.Cpo ? config with { Ocpp = new OcppConfig(gateway) } : config);
+            config.Company == EmspNode.Cpo ? config with { Ocpp = new(gateway) } : config);
         SimulatedBackend backend = await world.ConnectAsync(world.A, BackendRoles.Emsp);
         SimulatedEmsp emsp = backend.Emsp;
         await using OcppCharger charger = new();
