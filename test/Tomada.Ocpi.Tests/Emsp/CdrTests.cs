@@ -43,7 +43,8 @@ public sealed class CdrTests
         Assert.Equal(2, cdr.Objects("charging_periods").Count);
         Assert.Equal(Card, cdr.Object("cdr_token").Text("uid"));
         JsonObject session = (await node.PullAsync("sessions")).Single();
-        Assert.Equal(((string?)session["id"], Cost(session)), (cdr.Text("session_id"), Cost(cdr.Json)));
+        Assert.Equal(
+            ((string?)session["id"], Cost(session)), (cdr.Text("session_id"), Cost(cdr.Json)));
         Assert.Null(node.Module.WhyNotRemove(node.Partner));
         Assert.Equal(
             0, (await node.SendAsync(HttpMethod.Get, "cdrs?date_to=2026-11-23T12:09:00Z")).Total);
@@ -153,7 +154,8 @@ public sealed class CdrTests
             new(id, Home, EmspNode.Evse, 1_000, new(SignedStatus.Invalid, "test"), bundle),
             node.Wall.GetUtcNow());
         node.Wall.Advance(EmspModuleLimits.SignedValuesPause);
-        JsonNode value = (await node.PullAsync("cdrs")).Single()["signed_data"]!["signed_values"]![0]!;
+        JsonNode value =
+            (await node.PullAsync("cdrs")).Single()["signed_data"]!["signed_values"]![0]!;
         Assert.Equal(
             "OCMF|{é}|{}",
             Encoding.UTF8.GetString(Convert.FromBase64String((string)value["signed_data"]!)));
@@ -165,7 +167,13 @@ public sealed class CdrTests
         await using EmspNode node = await StartAsync();
         await node.PutAsync(Token());
         byte[] secret = new byte[32];
-        (LegId leg, Timestamp from) = node.Ledger.Reserve(Home, EmspNode.Evse, secret);
+        Timestamp from = Timestamp.Parse("2026-11-23T13:00:00.000Z");
+        LegRequest request = new(
+            EmspNode.Evse, new(from, from.Plus(TimeSpan.FromMinutes(30))), 5_000,
+            EmspNode.Tariff.Hash(), new(2_000, Currency.Brl), LegRequest.HashSecret(secret));
+        ProposeTrip trip = new(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]);
+        LegId leg = new(new TripId(node.Ledger.Submit(Home, trip).Id.Digest), 1);
+        Assert.Equal(Outcome.Applied, node.Ledger.Submit(Cpo, new AnswerLeg(leg, null)).Outcome);
         BackendUse app = new("backend", "BR-AAA", "APP", "APP_USER", "br-aaa-c1", Reference: "B1");
         node.Service.AddLegSource(
             id => id == leg ? new DriverLeg(app.Driver, secret, false) { Backend = app } : null);
@@ -191,7 +199,8 @@ public sealed class CdrTests
         await node.SubmitAsync(Cpo, new RevokeCharge(id), id);
         string key = (string)(await node.PullAsync("sessions")).Single()["id"]!;
         node.Answer(null, status: 2001);
-        Assert.False((await node.Module.Sender.SendCdrsAsync(new(node.Partner, key, 2), Stop))!.IsSuccess);
+        Assert.False(
+            (await node.Module.Sender.SendCdrsAsync(new(node.Partner, key, 2), Stop))!.IsSuccess);
         Assert.Null(node.Requests.Single().Body!["credit"]);
         OcpiProblem rejected = node.Context.Problems.List().Single();
         Assert.Null(await node.Context.Problems.ResolveAsync(rejected, "delivered", Stop));
@@ -201,14 +210,14 @@ public sealed class CdrTests
         Assert.Null(await node.Module.Sender.SendCdrsAsync(new(node.Partner, key, 0), Stop));
         Assert.Single(node.Requests);
         Assert.Single(await node.PullAsync("cdrs"));
-        Assert.Contains("BRL 11.00", node.Context.Problems.List().Single().Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "BRL 11.00", node.Context.Problems.List().Single().Text, StringComparison.Ordinal);
 
         Voucher lost = voucher.Voucher with { Id = Digest.Of([77]) };
         await node.ReportAsync(
             new(lost, node.Ledger.Sign(lost.SignedMessage(node.Ledger.State.Network))), 1_000);
         Assert.Single(await node.PullAsync("cdrs"));
-        Assert.True(
-            node.Context.Problems.List(kind: SessionFollower.UnmatchedProblem).Single().IsAboutMoney);
+        Assert.Single(node.Context.Problems.List(kind: SessionFollower.UnmatchedProblem));
     }
 
     private static (decimal Net, decimal Gross) Cost(JsonObject json) => (

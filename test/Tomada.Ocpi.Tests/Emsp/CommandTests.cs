@@ -46,7 +46,8 @@ public sealed class CommandTests
         Assert.Equal(2003, (await SendAsync(node, Start, ("connector_id", "2"))).StatusCode);
         Assert.Equal(2003, (await SendAsync(node, Start, ("location_id", "BRBBB-x"))).StatusCode);
         Assert.Equal(
-            2001, (await SendAsync(node, Start, ("response_url", "https://other.example/"))).StatusCode);
+            2001,
+            (await SendAsync(node, Start, ("response_url", "https://other.example/"))).StatusCode);
         Assert.Equal("UNKNOWN_SESSION", await RunAsync(node, "STOP_SESSION", ("session_id", "1")));
         Assert.Equal("REJECTED", await RunAsync(node, "UNLOCK_CONNECTOR"));
         Assert.Equal("NOT_SUPPORTED", await RunAsync(node, "REBOOT"));

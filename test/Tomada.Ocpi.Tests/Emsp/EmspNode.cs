@@ -45,15 +45,18 @@ internal sealed class EmspNode : IAsyncDisposable
     private EmspNode(int cardsMax)
     {
         Ledger = new LocalLedger(Home, Rules.Default, Wall, Cpo);
-        Ledger.Offer(Evse, new PublicKey(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(99)));
+        Ledger.Offer(Evse, new PublicKey(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(20)));
         Assert.Equal(
-            Outcome.Applied, Ledger.Submit(Cpo, new PutOcpiTariff(new(Cpo, "day"), Tariff)).Outcome);
+            Outcome.Applied,
+            Ledger.Submit(Cpo, new PutOcpiTariff(new(Cpo, "day"), Tariff)).Outcome);
         _calls = new Calls(this);
         _store = NodeStore.Open(_folder, SignedValueStore.Extension);
         _history = HistoryIndex.Open(Directory.CreateDirectory($"{_folder}/past").FullName);
-        Signed = new SignedValueService(new(_store), Ledger.Desk, _calls, Wall, NullLogger.Instance);
+        Signed =
+            new SignedValueService(new(_store), Ledger.Desk, _calls, Wall, NullLogger.Instance);
         Cards = new CardService(
-            Home, _folder, _calls, () => new([Home, Cpo], true), Wall, NullLogger.Instance, cardsMax);
+            Home, _folder, _calls, () => new([Home, Cpo], true), Wall, NullLogger.Instance,
+            cardsMax);
         Service = new EmspService(
             new EmspParts(
                 Ledger.Desk, _calls, Cards.Cards, Ledger.Sign, _ => null, new SessionsConfig(),
@@ -145,12 +148,14 @@ internal sealed class EmspNode : IAsyncDisposable
         string[] path = url.Split('?')[0].Split('/');
         OcpiSide side = path[0] is "cdrs" or "sessions" ? OcpiSide.Sender : OcpiSide.Receiver;
         (OcpiRoute route, OcpiHandler handler) = Context.Routes
-            .Match(Partner.Connection, path[0], side, path[1..]).First(x => x.Route.Method == method);
+            .Match(Partner.Connection, path[0], side, path[1..])
+            .First(x => x.Route.Method == method);
         OcpiRequest request = new(Partner, OcpiParty.Of(Home))
         {
             Body = (JsonObject?)body?.DeepClone(),
             Path = OcpiRoutes.ValuesOf(route, path[1..]),
-            Query = new QueryCollection(QueryHelpers.ParseQuery(url.Split('?').ElementAtOrDefault(1))),
+            Query =
+                new QueryCollection(QueryHelpers.ParseQuery(url.Split('?').ElementAtOrDefault(1))),
         };
         return handler(request, Stop);
     }
@@ -226,7 +231,8 @@ internal sealed class EmspNode : IAsyncDisposable
         Open();
     }
 
-    public long SizeOfCards() => new DirectoryInfo(_folder).GetFiles("cards.db*").Sum(x => x.Length);
+    public long SizeOfCards() =>
+        new DirectoryInfo(_folder).GetFiles("cards.db*").Sum(x => x.Length);
 
     public async ValueTask DisposeAsync()
     {
@@ -293,7 +299,7 @@ internal sealed class EmspNode : IAsyncDisposable
                 : JsonNode.Parse(await request.Content.ReadAsStringAsync(cancellationToken))));
             (int http, int status, JsonNode? data) = await node.Respond(path, cancellationToken);
             JsonObject envelope = new() { ["status_code"] = status, ["data"] = data };
-            return new((HttpStatusCode)http) { Content = new StringContent(envelope.ToJsonString()) };
+            return new((HttpStatusCode)http) { Content = new StringContent($"{envelope}") };
         }
     }
 
@@ -308,7 +314,8 @@ internal sealed class EmspNode : IAsyncDisposable
                 node.Starts.Enqueue(StartCall.Codec.Decode(request));
             }
 
-            return Task.FromResult(node.Order is { } order ? OrderResult.Codec.Encode(order) : null);
+            return Task.FromResult(
+                node.Order is { } order ? OrderResult.Codec.Encode(order) : null);
         }
     }
 }

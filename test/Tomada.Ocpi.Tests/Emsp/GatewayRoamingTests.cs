@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
@@ -19,11 +20,13 @@ public sealed class GatewayRoamingTests
     {
         IPEndPoint gateway = FreeAddress();
         await using OcpiWorld world = await StartAsync(configure: config =>
-            config.Company == EmspNode.Cpo ? config with { Ocpp = new(gateway) } : config);
+            config with { Ocpp = config.Company == EmspNode.Cpo ? new(gateway) : null });
         SimulatedBackend backend = await world.ConnectAsync(world.A, BackendRoles.Emsp);
         SimulatedEmsp emsp = backend.Emsp;
         await using OcppCharger charger = new();
         await PublishAsync(world.B);
+        await UntilAsync(() =>
+            IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Contains(gateway));
         await charger.ConnectAsync(new Uri($"ws://{gateway}/ocpp/CP"));
         await emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
 
@@ -51,7 +54,8 @@ public sealed class GatewayRoamingTests
         await UntilAsync(() => world.A.Context.Outbox.CountMoney(Connection) == 1);
         backend.IsOnline = true;
         await world.A.RestartAsync();
-        JsonObject byApp = await emsp.Cdrs.WaitForAsync(each => each.Text("auth_method") == "COMMAND");
+        JsonObject byApp =
+            await emsp.Cdrs.WaitForAsync(each => each.Text("auth_method") == "COMMAND");
         Assert.Equal(start.AuthorizationReference, byApp.Text("authorization_reference"));
 
         SimulatedCommand unlock = await emsp.UnlockAsync(Location, Uid);

@@ -26,7 +26,8 @@ public sealed class TokenTests
         Assert.Equal(201, (await node.PutAsync(token)).HttpStatus);
         Assert.Equal(200, (await node.PutAsync(token)).HttpStatus);
         const string Spelled = "tokens/BR/AAA/04:A1:B2:C3";
-        Assert.True(JsonNode.DeepEquals(token, (await node.SendAsync(HttpMethod.Get, Spelled)).Data));
+        Assert.True(
+            JsonNode.DeepEquals(token, (await node.SendAsync(HttpMethod.Get, Spelled)).Data));
         Assert.Equal(CardState.Valid, node.Listed()!.State);
 
         await node.SendAsync(HttpMethod.Patch, Spelled, Patch(false, "2026-11-23T11:30:00.5Z"));
@@ -64,7 +65,8 @@ public sealed class TokenTests
         Assert.Equal(2000, (await node.PutAsync(Token("THIRD"))).StatusCode);
         Assert.Equal(["card 1", "limit"], node.Context.Problems.List().Select(each => each.Key));
         Assert.DoesNotContain(Card, node.Context.Problems.List()[0].Text, StringComparison.Ordinal);
-        Assert.Equal("ana", node.Service.Find((await node.TapAsync()).Voucher!.Voucher.Leg)!.Driver);
+        Assert.Equal(
+            "ana", node.Service.Find((await node.TapAsync()).Voucher!.Voucher.Leg)!.Driver);
 
         // The backend took over the imported card, but a block by staff outlasts its updates.
         Assert.Equal(Whitelist.Never, node.Listed("IMPORTED")!.Whitelist);
@@ -123,12 +125,14 @@ public sealed class TokenTests
         await using EmspNode node = await StartAsync();
         await node.PutAsync(Token(whitelist: whitelist));
         node.Answer(
-            new JsonObject { ["allowed"] = allowed, ["authorization_reference"] = "R" }, http, status);
+            new JsonObject { ["allowed"] = allowed, ["authorization_reference"] = "R" }, http,
+            status);
         AuthorizeResult result = await node.TapAsync();
         BackendUse? use = result.Voucher is { } given
             ? node.Service.Find(given.Voucher.Leg)!.Backend
             : null;
-        Assert.Equal((method, method == "AUTH_REQUEST" ? "R" : null), (use?.Method, use?.Reference));
+        Assert.Equal(
+            (method, method == "AUTH_REQUEST" ? "R" : null), (use?.Method, use?.Reference));
         Assert.Equal(whitelist == "ALWAYS" ? 0 : 1, node.Requests.Count);
     }
 
@@ -164,7 +168,8 @@ public sealed class TokenTests
         Timestamp start = node.Ledger.Now();
         AuthorizeResult running = await node.TapAsync(start);
         Assert.Equal(
-            "the card's account has no credit", (await node.ProgressAsync(running.Voucher!, 9)).Stop);
+            "the card's account has no credit",
+            (await node.ProgressAsync(running.Voucher!, 9)).Stop);
 
         node.Wall.Advance(TimeSpan.FromDays(29));
         Assert.NotNull((await node.TapAsync(start)).Voucher);
@@ -188,7 +193,8 @@ public sealed class TokenTests
         {
             node.Requests.Clear();
             int offset = int.Parse(
-                QueryHelpers.ParseQuery(path.Split('?')[1])["offset"]!, CultureInfo.InvariantCulture);
+                QueryHelpers.ParseQuery(path.Split('?')[1])["offset"]!,
+                CultureInfo.InvariantCulture);
             JsonArray page =
                 new([.. Enumerable.Range(offset, Math.Min(1_000, count - offset)).Select(token)]);
             return Task.FromResult<(int, int, JsonNode?)>((200, 1000, page));

@@ -36,6 +36,7 @@ public partial class LimitReferenceTests
         ("Locations and tariffs sent by OCPI", "Node", "FeedLimits"),
         ("OCPI bookings", "Node", "BookingLimits"),
         ("OCPI connections", "Node", "OcpiLimits"),
+        ("Cards, commands and CDRs of an eMSP backend", "Node", "EmspModuleLimits"),
         ("OCPI simulator", "OcpiSimulator", "SimulatorLimits"),
         ("Signed meter values", "Node", "SignedValueLimits"),
         ("Drivers and imports in the staff app", "Node", "SetupLimits"),
