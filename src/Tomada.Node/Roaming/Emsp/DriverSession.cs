@@ -157,7 +157,8 @@ internal sealed record BilledSession(
     {
         // A CDR that is disputed or credited after its settlement stays settled.
         Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(cdr.Session);
-        bool isCredited = cdr.State == CdrState.Credited || dispute?.State == DisputeState.Credited;
+        bool isCredited = cdr.State == CdrState.Credited || dispute?.State == DisputeState.Credited
+            || LegReports.IsRevoked(state, cdr.Session);
         Money owed = isCredited ? dispute?.Admitted ?? Money.Zero(cdr.Total.Currency) : cdr.Total;
         Money price = ReverseCharging.WithTax(owed, cdr.Total, cdr.ReverseChargedTax);
         CdrState stage = cdr.State switch
