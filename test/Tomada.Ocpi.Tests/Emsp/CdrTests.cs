@@ -62,12 +62,12 @@ public sealed class CdrTests
         await node.SubmitAsync(
             Home, new DisputeCdr(first, DisputeReason.LessEnergy, Digest.Of([1]), admitted), first);
         Assert.Single(await node.PullAsync("cdrs"));
-        await node.SubmitAsync(Cpo, new CreditCdr(first), first);
+        await node.SubmitAsync(Operator, new CreditCdr(first), first);
 
         SignedVoucher revoked = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
         SessionId second = await node.ReportAsync(revoked, 4_000);
         await node.PullAsync("cdrs");
-        await node.SubmitAsync(Cpo, new RevokeCharge(second), second);
+        await node.SubmitAsync(Operator, new RevokeCharge(second), second);
         await node.ReportAsync(revoked, 3_000, attempt: 2);
         List<JsonObject> cdrs = await node.PullAsync("cdrs");
         Assert.Equal(
@@ -101,7 +101,7 @@ public sealed class CdrTests
         await node.PullAsync("cdrs");
         ReportedPeriods periods =
             ReportedPeriods.Of(missed.Voucher.IssuedAt, [new(node.Ledger.Now(), 999)]);
-        node.Ledger.Submit(Cpo, Vouchers.Report(
+        node.Ledger.Submit(Operator, Vouchers.Report(
             node.Ledger.State, missed, EmspNode.Evse, new(null, EmspNode.Tariff), periods,
             ChargeWitness.Backend));
         node.Wall.Advance(EmspModuleLimits.RecheckEvery);
@@ -173,7 +173,8 @@ public sealed class CdrTests
             EmspNode.Tariff.Hash(), new(2_000, Currency.Brl), LegRequest.HashSecret(secret));
         ProposeTrip trip = new(Digest.Of([7]), PriorityClass.Normal, 60_000, [request]);
         LegId leg = new(new TripId(node.Ledger.Submit(Home, trip).Id.Digest), 1);
-        Assert.Equal(Outcome.Applied, node.Ledger.Submit(Cpo, new AnswerLeg(leg, null)).Outcome);
+        Assert.Equal(
+            Outcome.Applied, node.Ledger.Submit(Operator, new AnswerLeg(leg, null)).Outcome);
         BackendUse app = new("backend", "BR-AAA", "APP", "APP_USER", "br-aaa-c1", Reference: "B1");
         node.Service.AddLegSource(
             id => id == leg ? new DriverLeg(app.Driver, secret, false) { Backend = app } : null);
@@ -181,7 +182,7 @@ public sealed class CdrTests
         Assert.Equal(leg, (await node.TapAsync()).Leg!.Leg);
 
         node.Wall.Advance(TimeSpan.FromDays(2));
-        node.Ledger.Submit(Cpo, new PutOcpiTariff(new(Cpo, "other"), EmspNode.Tariff));
+        node.Ledger.Submit(Operator, new PutOcpiTariff(new(Operator, "other"), EmspNode.Tariff));
         await node.Service.Backends.NoteAllAsync(Stop);
         JsonObject fee = (await node.PullAsync("cdrs")).Single();
         Assert.Equal(550, node.Ledger.State.Of(Tables.BrokenLegs)[leg].Penalty.Amount);
@@ -196,7 +197,7 @@ public sealed class CdrTests
         await using EmspNode node = await StartAsync();
         SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
         SessionId id = await node.ReportAsync(voucher, 5_000);
-        await node.SubmitAsync(Cpo, new RevokeCharge(id), id);
+        await node.SubmitAsync(Operator, new RevokeCharge(id), id);
         string key = (string)(await node.PullAsync("sessions")).Single()["id"]!;
         node.Answer(null, status: 2001);
         Assert.False(

@@ -44,18 +44,18 @@ internal sealed class EmspNode : IAsyncDisposable
 
     private EmspNode(int cardsMax)
     {
-        Ledger = new LocalLedger(Home, Rules.Default, Wall, Cpo);
+        Ledger = new LocalLedger(Home, Rules.Default, Wall, Operator);
         Ledger.Offer(Evse, new PublicKey(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(20)));
         Assert.Equal(
             Outcome.Applied,
-            Ledger.Submit(Cpo, new PutOcpiTariff(new(Cpo, "day"), Tariff)).Outcome);
+            Ledger.Submit(Operator, new PutOcpiTariff(new(Operator, "day"), Tariff)).Outcome);
         _calls = new Calls(this);
         _store = NodeStore.Open(_folder, SignedValueStore.Extension);
         _history = HistoryIndex.Open(Directory.CreateDirectory($"{_folder}/past").FullName);
         Signed =
             new SignedValueService(new(_store), Ledger.Desk, _calls, Wall, NullLogger.Instance);
         Cards = new CardService(
-            Home, _folder, _calls, () => new([Home, Cpo], true), Wall, NullLogger.Instance,
+            Home, _folder, _calls, () => new([Home, Operator], true), Wall, NullLogger.Instance,
             cardsMax);
         Service = new EmspService(
             new EmspParts(
@@ -69,7 +69,7 @@ internal sealed class EmspNode : IAsyncDisposable
 
     public static CompanyId Home { get; } = CompanyId.Parse("br-aaa");
 
-    public static CompanyId Cpo { get; } = CompanyId.Parse("br-bbb");
+    public static CompanyId Operator { get; } = CompanyId.Parse("br-bbb");
 
     public static EvseId Evse { get; } = EvseId.Parse("br-bbb/dc-1");
 
@@ -181,7 +181,8 @@ internal sealed class EmspNode : IAsyncDisposable
 
     /// <summary>Returns a card as the CPO's list has it.</summary>
     public ListEntry? Listed(string card = Card) => Cards.Sent
-        .NextPage(Cpo, Cards.Sent.Open(Cpo), 100).Cards.LastOrDefault(each => each.Id == card);
+        .NextPage(
+            Operator, Cards.Sent.Open(Operator), 100).Cards.LastOrDefault(each => each.Id == card);
 
     public Task<AuthorizeResult> TapAsync(Timestamp? startedAt = null, Digest? id = null) =>
         CallAsync(RoamingCalls.Authorize, new AuthorizeCall(
@@ -207,7 +208,7 @@ internal sealed class EmspNode : IAsyncDisposable
         ReportCharge report = Vouchers.Report(
             Ledger.State, voucher, Evse, new(null, Tariff), periods, ChargeWitness.Station, signed);
         report = report with { Attempt = attempt };
-        await SubmitAsync(Cpo, report, report.Session);
+        await SubmitAsync(Operator, report, report.Session);
         return report.Session;
     }
 
@@ -220,7 +221,7 @@ internal sealed class EmspNode : IAsyncDisposable
 
     public async Task<TReply> CallAsync<TRequest, TReply>(
         PeerCall<TRequest, TReply> call, TRequest request, CompanyId? from = null) => call.Reply
-        .Decode(await _calls.RunAsync(from ?? Cpo, call.Kind, call.Request.Encode(request)));
+        .Decode(await _calls.RunAsync(from ?? Operator, call.Kind, call.Request.Encode(request)));
 
     /// <summary>Restarts the bridge, and optionally changes its database file in between.</summary>
     public void Restart(Action<string>? change = null)

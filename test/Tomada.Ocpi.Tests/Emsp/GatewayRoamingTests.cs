@@ -20,7 +20,7 @@ public sealed class GatewayRoamingTests
     {
         IPEndPoint gateway = FreeAddress();
         await using OcpiWorld world = await StartAsync(configure: config =>
-            config with { Ocpp = config.Company == EmspNode.Cpo ? new(gateway) : null });
+            config with { Ocpp = config.Company == EmspNode.Operator ? new(gateway) : null });
         SimulatedBackend backend = await world.ConnectAsync(world.A, BackendRoles.Emsp);
         SimulatedEmsp emsp = backend.Emsp;
         await using OcppCharger charger = new();
