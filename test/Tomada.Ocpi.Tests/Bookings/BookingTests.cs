@@ -320,7 +320,7 @@ public class BookingTests
     private static void PassWithBlock(BookingNode node, TimeSpan time)
     {
         node.Ledger.Pass(time);
-        node.Ledger.Submit(Cpo, new CancelTrip(new TripId(Digest.Of([1]))));
+        node.Ledger.Submit(BookingNode.Cpo, new CancelTrip(new TripId(Digest.Of([1]))));
     }
 
     private static JsonObject Trip(params JsonNode[] requests) =>
