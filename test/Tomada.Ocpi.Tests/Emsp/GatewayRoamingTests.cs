@@ -2,7 +2,9 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Roaming;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.OcpiWorld;
@@ -29,6 +31,9 @@ public sealed class GatewayRoamingTests
             IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Contains(gateway));
         await charger.ConnectAsync(new Uri($"ws://{gateway}/ocpp/CP"));
         await emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
+
+        OrderResult foreign = await world.A.Status.Emsp!.UnlockAsync(new(EmspNode.Evse, 1), Stop);
+        Assert.Equal(ReplyCode.Unauthorized, foreign.Code);
 
         // The card starts a session, and the app stops it.
         string card = emsp.CardUid(1);

@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Chargers;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Storage;
@@ -27,6 +28,7 @@ internal sealed class OcpiFeature(
         // Other members' backends need this company's statuses, even while its OCPI is off.
         OcpiParts parts = CreateParts();
         FeedSource.Serve(parts, null);
+        parts.Cpo.UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync;
         OcpiService service = Own(new OcpiService(parts));
         status.Ocpi = service;
         health.Add(service.CheckHealth);

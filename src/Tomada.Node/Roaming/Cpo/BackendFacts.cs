@@ -91,12 +91,6 @@ internal sealed class StationRouter(ICpoStations stations) : ICpoStations
         Backend?.StopSessionAsync(session, ct) ?? Task.FromResult(
             CpoParts.Rejected(ReplyCode.Unavailable, "the CPO's backend is not connected"));
 
-    public Task<OrderResult> UnlockAsync(CompanyId home, UnlockCall call, CancellationToken ct) =>
-        Backend is { } backend && backend.Operates(call.Evse)
-            ? backend.UnlockAsync(home, call, ct)
-            : Task.FromResult(CpoParts.Rejected(
-                ReplyCode.Invalid, $"{call.Evse} cannot be unlocked remotely; call its operator"));
-
     private ICpoStations For(EvseId evse) =>
         Backend is { } backend && backend.Operates(evse) ? backend : stations;
 }

@@ -1,3 +1,5 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -40,11 +42,15 @@ internal sealed class CpoService
         parts.Calls.Handle(
             RoamingCalls.Unlock,
             (home, call, ct) => orders.MayOrder(home)
-                ? _stations.UnlockAsync(home, call, ct)
+                ? UnlockAsync(home, call, ct)
                 : Task.FromResult(RemoteOrders.Busy));
     }
 
     public TimeProvider Wall => _parts.Wall;
+
+    /// <summary>Unlocks a connector at the OCPP gateway. It returns null for other EVSEs.</summary>
+    public Func<UnlockCall, CancellationToken, Task<OrderResult?>> UnlockAtGateway { get; set; } =
+        (_, _) => Task.FromResult<OrderResult?>(null);
 
     public CpoStore Store { get; }
 
@@ -82,6 +88,31 @@ internal sealed class CpoService
             await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _book.Stop();
         }
+    }
+
+    private async Task<OrderResult> UnlockAsync(
+        CompanyId home, UnlockCall call, CancellationToken ct)
+    {
+        if (_stations.Backend is { } backend && backend.Operates(call.Evse))
+        {
+            return await backend.UnlockAsync(home, call, ct);
+        }
+
+        // An eMSP must not release the cable of another company's driver.
+        LedgerState state = _parts.Ledger.State();
+        CpoSession? adHoc = Store.FindLatest(call.Evse);
+        Session? reserved = state.Of(Tables.NewestSessions).TryGetValue(call.Evse, out SessionId id)
+            ? state.Sessions.GetValueOrDefault(id)
+            : null;
+        bool isReserved = adHoc is null || reserved?.Start.At > adHoc.Report.StartedAt;
+        if ((isReserved ? reserved?.Home : adHoc!.Home) != home)
+        {
+            return CpoParts.Rejected(
+                ReplyCode.Unauthorized, $"the latest session at {call.Evse} is not one of {home}");
+        }
+
+        return await UnlockAtGateway(call, ct) ?? CpoParts.Rejected(
+            ReplyCode.Invalid, $"{call.Evse} cannot be unlocked remotely; call its operator");
     }
 
     private async Task StartWorkersAsync(TaskCompletionSource failed, CancellationToken ct)

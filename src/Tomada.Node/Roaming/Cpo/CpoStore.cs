@@ -69,6 +69,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             ON cpo_sessions (recorded_day, currency, energy_wh, amount)
             WHERE recorded_day IS NOT NULL;
         """,
+        "CREATE INDEX cpo_sessions_evse ON cpo_sessions (evse, started_ms);",
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
@@ -124,6 +125,11 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     public CpoSession? FindByGrant(Digest grant) =>
         Read(Sessions, CpoSession.Codec, "grant_id = ?1", grant.ToString()).FirstOrDefault();
+
+    /// <summary>Finds the session that started last at an EVSE.</summary>
+    public CpoSession? FindLatest(EvseId evse) => Read(
+        Sessions, CpoSession.Codec, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
+        .FirstOrDefault();
 
     /// <summary>Finds up to two sessions whose id starts with these hexadecimal digits.</summary>
     public List<CpoSession> FindByPrefix(string prefix) =>
