@@ -31,7 +31,11 @@ internal sealed class ConnectionOptions
 
     public Option<T> Add<T>(string name, string description)
     {
-        Option<T> option = new(name) { Description = description };
+        Option<T> option = new(name)
+        {
+            Description = description,
+            HelpName = name == "--ocpi" ? "version" : null,
+        };
         _command.Add(option);
         return option;
     }
@@ -50,6 +54,7 @@ internal sealed class ConnectionOptions
                 _ => " Default: unchanged.",
             };
             Option option = setting.IsFlag ? Add<bool>(name, help) : Add<string>(name, help);
+            option.HelpName = setting.IsFlag ? null : "value";
             _settings.Add((setting, option));
         }
     }
