@@ -147,7 +147,7 @@ public sealed class AdHocHistoryTests : IDisposable
     [InlineData(40)]
     public void A_moved_leg_shows_each_report_of_its_backend(int daysLater)
     {
-        (LegId leg, EvseId first, EvseId spare) = ReserveAtBackend();
+        (LegId leg, EvseId first, EvseId spare) = ReserveAtBackend(s_emsp);
         Append(s_cpo, new MoveLeg(leg, spare));
         Timestamp start = _state.Time;
         Append(s_cpo, new UseLeg(leg, new byte[32], start));
@@ -180,8 +180,23 @@ public sealed class AdHocHistoryTests : IDisposable
             ChargeWitness.Backend));
     }
 
+    [Fact]
+    public void A_driver_owes_nothing_for_a_revoked_CDR_at_the_own_backend()
+    {
+        SessionId id = new(ReserveAtBackend(s_cpo).Leg, 1);
+        Timestamp start = _state.Time;
+        Append(s_cpo, new UseLeg(id.Leg, new byte[32], start));
+        Append(s_cpo, new ReportLeg(
+            id, [new(start, Activity.Charging, 1_000)], _state.Time, ChargeWitness.Backend));
+        Assert.Equal(Brl(200), BilledSession.Of(_state, _state.Cdrs[id]).Owed);
+
+        Append(s_cpo, new RevokeCharge(id));
+
+        Assert.Equal(Brl(0), BilledSession.Of(_state, _state.Cdrs[id]).Owed);
+    }
+
     /// <summary>Publishes two EVSEs without a station key, and reserves the first.</summary>
-    private (LegId Leg, EvseId First, EvseId Spare) ReserveAtBackend()
+    private (LegId Leg, EvseId First, EvseId Spare) ReserveAtBackend(CompanyId emsp)
     {
         (LocationId site, TariffId tariff) = (new(s_cpo, "site"), new(s_cpo, "day"));
         EvseId[] evses = [new(s_cpo, "1"), new(s_cpo, "2")];
@@ -197,7 +212,7 @@ public sealed class AdHocHistoryTests : IDisposable
         LegRequest request = new(
             evses[0], new TimeWindow(At(5), At(30)), 20_000, s_tariff.Hash(), Brl(5_000),
             LegRequest.HashSecret(new byte[32]));
-        Append(s_emsp, new ProposeTrip(Digest.Zero, PriorityClass.Normal, 30_000, [request]));
+        Append(emsp, new ProposeTrip(Digest.Zero, PriorityClass.Normal, 30_000, [request]));
         LegId leg = new(_state.Trips.Keys.Single(), 1);
         Append(s_cpo, new AnswerLeg(leg, null));
         return (leg, evses[0], evses[1]);

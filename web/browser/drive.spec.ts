@@ -6,7 +6,7 @@ import type { Company } from './network';
 import {
   button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
 } from './phone';
-import { expect, glance, test } from './test';
+import { expect, glance, isLong, test } from './test';
 
 test.use({ viewport });
 
@@ -183,6 +183,45 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await expect(next(page)).toHaveCount(0);
   await tab(page, 'Activity');
   await expect(page.getByRole('link', { name: /^Salvador → Alagoinhas.*Not used/ })).toBeVisible();
+});
+
+test('a driver sees that a stop is only promised, and where it was moved', async ({
+  page, companies,
+}) => {
+  test.skip(!isLong, './check --long runs it.');
+  const [company] = companies;
+  await signIn(page, company, 'trip-moved');
+  await fill(page, 'Recife', 'Salvador');
+  await button(page, 'Find routes').click();
+  await reserve(page);
+  const typed = await code(page).textContent() ?? '';
+
+  const [{ leg, evse } = { leg: '', evse: '' }] = await legsOf(page, company);
+  const owner = companies[['br-aaa', 'br-bbb', 'br-ccc'].indexOf(evse.slice(0, 6))] ?? company;
+  const submit = (kind: string, body: object) => ask(owner, '/transactions', { kind, body });
+  const { published, evse: { offerUntil } } = await ask(owner, `/evses/${evse.slice(7)}`) as {
+    published: { body: object }; evse: { offerUntil: string };
+  };
+  const spare = `${evse}-spare`;
+  await submit('PutEvse', { ...published.body, keeps: 'PROMISED' });
+  await submit('PutEvse', {
+    ...published.body, evse: spare, label: 'S7', stationKey: undefined, keeps: 'PROMISED',
+  });
+  await submit('SetEvseAvailability', {
+    evse: spare, availability: 'AVAILABLE', validUntil: offerUntil,
+  });
+  await submit('MoveLeg', { leg, evse: spare });
+  await submit('PutEvse', published.body);
+
+  await expect(page.getByText(/^The operator moved your reservation at .+ to charger S7/))
+    .toBeVisible();
+  await expect(next(page)).toContainText('Not locked for you');
+  await expect(code(page)).toHaveText(typed);
+  await glance(page, 'a moved stop');
+  await page.goto(`${company.address}/#/trips/${leg.slice(0, 64)}`);
+  await expect(page.getByText('Moved from')).toBeVisible();
+  await ask(company, '/transactions', { kind: 'CancelTrip', body: { trip: leg.slice(0, 64) } });
+  await submit('WithdrawEvse', { evse: spare });
 });
 
 test('the second driver sees the other route first, or waits', async ({
