@@ -19,7 +19,7 @@ public class ReserveNowTests
         Assert.Equal(TimeSpan.FromMinutes(90), node.LegOf(leg).Request.Window.Length);
         await OcpiWorld.UntilAsync(() =>
         {
-            node.Clock.Advance(TimeSpan.FromMinutes(node.Clock.GetUtcNow() == Noon ? 29.9 : 0.05));
+            node.Clock.Advance(TimeSpan.FromSeconds(node.Clock.GetUtcNow() == Noon ? 1_795 : 1));
             return node.LegOf(leg).GivenUpAt is not null;
         });
 
