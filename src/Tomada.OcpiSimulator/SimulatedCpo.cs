@@ -128,7 +128,9 @@ public sealed class SimulatedCpo
         DateTimeOffset? startedAt = null)
     {
         RequireEvse(locationId, evseUid);
-        if (FindUsableEvse(uid, locationId, evseUid) is not { } evse)
+
+        // A station that is reserved for a group must ask for the card's group.
+        if (FindUsableEvse(uid, locationId, evseUid, _ => true) is not { } evse)
         {
             return new TapResult("EVSE_OCCUPIED");
         }
@@ -210,7 +212,8 @@ public sealed class SimulatedCpo
 
     /// <summary>Finds an EVSE that is free or reserved for the card. It prefers the latter.
     /// </summary>
-    internal string? FindUsableEvse(string uid, string locationId, string? evseUid) =>
+    internal string? FindUsableEvse(
+        string uid, string locationId, string? evseUid, Func<string, bool>? isInGroup = null) =>
         (from evse in Locations.Find(locationId).Items("evses")
          let id = evse.Text("uid")!
          where evseUid is null || OcpiJson.SameId(id, evseUid)
@@ -222,7 +225,9 @@ public sealed class SimulatedCpo
          where evse.Text("status") == "AVAILABLE"
              || (evse.Text("status") == "RESERVED" && reservation is not null)
          where holder is null || OcpiJson.SameId(holder, uid)
-         orderby holder is null
+             || (reservation?["token"].Text("group_id") is { } groupId
+                 && isInGroup?.Invoke(groupId) == true)
+         orderby OcpiJson.SameId(holder, uid) descending, holder is not null
          select id).FirstOrDefault();
 
     /// <summary>Occupies an EVSE with a new session, or returns null if it is not usable.</summary>
@@ -232,7 +237,10 @@ public sealed class SimulatedCpo
     {
         lock (_gate)
         {
-            if (FindUsableEvse(grant.Token.Text("uid")!, locationId, evseUid) is not { } evse)
+            string? evse = FindUsableEvse(
+                grant.Token.Text("uid")!, locationId, evseUid,
+                group => OcpiJson.SameId(group, grant.Token.Text("group_id")));
+            if (evse is null)
             {
                 return null;
             }

@@ -22,6 +22,9 @@ internal static class OcpiModules
         // Charging at a CPO backend.
         Cpo.ChargingTables.Extension,
 
+        // Reservations at a CPO backend.
+        Reservations.KeptLegRows.Tables,
+
         // Cards and commands of an eMSP backend.
         SessionTables.Tables,
 
@@ -46,6 +49,9 @@ internal static class OcpiModules
         // Charging at a CPO backend.
         Cpo.ChargingModule charging = new(context, sites.Evses);
         modules.Add(charging);
+
+        // Reservations at a CPO backend.
+        modules.Add(new Reservations.ReservationsModule(context, sites.Evses, charging));
 
         // Cards and commands of an eMSP backend.
         EmspModule emsp = new(context, feed.Directory);

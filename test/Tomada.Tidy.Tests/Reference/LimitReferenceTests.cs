@@ -27,6 +27,7 @@ public partial class LimitReferenceTests
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),
+        ("OCPI: reservations at a CPO backend", "Node", "BackendReservationLimits"),
         ("Cards", "Node", "CardLimits"),
         ("Sessions of your drivers", "Node", "EmspLimits"),
         ("OCPI: locations and tariffs of your backend", "Node", "SiteLimits"),

@@ -15,7 +15,11 @@ namespace Tomada.Node.Handlers.Stations;
 internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations)
 {
     /// <summary>Null while OCPI is off. Any thread may set it.</summary>
-    public BackendEvses? Backends { get; set; }
+    public BackendEvses? Backends
+    {
+        get;
+        set => (field, stations.HasBackends) = (value, value is not null);
+    }
 
     /// <summary>Lists the stations, and then each backend as one station.</summary>
     public IReadOnlyList<StationShown> Describe() =>

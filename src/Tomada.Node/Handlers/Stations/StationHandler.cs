@@ -32,6 +32,12 @@ internal sealed class StationHandler(
     /// <summary>Trips that were looked at since the node started.</summary>
     public long Looks { get; private set; }
 
+    /// <summary>
+    /// Whether the OCPI bridge handles the legs at EVSEs without a station key. Any thread may set
+    /// it.
+    /// </summary>
+    public bool HasBackends { get; set; }
+
     private long WallMs => wall.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>
@@ -250,6 +256,12 @@ internal sealed class StationHandler(
             Tell(id, work, CommandOp.Release, new ReleaseCommand(id, work.Evse, "MOVED"));
             _legs.Remove(id);
             work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
+        }
+
+        if (HasBackends && state.Evses.GetValueOrDefault(work.Evse)?.Published.IsAtBackend == true)
+        {
+            _legs.Remove(id);
+            return false;
         }
 
         switch (leg.State)

@@ -9,7 +9,8 @@ namespace Tomada.Node.Ocpi.Connections;
 /// link is missing, broken or not allowed.
 /// </summary>
 internal sealed class OcpiCrawler(
-    OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from, OcpiParty party)
+    OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from, OcpiParty party,
+    string[] path)
 {
     // Hashes keep a list of a million cards small, and a collision only ends a repeated page.
     private readonly HashSet<long> _seen = [];
@@ -20,7 +21,7 @@ internal sealed class OcpiCrawler(
 
     public static async Task<string?> CrawlAsync(
         OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from,
-        Func<IReadOnlyList<JsonObject>, Task> takePage, CancellationToken ct)
+        Func<IReadOnlyList<JsonObject>, Task> takePage, CancellationToken ct, params string[] path)
     {
         if (!partner.Offers(module, OcpiSide.Sender))
         {
@@ -33,7 +34,7 @@ internal sealed class OcpiCrawler(
         HashSet<OcpiParty> covered = [];
         foreach (OcpiParty party in parties.Where(each => !covered.Contains(each)))
         {
-            string? why = await new OcpiCrawler(partner, module, kind, from, party).ReadAsync(
+            string? why = await new OcpiCrawler(partner, module, kind, from, party, path).ReadAsync(
                 page =>
                 {
                     List<JsonObject> own = [.. page.Where(each => IsOwn(each, parties, party))];
@@ -125,7 +126,7 @@ internal sealed class OcpiCrawler(
 
     private Task<OcpiResponse> FetchAsync(CancellationToken ct)
     {
-        OcpiCall call = new(HttpMethod.Get, module, OcpiSide.Sender)
+        OcpiCall call = new(HttpMethod.Get, module, OcpiSide.Sender, [.. path])
         {
             DataKind = kind,
             To = party,

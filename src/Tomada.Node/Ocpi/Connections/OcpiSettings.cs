@@ -60,7 +60,7 @@ public static class OcpiSettings
         AllowHttp, SendNulls, HttpErrors, LeaveOut,
 
         // Locations, tariffs and statuses of a CPO backend.
-        Sites.SiteSettings.Publish, Sites.SiteSettings.Keeps,
+        Sites.SiteSettings.Publish, Sites.SiteSettings.Keeps, Sites.SiteSettings.PromisePercent,
 
         // Locations and tariffs for an eMSP backend.
 

@@ -18,13 +18,14 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     private readonly TokenCopy _tokens;
     private readonly TokenSender _sender;
     private readonly Charges _charges;
+    private readonly Tickets _tickets;
     private readonly ChargeReceiver _receiver;
     private long _retriedThrough;
 
     public ChargingModule(OcpiContext context, BackendEvses evses)
     {
         (_context, _evses) = (context, evses);
-        Tickets tickets = new(context);
+        Tickets tickets = _tickets = new(context);
         _tokens = new TokenCopy(context);
         _sender = new TokenSender(context, _tokens);
         _charges = new Charges(context);
@@ -42,9 +43,17 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public BackendStations Stations { get; }
 
-    /// <summary>Returns whether a leg's driver has a running session, even without energy.
+    /// <summary>
+    /// Returns whether a session is about to use a leg: it is running, even without energy, or it
+    /// has ended with energy.
     /// </summary>
-    public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { IsEnded: false };
+    public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { } charge
+        && (_context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
+            ? seen.Backend?.Claim is not null && (!charge.IsEnded || seen.Total.EnergyWh > 0)
+            : !charge.IsEnded);
+
+    /// <summary>Returns whether a leg's driver has presented a card or used the app.</summary>
+    public bool HasTried(LegId leg) => _tickets.HasKey(leg);
 
     public override async Task RunAsync(CancellationToken ct)
     {

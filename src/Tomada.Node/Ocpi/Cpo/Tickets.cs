@@ -33,6 +33,14 @@ internal sealed record Ticket(
 
     public static string NewToken() => RandomNumberGenerator.GetHexString(TokenLength);
 
+    /// <summary>
+    /// Returns the <c>group_id</c> of a leg's RESERVE_NOW. A card of the driver gets it too, so
+    /// that the locked charging station accepts the card.
+    /// </summary>
+    public static string GroupOf(LegId leg) => Convert.ToHexString(
+        Digest.Tagged("tomada/v1/reservation-group", LegId.Codec.Encode(leg)).ToArray())
+        [..TokenLength];
+
     public override string ToString() => Reference;
 }
 
@@ -57,6 +65,10 @@ internal sealed class Tickets(OcpiContext context)
     /// <summary>Lists a token's latest tickets up to a ledger time, the newest first.</summary>
     public List<Ticket> Of(string token, Timestamp until) =>
         Read("token = ?1 AND at <= ?2 ORDER BY at DESC LIMIT ?3", token, until.UnixMs, NearestMax);
+
+    /// <summary>Returns whether the eMSP has sent a leg's secret, for a card or its app.</summary>
+    public bool HasKey(LegId leg) =>
+        Read("payer = ?1 AND leg_key IS NOT NULL LIMIT 1", leg.ToString()).Count > 0;
 
     public Task SaveAsync(Ticket ticket) => context.Database.WriteAsync(db => Save(db, ticket));
 

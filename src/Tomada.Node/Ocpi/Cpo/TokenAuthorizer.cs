@@ -144,6 +144,11 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             leg?.Request.Window.Until ?? reply.StartBy ?? now.Plus(BackendChargingLimits.AdHocMin));
         await tickets.SaveAsync(ticket);
         OcpiReply allowed = Reply(request, card, Allowed, ticket.Reference);
+        if (verdict.Leg is { } opened)
+        {
+            allowed.Data!["token"]!["group_id"] = Ticket.GroupOf(opened.Leg);
+        }
+
         allowed.Data!["location"] = new JsonObject
         {
             ["location_id"] = free[0].LocationId,

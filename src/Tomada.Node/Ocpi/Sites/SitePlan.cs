@@ -218,13 +218,13 @@ internal sealed class SitePlan
             return new(evse.Id, evse.Location, SiteNames.NoStation, evse.Connectors, evse.Tariff);
         }
 
-        // A promise needs a second EVSE, to which the reservation can move.
         ReservationGuarantee keeps = _connection.Get(SiteSettings.Keeps) switch
         {
             _ when !evse.IsOffered => ReservationGuarantee.None,
             "locked" when Rows.Find(each => each.Evse.Id == evse.Id)!.Evse.Can("RESERVABLE") =>
                 ReservationGuarantee.Locked,
-            "promised" when evsesAtLocation > 1 => ReservationGuarantee.Promised,
+            "promised" when SiteSettings.PromisedMax(_connection, evsesAtLocation) > 0 =>
+                ReservationGuarantee.Promised,
             _ => ReservationGuarantee.None,
         };
         Digest? meterKey = _meterKeys.TryGetValue(evse.Id, out Digest sent)

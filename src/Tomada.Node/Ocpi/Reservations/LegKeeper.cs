@@ -1,0 +1,353 @@
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Reservations;
+
+/// <summary>What the keepers of all legs share.</summary>
+internal sealed record KeeperParts(
+    OcpiContext Context, BackendEvses Evses, ChargingModule Charging, EvseLocks Locks,
+    SessionPulls Sessions);
+
+/// <summary>
+/// Honors one leg at a backend's EVSE, from its hold to its session. Each step reads the ledger and
+/// the database again, so it can continue after a restart.
+/// </summary>
+internal sealed class LegKeeper(KeeperParts parts, LegId id)
+{
+    private readonly OcpiContext _context = parts.Context;
+    private readonly Wakeup _wakeup = new(parts.Context.Clock);
+    private readonly LegLock _lock = new(parts.Context, parts.Locks, id);
+    private readonly long _startedAt = parts.Context.Clock.GetTimestamp();
+    private readonly HashSet<EvseId> _rejecting = [];
+    private LegWatch? _stored;
+    private LegWatch? _watch;
+    private TimeSpan _pause = BackendReservationLimits.SubmitPause;
+
+    private LedgerState State => _context.Ledger.State();
+
+    private Timestamp Now => _context.Ledger.Now();
+
+    private TimeSpan CheckEvery => ToWall(BackendReservationLimits.CheckEvery);
+
+    /// <summary>Returns whether a leg is open, and at a backend's EVSE.</summary>
+    public static bool IsKept(LedgerState state, Leg leg) =>
+        leg.State is LegState.Held or LegState.Accepted or LegState.Confirmed or LegState.Charging
+        && state.Evses.GetValueOrDefault(leg.Request.Evse)?.Published.IsAtBackend == true;
+
+    /// <summary>Creates the transaction that breaks or frees a leg.</summary>
+    public static BreakLeg Break(LedgerState state, LegId id, BreakReason reason) => new(
+        new LegBreak(id, LegUse.Find(state, id)!.Request.Evse, reason, state.Time), null);
+
+    public void Wake() => _wakeup.Set();
+
+    /// <summary>Runs until the leg has ended and its locks are released.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        while (await StepAsync(ct) is { } wait)
+        {
+            await _wakeup.WaitAsync(wait, ct);
+        }
+    }
+
+    /// <summary>Returns the time until the next step, or null after the last one.</summary>
+    private async Task<TimeSpan?> StepAsync(CancellationToken ct)
+    {
+        LedgerState state = State;
+        Leg? leg = LegUse.Find(state, id);
+        await _lock.LoadAsync(leg?.Request.Evse);
+        EvseId? usedAt =
+            leg?.State is LegState.Charging or LegState.Fulfilled ? leg.Request.Evse : null;
+        if (leg is null || !IsKept(state, leg))
+        {
+            await _lock.ReleaseAsync(null, usedAt);
+            await _context.Database.WriteAsync(db => KeptLegRows.DeleteWatch(db, id));
+            return null;
+        }
+
+        Trip trip = state.Trips[id.Trip];
+        BackendEvse? evse = parts.Evses.Find(leg.Request.Evse);
+        if (leg.State == LegState.Held)
+        {
+            return await AnswerAsync(state, trip, leg, evse, ct);
+        }
+
+        Timestamp now = Now;
+        Timestamp leadFrom = LegReports.StartWindow(state.Rules, leg).From;
+        bool isNear = leg.State == LegState.Confirmed && now >= leadFrom;
+        if (isNear)
+        {
+            await WatchAsync(state, trip, leg, now);
+        }
+
+        bool isOver = leg.GivenUpAt is not null || now >= leg.Request.Window.Until;
+        await _lock.ReleaseAsync(isOver ? null : leg.Request.Evse, usedAt);
+        if (isOver)
+        {
+            return isNear ? await CloseAsync(state, trip, leg, evse, ct) : ToWall(null);
+        }
+
+        if (evse is not null)
+        {
+            await KeepAsync(state, trip, leg, evse, isNear, ct);
+        }
+
+        bool isBooking = _lock.Booking is { Rejection: null } booking
+            && (!booking.IsHeld || booking.Window.Until != leg.Request.Window.Until);
+        return isNear || isBooking || parts.Locks.Bookings.IsLoading(evse?.Connection ?? "")
+            ? CheckEvery
+            : ToWall(now < leadFrom ? leadFrom.Since(now) : null);
+    }
+
+    private async Task<TimeSpan> AnswerAsync(
+        LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
+    {
+        RefusalReason? refusal = await DecideAsync(state, trip, leg, evse, ct);
+        TimeSpan waited = _context.Clock.GetElapsedTime(_startedAt);
+        if (refusal == RefusalReason.StationUnreachable
+            && waited < BackendReservationLimits.HoldWait
+            && waited < ToWall(trip.DecideBy.Since(Now)) / 2)
+        {
+            return BackendReservationLimits.CheckEveryMin;
+        }
+
+        if (LegUse.Find(State, id)?.State == LegState.Held)
+        {
+            await SubmitAsync(new AnswerLeg(id, refusal), ct);
+        }
+
+        return TimeSpan.Zero;
+    }
+
+    private async Task<RefusalReason?> DecideAsync(
+        LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
+    {
+        if (evse is null || _context.Partners.Find(evse.Connection) is not { } partner)
+        {
+            return RefusalReason.StationUnreachable;
+        }
+
+        List<EvseId> location = [.. parts.Evses.At(evse.Location).Select(each => each.Id)];
+        BackendStatus status = parts.Evses.StatusOf(evse.Id);
+        RefusalReason? refusal = HoldRule.Decide(
+            state, id,
+            status == BackendStatus.Reserved && _lock.MayHold ? BackendStatus.Available : status,
+            location, SiteSettings.PromisedMax(partner.Connection, location.Count), Now);
+        if (refusal is not null || !IsLocked(state, leg))
+        {
+            return refusal;
+        }
+
+        await _lock.BookAsync(trip, leg, evse, ct);
+        return _lock.Booking switch
+        {
+            null when parts.Locks.Bookings.IsLoading(evse.Connection) =>
+                RefusalReason.StationUnreachable,
+            null or { IsHeld: true } => null,
+            { Rejection: null } => RefusalReason.StationUnreachable,
+            { Rejection: "REJECTED" } => RefusalReason.Occupied,
+            _ => RefusalReason.StationRefused,
+        };
+    }
+
+    private static bool IsLocked(LedgerState state, Leg leg) =>
+        state.Evses[leg.Request.Evse].Published.Guarantee == ReservationGuarantee.Locked;
+
+    private async Task WatchAsync(LedgerState state, Trip trip, Leg leg, Timestamp now)
+    {
+        _stored ??= _context.Database.Read(db => KeptLegRows.FindWatch(db, id));
+        BreakReason? trouble = FindTrouble(state, leg, now);
+        LegWatch watch = (_watch ?? _stored)
+            .See(trip, leg, trouble, trouble is not null && parts.Charging.HasTried(id), now);
+        _watch = watch;
+        if (watch.DiffersFrom(_stored, leg))
+        {
+            await _context.Database.WriteAsync(db => KeptLegRows.Save(db, id, watch));
+            _stored = watch;
+        }
+    }
+
+    /// <summary>Returns why the driver cannot use the EVSE now, or null.</summary>
+    private BreakReason? FindTrouble(LedgerState state, Leg leg, Timestamp now)
+    {
+        EvseId evse = leg.Request.Evse;
+        string? rejection = _lock.Reservation?.Rejection;
+        BreakReason? trouble = parts.Evses.StatusOf(evse) switch
+        {
+            BackendStatus.Unknown => BreakReason.StationUnreachable,
+            BackendStatus.OutOfOrder => BreakReason.Faulted,
+            BackendStatus.Inoperative or BackendStatus.Planned or BackendStatus.Removed =>
+                BreakReason.Inoperative,
+            _ when rejection == EvseLocks.Inoperative || !AdHocRule.IsInService(state, evse, now) =>
+                BreakReason.Inoperative,
+            _ when !HoldRule.IsDue(state, leg, now) => null,
+            BackendStatus.Charging or BackendStatus.Blocked => BreakReason.Occupied,
+            BackendStatus.Reserved when !_lock.MayHold => BreakReason.Occupied,
+            _ => rejection == EvseLocks.Occupied ? BreakReason.Occupied : null,
+        };
+        return trouble is null || parts.Charging.IsCharging(id) ? null : trouble;
+    }
+
+    private async Task KeepAsync(
+        LedgerState state, Trip trip, Leg leg, BackendEvse evse, bool isNear, CancellationToken ct)
+    {
+        bool isLocked = IsLocked(state, leg);
+        if (isLocked && (leg.State == LegState.Confirmed || _lock.Booking is not null))
+        {
+            await _lock.BookAsync(trip, leg, evse, ct);
+        }
+
+        if (leg.State != LegState.Confirmed || parts.Charging.IsCharging(id))
+        {
+            return;
+        }
+
+        if (isLocked && HoldRule.IsDue(state, leg, Now)
+            && !parts.Locks.Bookings.IsLoading(evse.Connection))
+        {
+            await _lock.ReserveAsync(trip, leg, evse, parts.Evses.StatusOf(evse.Id), ct);
+        }
+
+        if (_lock.IsRejected)
+        {
+            _rejecting.Add(evse.Id);
+        }
+
+        if (FindRemedy(evse, isNear) is null)
+        {
+            return;
+        }
+
+        // The car at the EVSE may be the driver's, in a session that the backend has not pushed.
+        await parts.Sessions.PullAsync(evse.Connection, ct);
+        if (!MayBeCharging(evse) && FindRemedy(evse, isNear) is { } remedy)
+        {
+            await SubmitAsync(remedy, ct);
+        }
+    }
+
+    /// <summary>Returns the move or the break that is due, or null.</summary>
+    private Body? FindRemedy(BackendEvse evse, bool isNear)
+    {
+        (LedgerState state, Timestamp now) = (State, Now);
+        if (LegUse.Find(state, id) is not { State: LegState.Confirmed, GivenUpAt: null } leg
+            || leg.Request.Evse != evse.Id || now >= leg.Request.Window.Until)
+        {
+            return null;
+        }
+
+        bool isUnusable = isNear && _watch!.ShouldMove(now)
+            && FindTrouble(state, leg, now) == _watch.Trouble;
+        bool isRejected = _lock.IsRejected
+            && (leg.Moves ?? 0) < BackendReservationLimits.LockMovesMax
+            && (!isNear || parts.Evses.StatusOf(evse.Id) != BackendStatus.Charging);
+        if ((!isUnusable && !isRejected) || MayBeCharging(evse))
+        {
+            return null;
+        }
+
+        ILookup<BackendStatus, EvseId> others = parts.Evses.At(evse.Location)
+            .Select(each => each.Id).Where(each => each != evse.Id)
+            .ToLookup(parts.Evses.StatusOf);
+        List<EvseId> busy =
+        [
+            .. others[BackendStatus.Charging], .. others[BackendStatus.Reserved],
+            .. others[BackendStatus.Blocked],
+        ];
+
+        // An EVSE that cannot be locked is still better than none.
+        IEnumerable<EvseId> candidates = others[BackendStatus.Available].Concat(isNear ? [] : busy)
+            .Where(each => isUnusable || !_rejecting.Contains(each))
+            .OrderBy(_rejecting.Contains);
+        if (LegMoves.Find(state, id, candidates, now) is { } move)
+        {
+            return move;
+        }
+
+        bool hasBusyEvse = LegMoves.Find(state, id, busy, now) is not null;
+        return isUnusable && _watch!.ShouldBreak(leg, hasBusyEvse, now)
+            ? Break(state, id, _watch.Trouble!.Value)
+            : null;
+    }
+
+    /// <summary>A backend without the Sessions module reports a session only with its CDR.
+    /// </summary>
+    private bool MayBeCharging(BackendEvse evse) => parts.Charging.IsCharging(id)
+        || (parts.Evses.StatusOf(evse.Id) == BackendStatus.Charging
+            && _context.Partners.Find(evse.Connection)?.Offers(ModuleIds.Sessions, OcpiSide.Sender)
+                == false
+            && parts.Charging.HasTried(id));
+
+    /// <summary>
+    /// Ends a leg that was canceled late, or whose window passed while the driver could not use it.
+    /// Any other unused leg stays open for a late session, until the ledger ends it as a no-show.
+    /// </summary>
+    private async Task<TimeSpan> CloseAsync(
+        LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
+    {
+        Timestamp now = Now;
+        Timestamp until = leg.Request.Window.Until;
+        bool isOwed = _watch!.Denied is not null && leg.Faulted != true
+            && (NoShowRules.CostOf(state, trip, leg, null).Amount > 0
+                || parts.Charging.HasTried(id));
+        if (!isOwed && now >= until)
+        {
+            return ToWall(null);
+        }
+
+        TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
+        bool isLastChance = now.Since(until)
+            >= new[] { grace - BackendReservationLimits.GraceMargin, grace / 2 }.Max();
+        if ((isLastChance || await IsUnusedAsync(evse, now, ct)) && !parts.Charging.IsCharging(id)
+            && LegUse.Find(State, id) == leg)
+        {
+            await SubmitAsync(
+                Break(State, id, isOwed ? _watch.Denied!.Value : BreakReason.NotUsed), ct);
+        }
+
+        return CheckEvery;
+    }
+
+    /// <summary>Returns whether the backend confirms that the driver has no session.</summary>
+    private async Task<bool> IsUnusedAsync(BackendEvse? evse, Timestamp now, CancellationToken ct)
+    {
+        if (evse is null || _watch!.Trouble == BreakReason.StationUnreachable)
+        {
+            return false;
+        }
+
+        if (_watch.Denied == BreakReason.StationUnreachable
+            && now.Since(_watch.Since) < BackendReservationLimits.LateSessionWait)
+        {
+            return false;
+        }
+
+        return !MayBeCharging(evse) && await parts.Sessions.PullAsync(evse.Connection, ct);
+    }
+
+    /// <summary>Every rejected transaction is public, so the pause after one keeps growing.
+    /// </summary>
+    private async Task SubmitAsync(Body body, CancellationToken ct)
+    {
+        Leg? before = LegUse.Find(State, id);
+        if ((await _context.Ledger.Submit(body, ct)).Outcome?.IsApplied == true
+            || LegUse.Find(State, id) != before)
+        {
+            _pause = BackendReservationLimits.SubmitPause;
+            return;
+        }
+
+        await Task.Delay(_pause, _context.Clock, ct);
+        _pause = new[] { _pause * 2, BackendReservationLimits.CheckEveryMax }.Min();
+    }
+
+    /// <summary>Converts a ledger duration to a time to wait. Null is the longest one.</summary>
+    private TimeSpan ToWall(TimeSpan? duration) => TimeSpan.FromTicks(Math.Clamp(
+        duration?.Ticks / State.Clock.Factor ?? long.MaxValue,
+        BackendReservationLimits.CheckEveryMin.Ticks,
+        BackendReservationLimits.CheckEveryMax.Ticks));
+}

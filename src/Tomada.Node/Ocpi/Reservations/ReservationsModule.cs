@@ -1,0 +1,179 @@
+using System.Collections.Concurrent;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Ocpi.Bookings;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Reservations;
+
+/// <summary>
+/// Honors the network's reservations at the EVSEs of the company's CPO backends. It runs one
+/// <see cref="LegKeeper"/> for each open leg.
+/// </summary>
+internal sealed class ReservationsModule : OcpiModule
+{
+    private readonly ConcurrentDictionary<LegId, LegKeeper> _keepers = [];
+    private readonly ConcurrentDictionary<Task, bool> _running = [];
+    private readonly OcpiContext _context;
+    private readonly KeeperParts _parts;
+
+    public ReservationsModule(OcpiContext context, BackendEvses evses, ChargingModule charging)
+    {
+        _context = context;
+        _parts = new KeeperParts(
+            context, evses, charging, new EvseLocks(context, evses, charging),
+            new SessionPulls(context));
+        _parts.Locks.Bookings.Changed += Wake;
+        evses.StatusChanged += evse => WakeAt(context.Ledger.State(), evse);
+    }
+
+    public override async Task RunAsync(CancellationToken ct)
+    {
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        try
+        {
+            await BlockFollower.RunAsync(
+                _context.Ledger, state => CatchUpAsync(state, stop.Token),
+                block => FollowAsync(block, stop.Token), ct);
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await Task.WhenAll(_running.Keys)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
+        _parts.Locks.Bookings.RunAsync(partner, ct);
+
+    /// <summary>Breaks the backend's reservations, which would otherwise end as no-shows.</summary>
+    public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        while (ListAhead(partner) is { Count: > 0 } legs)
+        {
+            LedgerState state = _context.Ledger.State();
+            Submission[] ends = await Task.WhenAll(legs.Select(leg =>
+                _context.Ledger.Submit(LegKeeper.Break(state, leg, BreakReason.Inoperative), ct)));
+            if (ends.Any(each => each.Why is not null))
+            {
+                await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
+            }
+        }
+
+        _parts.Locks.Bookings.Forget(partner.Name);
+        await _context.Database.WriteAsync(db => KeptLegRows.DeleteLocks(db, partner.Name));
+    }
+
+    /// <summary>The EVSEs may have been withdrawn and forgotten already.</summary>
+    private List<LegId> ListAhead(OcpiPartner partner)
+    {
+        (LedgerState state, Timestamp now) = (_context.Ledger.State(), _context.Ledger.Now());
+        return
+        [
+            .. from row in state.Calendar
+               where row.Key.Company == _context.Ledger.Self
+               let evse = state.Evses[row.Key]
+               where evse.Published.IsAtBackend && (_parts.Evses.Find(row.Key) is { } known
+                   ? known.Connection == partner.Name
+                   : evse.IsWithdrawn)
+               from booking in row.Value
+               where booking.Window.Until > now
+               where LegUse.Find(state, booking.Leg)?.State == LegState.Confirmed
+               select booking.Leg,
+        ];
+    }
+
+    private Task CatchUpAsync(LedgerState state, CancellationToken ct)
+    {
+        _context.Database.Read(KeptLegRows.ListLegs).ForEach(leg => Start(leg, ct));
+        foreach (Trip trip in state.Trips.Values)
+        {
+            Take(state, trip, ct);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private Task FollowAsync(AppliedBlock block, CancellationToken ct)
+    {
+        foreach (Trip trip in BlockFollower.ListChangedTrips(block))
+        {
+            Take(block.After, trip, ct);
+        }
+
+        // The lead time or the clock may have changed.
+        if (HandlerLedger.EffectsOf(block).Any(each => each is RulesChanged))
+        {
+            _keepers.Keys.ToList().ForEach(Wake);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private void Take(LedgerState state, Trip trip, CancellationToken ct)
+    {
+        foreach (Leg leg in trip.Legs.Where(each => each.Owner == _context.Ledger.Self))
+        {
+            LegId id = new(trip.Id, leg.Number);
+            Wake(id);
+            if (LegKeeper.IsKept(state, leg))
+            {
+                Start(id, ct);
+            }
+        }
+    }
+
+    private void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
+
+    private void WakeAt(LedgerState state, EvseId evse)
+    {
+        long leadUntil = _context.Ledger.Now().UnixMs + state.Rules.LeadMs;
+        foreach (Booking booking in state.Calendar.GetValueOrDefault(evse, [])
+            .TakeWhile(each => each.Window.From.UnixMs <= leadUntil))
+        {
+            Wake(booking.Leg);
+        }
+    }
+
+    private void Start(LegId leg, CancellationToken ct)
+    {
+        LegKeeper keeper = new(_parts, leg);
+        if (_keepers.TryAdd(leg, keeper))
+        {
+            Task running = Task.Run(() => KeepAsync(leg, keeper, ct), CancellationToken.None);
+            _running[running] = true;
+            _ = running.ContinueWith(
+                done => _running.TryRemove(done, out _), TaskScheduler.Default);
+        }
+    }
+
+    /// <summary>A failure of one leg must not stop the others.</summary>
+    private async Task KeepAsync(LegId leg, LegKeeper keeper, CancellationToken ct)
+    {
+        try
+        {
+            while (true)
+            {
+                try
+                {
+                    await keeper.RunAsync(ct);
+                    return;
+                }
+                catch (Exception failure) when (!ct.IsCancellationRequested)
+                {
+                    _context.Logger.WorkFailed($"The reservation {leg}", failure);
+                    await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
+                }
+            }
+        }
+        finally
+        {
+            _keepers.TryRemove(leg, out _);
+        }
+    }
+}
